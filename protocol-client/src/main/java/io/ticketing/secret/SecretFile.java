@@ -1,19 +1,16 @@
 package io.ticketing.secret;
 
+import io.ticketing.file.TextFile;
+import io.ticketing.file.UnreadableText;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
+import java.util.regex.Pattern;
 
 /**
- * A file that holds one secret and nothing else.
+ * A file that holds one secret and nothing else. Blanks and line ends around it are no part of it.
  *
  * @param path as it was written
  * @param source who named it, for messages: an option, a variable, or a place in a configuration file
@@ -21,6 +18,9 @@ import java.nio.file.attribute.PosixFilePermission;
 public record SecretFile(String path, String source) {
     /** The longest secret with its newline, in bytes; far over any in use, so that a wrong file is noticed. */
     public static final int MAX_BYTES = 4_096;
+
+    /** Blanks of every kind, and what comes along unseen when a token is copied from a web page. */
+    private static final Pattern UNSEEN_AT_THE_ENDS = Pattern.compile("\\A[\\s\\p{Z}\\p{Cf}]+|[\\s\\p{Z}\\p{Cf}]+\\z");
 
     /** What stands in the file, or why it is of no use. */
     sealed interface Reading {}
@@ -34,13 +34,9 @@ public record SecretFile(String path, String source) {
     Reading read() {
         try {
             Path file = Path.of(path);
-            return reading(firstBytes(file), file);
-        } catch (NoSuchFileException missing) {
-            return new Unreadable(path + " does not exist; check the path.");
-        } catch (AccessDeniedException denied) {
-            return new Unreadable(path + " may not be read by this user; change its owner or its permissions.");
-        } catch (CharacterCodingException notText) {
-            return new Unreadable(path + " is not UTF-8 text; a token file holds the token and nothing else.");
+            return reading(TextFile.read(file, MAX_BYTES), file);
+        } catch (UnreadableText unreadable) {
+            return new Unreadable(unreadable.sentence(path));
         } catch (IOException | InvalidPathException failure) {
             return new Unreadable(
                     path + " cannot be read (" + reason(failure) + "); name a file that holds the token.");
@@ -51,18 +47,8 @@ public record SecretFile(String path, String source) {
         return failure.getMessage() == null ? failure.getClass().getSimpleName() : failure.getMessage();
     }
 
-    /** No more than tells that it is too long: the file may be a device without an end. */
-    private static byte[] firstBytes(Path file) throws IOException {
-        try (InputStream in = Files.newInputStream(file)) {
-            return in.readNBytes(MAX_BYTES + 1);
-        }
-    }
-
-    private Reading reading(byte[] bytes, Path file) throws IOException {
-        if (bytes.length > MAX_BYTES) {
-            return new Unreadable(path + " has more than " + MAX_BYTES + " bytes; is it a file with a token?");
-        }
-        String text = withoutNewline(decoded(bytes));
+    private Reading reading(String content, Path file) throws IOException {
+        String text = UNSEEN_AT_THE_ENDS.matcher(content).replaceAll("");
         if (text.isEmpty()) {
             return new Unreadable(path + " is empty; put the token into it.");
         }
@@ -70,21 +56,6 @@ public record SecretFile(String path, String source) {
             return new Unreadable(path + " has more than one line; leave the token alone in it.");
         }
         return new Readable(SecretText.of(text), isOpenToAll(file));
-    }
-
-    private static String decoded(byte[] bytes) throws CharacterCodingException {
-        return StandardCharsets.UTF_8
-                .newDecoder()
-                .decode(ByteBuffer.wrap(bytes))
-                .toString();
-    }
-
-    /** Without the one at the end, which editors and echo put there. */
-    private static String withoutNewline(String text) {
-        if (!text.endsWith("\n")) {
-            return text;
-        }
-        return text.substring(0, text.length() - (text.endsWith("\r\n") ? 2 : 1));
     }
 
     private static boolean isOpenToAll(Path file) throws IOException {

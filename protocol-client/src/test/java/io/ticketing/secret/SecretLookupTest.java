@@ -43,9 +43,11 @@ class SecretLookupTest {
         assertThat(found(lookup(file(SECRET + end))).secret().reveal()).isEqualTo(SECRET);
     }
 
-    @Test
-    void spacesOfAFileArePartOfTheSecret() throws IOException {
-        assertThat(found(lookup(file(" " + SECRET + " \n"))).secret().reveal()).isEqualTo(" " + SECRET + " ");
+    @ParameterizedTest
+    @ValueSource(strings = {"\uFEFF%s\r\n", "%s \n", "\t%s", "\n%s\n\n", "%s\u00A0", "\u200B%s"})
+    void whatNobodySeesAroundATokenIsNoPartOfIt(String saved) throws IOException {
+        assertThat(found(lookup(file(saved.formatted("two words")))).secret().reveal())
+                .isEqualTo("two words");
     }
 
     @Test
@@ -99,7 +101,7 @@ class SecretLookupTest {
     @Test
     void aFileThatIsTooLongForATokenIsRefused() throws IOException {
         assertThat(found(lookup(file("x".repeat(4_096)))).secret().reveal()).hasSize(4_096);
-        assertThat(refusal(lookup(file("x".repeat(4_097))))).contains("more than 4096 bytes");
+        assertThat(refusal(lookup(file("x".repeat(4_097))))).contains("more than 4 KiB");
     }
 
     @Test
@@ -107,7 +109,7 @@ class SecretLookupTest {
         Path endless = Path.of("/dev/zero");
         assumeFalse(!Files.exists(endless), "there is no /dev/zero here");
 
-        assertThat(refusal(lookup(named(endless)))).contains("more than 4096 bytes");
+        assertThat(refusal(lookup(named(endless)))).contains("more than 4 KiB");
     }
 
     @Test

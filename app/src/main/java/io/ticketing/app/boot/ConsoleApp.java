@@ -14,7 +14,6 @@ import io.ticketing.app.intent.IntentRunner;
 import io.ticketing.app.intent.TappedNetwork;
 import io.ticketing.app.intent.TcpNetwork;
 import io.ticketing.app.keyring.TokenSafe;
-import io.ticketing.app.log.StateFolder;
 import io.ticketing.app.recording.RecordingDesk;
 import io.ticketing.app.sandbox.EmbeddedSandbox;
 import io.ticketing.app.settings.ProfileLink;
@@ -31,6 +30,7 @@ import io.ticketing.app.ui.shell.ConsoleServices;
 import io.ticketing.app.ui.shell.ConsoleWindow;
 import io.ticketing.app.ui.shell.RecordingsPart;
 import io.ticketing.client.OwnerSource;
+import io.ticketing.file.UserFolders;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.InstantSource;
@@ -74,7 +74,7 @@ public final class ConsoleApp extends Application {
     private final InsightFeed insights = new InsightFeed(store, nanoTime);
     private final DiskArchive archive = new DiskArchive(
             store,
-            StateFolder.standard().resolve("events"),
+            UserFolders.ofThisProcess().state().orElseThrow().resolve("events"),
             nanoTime,
             InstantSource.system(),
             problem -> FxBridge.later(() -> complain(problem)));
@@ -94,8 +94,11 @@ public final class ConsoleApp extends Application {
     public void init() {
         LOG.info("The console begins, on Java {}, {}.", Runtime.version(), System.getProperty("os.name"));
         store.listen(new Journal());
-        SettingsFile file = new SettingsFile(
-                Optional.ofNullable(named().get("settings")).map(Path::of).orElseGet(SettingsFile::standardPath));
+        SettingsFile file = Optional.ofNullable(named().get("settings"))
+                .map(Path::of)
+                .map(SettingsFile::new)
+                .or(SettingsFile::standard)
+                .orElseThrow();
         SettingsFile.Loaded loaded = file.load();
         if (loaded instanceof SettingsFile.Loaded.Unreadable unreadable) {
             settingsProblem = unreadable.sentence();

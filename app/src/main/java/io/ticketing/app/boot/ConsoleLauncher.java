@@ -3,10 +3,15 @@ package io.ticketing.app.boot;
 import ch.qos.logback.classic.Level;
 import io.ticketing.app.log.LogFile;
 import io.ticketing.app.log.ToolkitLog;
+import io.ticketing.file.UserFolders;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import javafx.application.Application;
+import org.slf4j.LoggerFactory;
 
 /** Starts the desktop console from a program that is not itself a JavaFX application. */
 public final class ConsoleLauncher {
@@ -36,14 +41,28 @@ public final class ConsoleLauncher {
      */
     public static boolean launch(List<String> arguments, ConsoleSecrets given) {
         secrets = given;
-        LogFile.open(LogFile.folder(), Level.INFO);
+        Path home = UserFolders.ofThisProcess().home().orElseGet(ConsoleLauncher::temporaryHome);
+        LogFile.folder().ifPresent(folder -> LogFile.open(folder, Level.INFO));
         ToolkitLog.begin();
-        ToolkitRoom.find(Path.of(System.getProperty("user.home")));
+        ToolkitRoom.find(home);
         try {
             Application.launch(ConsoleApp.class, arguments.toArray(String[]::new));
             return true;
         } catch (UnsupportedOperationException noDisplay) {
             return false;
+        }
+    }
+
+    /** As a property, because JavaFX unpacks its libraries there, too. */
+    private static Path temporaryHome() {
+        try {
+            Path home = Files.createTempDirectory("ticketing-home").toAbsolutePath();
+            System.setProperty("user.home", home.toString());
+            LoggerFactory.getLogger(ConsoleLauncher.class)
+                    .warn("This user has no home folder; {} is used for this run. Set HOME to keep settings.", home);
+            return home;
+        } catch (IOException failed) {
+            throw new UncheckedIOException("There is neither a home folder nor a temporary one. Set HOME.", failed);
         }
     }
 

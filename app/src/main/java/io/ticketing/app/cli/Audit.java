@@ -1,6 +1,7 @@
 package io.ticketing.app.cli;
 
 import io.ticketing.app.audit.AuditFile;
+import io.ticketing.app.audit.AuditLog;
 import io.ticketing.app.audit.AuditTrail;
 import io.ticketing.app.settings.SettingsFile;
 import io.ticketing.app.state.Fate;
@@ -21,7 +22,9 @@ final class Audit {
     Audit(ServerOption server, Printer errors) {
         this.errors = errors;
         this.target = Target.at(server.client());
-        AuditFile file = new AuditFile(new SettingsFile(SettingsFile.standardPath()).auditPath());
+        AuditLog file = SettingsFile.standard()
+                .<AuditLog>map(settings -> new AuditFile(settings.auditPath()))
+                .orElse(_ -> Optional.of("The audit file cannot be written: this user has no home folder. Set HOME."));
         this.trail = AuditTrail.ofThisProcess(file, this::warn);
     }
 

@@ -9,7 +9,9 @@ public final class CommandLines {
 
     /** Runs with these arguments, and returns the exit code. */
     public static int run(PrintWriter out, PrintWriter err, String... arguments) {
-        return new CommandLine(new TicketingCommand())
+        return describe()
+                // "@name" is a key or somebody's argument, not a file of more arguments.
+                .setExpandAtFiles(false)
                 .setOut(out)
                 .setErr(err)
                 .setCaseInsensitiveEnumValuesAllowed(true)

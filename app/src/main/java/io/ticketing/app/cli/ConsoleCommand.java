@@ -98,7 +98,7 @@ final class ConsoleCommand extends Command {
         if (readOnly) {
             arguments.add("--read-only=true");
         }
-        LogFile.open(LogFile.folder(), logLevel.level());
+        LogFile.folder().ifPresent(folder -> LogFile.open(folder, logLevel.level()));
         ConsoleSecrets secrets = tokens.consoleSecrets();
         if (!ConsoleLauncher.hasDisplay() || !ConsoleLauncher.launch(arguments, secrets)) {
             return fail(

@@ -18,8 +18,8 @@ final class KnownAccess {
      * @param named all client addresses that were named, of which the target may have only some
      */
     static Target to(Target typed, List<HostPort> named) {
-        return new SettingsFile(SettingsFile.standardPath())
-                .look()
+        return SettingsFile.standard()
+                .flatMap(SettingsFile::look)
                 .flatMap(settings -> settings.profiles().known(named))
                 .flatMap(Profile::target)
                 .map(saved -> like(saved, typed))

@@ -64,7 +64,8 @@ final class ServerOption {
 
     private Optional<SavedServer> saved() {
         if (saved == null && profile != null) {
-            SettingsFile settings = new SettingsFile(SettingsFile.standardPath());
+            SettingsFile settings = SettingsFile.standard()
+                    .orElseThrow(() -> wrong("This user has no home folder, and so no saved servers. Set HOME."));
             saved = new SavedServer(
                     named(profile, settings), TokenSafe.beside(settings), SavedServer.Prompt::atTerminal, this::wrong);
         }

@@ -1,6 +1,8 @@
 package io.ticketing.app.localcluster;
 
 import io.ticketing.app.settings.KeptFile;
+import io.ticketing.file.TextFile;
+import io.ticketing.file.UnreadableText;
 import io.ticketing.protocol.IdentityFingerprint;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +15,7 @@ import java.util.Optional;
 /** The identity fingerprint of a cluster on this machine, where nobody gave one. */
 public final class ClusterIdentity {
     private static final String FILE = "identity-fingerprint.txt";
+    private static final int MAX_BYTES = 1_024;
 
     private ClusterIdentity() {}
 
@@ -41,7 +44,11 @@ public final class ClusterIdentity {
 
     private static Optional<IdentityFingerprint> read(Path file) throws IOException {
         try {
-            return Files.exists(file) ? IdentityFingerprint.ofVariable(Files.readString(file)) : Optional.empty();
+            return Files.exists(file)
+                    ? IdentityFingerprint.ofVariable(TextFile.read(file, MAX_BYTES))
+                    : Optional.empty();
+        } catch (UnreadableText unreadable) {
+            throw new IOException(unreadable.sentence(file.toString()), unreadable);
         } catch (IllegalArgumentException damaged) {
             throw new IOException(file + ": " + damaged.getMessage() + " Set " + IdentityFingerprint.VARIABLE
                     + " to the one that this data was made with.");

@@ -11,7 +11,9 @@ import ch.qos.logback.core.rolling.RollingFileAppender;
 import ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy;
 import ch.qos.logback.core.util.Duration;
 import ch.qos.logback.core.util.FileSize;
+import io.ticketing.file.UserFolders;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
 /** The log of the console and the command line: a file of a megabyte at most, and the three before it. */
@@ -25,9 +27,9 @@ public final class LogFile {
 
     private LogFile() {}
 
-    /** Where it is on this machine. */
-    public static Path folder() {
-        return StateFolder.standard().resolve("log");
+    /** Where it is on this machine; empty for a user without a home folder. */
+    public static Optional<Path> folder() {
+        return UserFolders.ofThisProcess().state().map(state -> state.resolve("log"));
     }
 
     /**

@@ -1,11 +1,9 @@
 package io.ticketing.app.scenario;
 
+import io.ticketing.file.TextFile;
+import io.ticketing.file.UnreadableText;
 import io.ticketing.protocol.MatrixRow;
 import io.ticketing.server.config.LockLimits;
-import java.io.IOException;
-import java.nio.charset.MalformedInputException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -41,16 +39,9 @@ public final class ScenarioReader {
     public static ReadOutcome read(Path path) {
         String file = path.toString().replace('\\', '/');
         try {
-            if (Files.size(path) > MOST_BYTES) {
-                return unreadable(file, "The file has more than 256 KiB; a scenario is a short text.");
-            }
-            return read(file, Files.readString(path));
-        } catch (NoSuchFileException _) {
-            return unreadable(file, "The file does not exist; check the path.");
-        } catch (MalformedInputException _) {
-            return unreadable(file, "The file is not UTF-8 text; save it as UTF-8.");
-        } catch (IOException failure) {
-            return unreadable(file, "The file cannot be read (" + failure.getMessage() + "); check its permissions.");
+            return read(file, TextFile.read(path, MOST_BYTES));
+        } catch (UnreadableText failure) {
+            return unreadable(file, failure.sentence("The file"));
         }
     }
 

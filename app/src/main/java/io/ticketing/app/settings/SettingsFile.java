@@ -1,5 +1,6 @@
 package io.ticketing.app.settings;
 
+import io.ticketing.file.UserFolders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,9 +19,14 @@ public final class SettingsFile {
         this.path = path;
     }
 
-    /** Where this system keeps settings: the user's configuration folder. */
-    public static Path standardPath() {
-        return configurationFolder().resolve("ticketing").resolve("console.json");
+    /** That of this user; empty for one without a home folder. */
+    public static Optional<SettingsFile> standard() {
+        return UserFolders.ofThisProcess().settings().map(folder -> new SettingsFile(folder.resolve("console.json")));
+    }
+
+    /** Where it is. */
+    public Path path() {
+        return path;
     }
 
     /** Where what operators do is written down: beside the settings. */
@@ -31,24 +37,6 @@ public final class SettingsFile {
     /** Where tokens are kept under a passphrase: beside the settings. */
     public Path tokensPath() {
         return path.resolveSibling("tokens.sealed");
-    }
-
-    private static Path configurationFolder() {
-        Path home = Path.of(System.getProperty("user.home"));
-        String system = System.getProperty("os.name");
-        if (system.startsWith("Windows")) {
-            return fromEnvironment("APPDATA").orElse(home.resolve("AppData").resolve("Roaming"));
-        }
-        if (system.startsWith("Mac")) {
-            return home.resolve("Library").resolve("Application Support");
-        }
-        return fromEnvironment("XDG_CONFIG_HOME").orElse(home.resolve(".config"));
-    }
-
-    private static Optional<Path> fromEnvironment(String name) {
-        return Optional.ofNullable(System.getenv(name))
-                .filter(value -> !value.isBlank())
-                .map(Path::of);
     }
 
     /** What became of reading. */

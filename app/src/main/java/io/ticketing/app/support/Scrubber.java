@@ -1,16 +1,15 @@
 package io.ticketing.app.support;
 
+import io.ticketing.secret.SecretFile;
+import io.ticketing.secret.SecretLookup;
 import io.ticketing.secret.SecretName;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -24,7 +23,6 @@ final class Scrubber {
     private static final Pattern NAMED = Pattern.compile(
             "(?i)([\\w.-]*(?:token|secret|password|passwd|api[_-]?key|credential)(?![\\w.-]*(?:file|path))[\\w.-]*"
                     + "[\"']?\\s*[=:]\\s*[\"']?)([^\\s\"',;}]+)");
-    private static final int LONGEST_SECRET_BYTES = 64 * 1024;
 
     private final List<String> secrets;
 
@@ -38,10 +36,15 @@ final class Scrubber {
         environment.forEach((name, value) -> {
             if (isSecret(name)) {
                 found.add(value);
-            } else if (isFileOfSecret(name)) {
-                readSecret(value, found);
             }
         });
+        for (SecretName name : SecretName.values()) {
+            Optional<SecretFile> file = SecretLookup.fileOf(name, Optional.empty(), environment);
+            // What cannot be read here cannot have come into a log either.
+            if (SecretLookup.of(name, Map.of(), file) instanceof SecretLookup.Found inFile) {
+                found.add(inFile.secret().reveal());
+            }
+        }
         found.removeIf(String::isBlank);
         List<String> longestFirst = new ArrayList<>(found);
         longestFirst.sort(Comparator.comparingInt(String::length).reversed());
@@ -61,17 +64,6 @@ final class Scrubber {
     private static boolean isFileOfSecret(String name) {
         return name.equals(SecretName.CLIENT_TOKEN.fileVariable())
                 || name.equals(SecretName.OBSERVER_TOKEN.fileVariable());
-    }
-
-    private static void readSecret(String path, Set<String> found) {
-        try {
-            Path file = Path.of(path);
-            if (Files.size(file) <= LONGEST_SECRET_BYTES) {
-                found.add(Files.readString(file).strip());
-            }
-        } catch (IOException | InvalidPathException unreadable) {
-            // What cannot be read here cannot have come into a log either.
-        }
     }
 
     String scrub(String text) {

@@ -13,6 +13,7 @@ import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -24,8 +25,8 @@ public final class SupportBundle {
 
     private final String version;
     private final Map<String, String> environment;
-    private final Path settings;
-    private final Path logs;
+    private final Optional<Path> settings;
+    private final Optional<Path> logs;
     private final InstantSource wall;
 
     /**
@@ -36,7 +37,11 @@ public final class SupportBundle {
      * @param logs a folder, may be missing
      */
     public SupportBundle(
-            String version, Map<String, String> environment, Path settings, Path logs, InstantSource wall) {
+            String version,
+            Map<String, String> environment,
+            Optional<Path> settings,
+            Optional<Path> logs,
+            InstantSource wall) {
         this.version = version;
         this.environment = environment;
         this.settings = settings;
@@ -50,7 +55,7 @@ public final class SupportBundle {
         return new SupportBundle(
                 packaged == null ? "development" : packaged,
                 System.getenv(),
-                SettingsFile.standardPath(),
+                SettingsFile.standard().map(SettingsFile::path),
                 LogFile.folder(),
                 InstantSource.system());
     }
@@ -68,8 +73,8 @@ public final class SupportBundle {
         texts.put("jvm.txt", Facts.jvm());
         texts.put("libraries.txt", Facts.libraries());
         texts.put("environment.txt", Facts.environment(environment));
-        if (Files.isRegularFile(settings)) {
-            texts.put("settings.json", tail(settings));
+        if (settings.isPresent() && Files.isRegularFile(settings.get())) {
+            texts.put("settings.json", tail(settings.get()));
         }
         for (Path log : logFiles()) {
             texts.put("logs/" + log.getFileName(), tail(log));
@@ -79,10 +84,10 @@ public final class SupportBundle {
     }
 
     private List<Path> logFiles() throws IOException {
-        if (!Files.isDirectory(logs)) {
+        if (logs.isEmpty() || !Files.isDirectory(logs.get())) {
             return List.of();
         }
-        try (Stream<Path> files = Files.list(logs)) {
+        try (Stream<Path> files = Files.list(logs.get())) {
             return files.filter(Files::isRegularFile).sorted().limit(MOST_LOGS).toList();
         }
     }

@@ -66,7 +66,7 @@ class AuditedCommandsTest {
     }
 
     private List<AuditLine> written() throws IOException {
-        AuditFile file = new AuditFile(new SettingsFile(SettingsFile.standardPath()).auditPath());
+        AuditFile file = new AuditFile(SettingsFile.standard().orElseThrow().auditPath());
         return file.read().lines().stream()
                 .filter(line -> line.key().equals(key))
                 .toList();

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class MarkedServersTest {
     private final TicketingServer server =
             ((StartOutcome.Started) TicketingServer.start(ServerConfig.sandbox())).server();
-    private final SettingsFile settings = new SettingsFile(SettingsFile.standardPath());
+    private final SettingsFile settings = SettingsFile.standard().orElseThrow();
     private final StringWriter said = new StringWriter();
     private final InputStream keyboard = System.in;
 

@@ -34,7 +34,7 @@ class TlsCommandsTest {
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
 
-    private final SettingsFile settings = new SettingsFile(SettingsFile.standardPath());
+    private final SettingsFile settings = SettingsFile.standard().orElseThrow();
 
     @TempDir
     private Path folder;

@@ -5,13 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,17 +57,5 @@ class LogFileTest {
         LogFile.open(file.resolve("below"), Level.INFO);
         LOG.info("nowhere");
         assertThat(file).isRegularFile();
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "Linux, /h/.local/state/ticketing",
-        "Mac OS X, /h/Library/Logs/ticketing",
-        "Windows 11, /h/AppData/Local/ticketing"
-    })
-    void eachSystemHasItsPlace(String system, String place) {
-        assertThat(StateFolder.of(system, Path.of("/h"), Map.of())).isEqualTo(Path.of(place));
-        assertThat(StateFolder.of("Linux", Path.of("/h"), Map.of("XDG_STATE_HOME", "/s")))
-                .isEqualTo(Path.of("/s/ticketing"));
     }
 }

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Test;
@@ -31,8 +32,8 @@ class SupportBundleTest {
         SupportBundle bundle = new SupportBundle(
                 "1.2.3",
                 environment,
-                folder.resolve("console.json"),
-                folder.resolve("log"),
+                Optional.of(folder.resolve("console.json")),
+                Optional.of(folder.resolve("log")),
                 () -> Instant.parse("2026-12-09T10:00:00Z"));
         Path file = folder.resolve("out.zip");
         bundle.writeTo(file);

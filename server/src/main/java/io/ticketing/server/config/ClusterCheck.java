@@ -73,7 +73,12 @@ final class ClusterCheck {
     private Optional<Path> dataDirectory(Membership membership) {
         HostPort self = membership.first().get(membership.slot());
         if (statements.dataDirectory().isEmpty()) {
-            return Optional.of(StateDirectory.of(self, environment));
+            Optional<Path> usual = StateDirectory.of(self, environment);
+            if (usual.isEmpty()) {
+                problems.add(new ConfigProblem(
+                        "--data-dir", "This user has no home folder to keep the node's data in; name a directory."));
+            }
+            return usual;
         }
         Stated stated = statements.dataDirectory().get();
         try {

@@ -6,7 +6,7 @@ import io.ticketing.app.ui.kit.Formats;
 import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.ui.kit.ListWords;
 import io.ticketing.app.ui.kit.Texts;
-import java.nio.file.Path;
+import io.ticketing.file.UserFolders;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
@@ -109,7 +109,7 @@ public final class RecordingsView extends VBox {
     }
 
     private void suggest() {
-        newFile.set(Path.of(System.getProperty("user.home", "."), NAME.format(LocalDateTime.now())));
+        newFile.set(UserFolders.ofThisProcess().forSaving().resolve(NAME.format(LocalDateTime.now())));
     }
 
     private void recordOrStop() {

@@ -5,7 +5,7 @@ import io.ticketing.app.settings.Settings.Language;
 import io.ticketing.app.settings.SettingsKeeper;
 import io.ticketing.app.ui.export.ExportDialog;
 import io.ticketing.app.ui.preferences.PreferencesDialog;
-import java.nio.file.Path;
+import io.ticketing.file.UserFolders;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -42,7 +42,7 @@ record WindowDialogs(
         ExportDialog.show(
                 owner.get(),
                 views.exports(shownNanos),
-                Path.of(System.getProperty("user.home")),
+                UserFolders.ofThisProcess().forSaving(),
                 task -> Thread.ofVirtual().name("console-export").start(task),
                 fx);
     }

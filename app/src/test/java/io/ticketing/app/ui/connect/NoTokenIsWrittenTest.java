@@ -170,7 +170,13 @@ class NoTokenIsWrittenTest {
                         intents.toString(),
                         model.standingProperty().toString()));
         Path bundle = folder.resolve("bundle.zip");
-        new SupportBundle("1", Map.of(), folder.resolve("console.json"), logs, InstantSource.system()).writeTo(bundle);
+        new SupportBundle(
+                        "1",
+                        Map.of(),
+                        Optional.of(folder.resolve("console.json")),
+                        Optional.of(logs),
+                        InstantSource.system())
+                .writeTo(bundle);
         unpack(bundle, Files.createDirectories(folder.resolve("bundle")));
     }
 

@@ -1,0 +1,112 @@
+package io.ticketing.file;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * Reads text as editors and shells save it: UTF-8, UTF-16 or UTF-32, with or without a byte order mark, with the line ends of any
+ * system. The text has no mark, and {@code \n} for each line end. Other encodings are refused: a wrong guess would make another
+ * key or token. On any thread.
+ */
+public final class TextFile {
+    private static final int KIBIBYTE = 1_024;
+
+    /** At the beginning of any line, since files get joined. */
+    private static final Pattern BYTE_ORDER_MARKS = Pattern.compile("(?md)^\\x{FEFF}+");
+
+    /** What "copy" of Windows puts behind files that it joins. */
+    private static final String END_OF_FILE = "\032";
+
+    /** UTF-32 first: its first bytes would pass for UTF-16. */
+    private static final List<Charset> WIDE = List.of(
+            StandardCharsets.UTF_32LE, StandardCharsets.UTF_32BE, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE);
+
+    private TextFile() {}
+
+    /**
+     * The text of a file, a pipe or a device.
+     *
+     * @param maxBytes below {@link Integer#MAX_VALUE}; a longer file is refused without being read to its end
+     * @throws UnreadableText if it is missing, forbidden, too long or no text
+     */
+    public static String read(Path file, int maxBytes) throws UnreadableText {
+        return decode(bytes(file, maxBytes));
+    }
+
+    /**
+     * The bytes that {@link #read} would decode.
+     *
+     * @throws UnreadableText if the file is missing, forbidden or too long
+     */
+    public static byte[] bytes(Path file, int maxBytes) throws UnreadableText {
+        byte[] bytes = firstBytes(file, maxBytes + 1);
+        if (bytes.length > maxBytes) {
+            throw new UnreadableText("has more than " + size(maxBytes) + "; check that it is the right file.");
+        }
+        return bytes;
+    }
+
+    private static byte[] firstBytes(Path file, int count) throws UnreadableText {
+        if (Files.isDirectory(file)) {
+            throw new UnreadableText("cannot be read, since it is a folder; name a file.");
+        }
+        try (InputStream in = Files.newInputStream(file)) {
+            return in.readNBytes(count);
+        } catch (NoSuchFileException _) {
+            throw new UnreadableText("does not exist; check the path.");
+        } catch (AccessDeniedException _) {
+            throw new UnreadableText("may not be read by this user; change its owner or its permissions.");
+        } catch (IOException failure) {
+            throw new UnreadableText("cannot be read (" + failure.getMessage() + "); check the path and the disk.");
+        }
+    }
+
+    private static String size(int bytes) {
+        if (bytes % (KIBIBYTE * KIBIBYTE) == 0) {
+            return bytes / (KIBIBYTE * KIBIBYTE) + " MiB";
+        }
+        return bytes % KIBIBYTE == 0 ? bytes / KIBIBYTE + " KiB" : bytes + " bytes";
+    }
+
+    /**
+     * The text of a file's bytes.
+     *
+     * @throws UnreadableText with the line, if they are no text
+     */
+    public static String decode(byte[] bytes) throws UnreadableText {
+        Charset charset =
+                WIDE.stream().filter(wide -> beginsAs(wide, bytes)).findFirst().orElse(StandardCharsets.UTF_8);
+        CharBuffer decoded = CharBuffer.allocate(bytes.length);
+        boolean isBroken = charset.newDecoder()
+                .decode(ByteBuffer.wrap(bytes), decoded, true)
+                .isError();
+        String text = decoded.flip().toString().replace("\r\n", "\n").replace('\r', '\n');
+        if (isBroken) {
+            long line = 1 + text.chars().filter(character -> character == '\n').count();
+            throw new UnreadableText("is not UTF-8 text in line " + line + "; save it as UTF-8.");
+        }
+        String content = text.endsWith(END_OF_FILE) ? text.substring(0, text.length() - 1) : text;
+        return BYTE_ORDER_MARKS.matcher(content).replaceAll("");
+    }
+
+    /** With a mark or an ASCII character; either has bytes in a wide encoding that no UTF-8 text begins with. */
+    private static boolean beginsAs(Charset wide, byte[] bytes) {
+        byte[] mark = "\uFEFF".getBytes(wide);
+        if (bytes.length < mark.length) {
+            return false;
+        }
+        byte[] first = Arrays.copyOf(bytes, mark.length);
+        return Arrays.equals(first, mark) || new String(first, wide).matches("[\\s!-~]");
+    }
+}

@@ -1,0 +1,32 @@
+package io.ticketing.file;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class TextFileTest {
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
+    void unicodeIsReadWithAndWithoutAByteOrderMark(Charset charset) throws IOException {
+        assertThat(TextFile.decode("Größe 열쇠\n".getBytes(charset))).isEqualTo("Größe 열쇠\n");
+        assertThat(TextFile.decode("\uFEFF열쇠\n".getBytes(charset))).isEqualTo("열쇠\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a\r\nb\r\n", "a\rb\r", "\uFEFFa\r\n\uFEFFb\n\032"})
+    void linesOfEverySystemAndOfJoinedFilesAreTheSame(String saved) throws IOException {
+        assertThat(TextFile.decode(saved.getBytes(StandardCharsets.UTF_8))).isEqualTo("a\nb\n");
+    }
+
+    @Test
+    void anotherEncodingIsRefusedWithItsLine() {
+        assertThatThrownBy(() -> TextFile.decode("a\r\nGröße".getBytes(StandardCharsets.ISO_8859_1)))
+                .hasMessage("The file is not UTF-8 text in line 2; save it as UTF-8.");
+    }
+}
