@@ -1,15 +1,10 @@
 package io.ticketing.tls;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
-import java.util.Collection;
+import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.net.ssl.TrustManagerFactory;
@@ -27,7 +22,7 @@ public final class Authorities {
      * @throws IOException with a sentence for people
      */
     public static X509ExtendedTrustManager in(Path file) throws IOException {
-        return trusting(storeOf(read(file)));
+        return trusting(storeOf(PemFile.read(file).certificates()));
     }
 
     /** Those that this Java trusts. */
@@ -35,29 +30,7 @@ public final class Authorities {
         return trusting(null);
     }
 
-    private static List<Certificate> read(Path file) throws IOException {
-        try (InputStream in = Files.newInputStream(file)) {
-            Collection<? extends Certificate> found =
-                    CertificateFactory.getInstance("X.509").generateCertificates(in);
-            if (!found.isEmpty()) {
-                return List.copyOf(found);
-            }
-        } catch (CertificateException noPem) {
-            throw noCertificates(file);
-        } catch (IOException unreadable) {
-            throw new IOException(
-                    "The CA file " + file + " cannot be read ("
-                            + unreadable.getClass().getSimpleName() + "); check its path and permissions.",
-                    unreadable);
-        }
-        throw noCertificates(file);
-    }
-
-    private static IOException noCertificates(Path file) {
-        return new IOException("The CA file " + file + " holds no certificates in PEM form; name one that does.");
-    }
-
-    private static KeyStore storeOf(List<Certificate> authorities) throws IOException {
+    private static KeyStore storeOf(List<X509Certificate> authorities) throws IOException {
         try {
             KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
             store.load(null, null);

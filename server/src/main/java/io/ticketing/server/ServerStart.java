@@ -7,6 +7,7 @@ import io.ticketing.protocol.HostPort;
 import io.ticketing.server.config.Listener;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.config.ServerConfig;
+import io.ticketing.server.expiry.ExpiryWatch;
 import io.ticketing.server.frontend.FrontEnd;
 import io.ticketing.server.frontend.FrontEndContext;
 import io.ticketing.server.loop.Clocks;
@@ -38,7 +39,7 @@ final class ServerStart {
     private final FrontEndContext frontEnds;
     private final String serverId;
 
-    ServerStart(ServerConfig config, Optional<ServerTls> tls, Clocks clocks, SecureRandom random) {
+    ServerStart(ServerConfig config, Optional<ServerTls> tls, ExpiryWatch expiry, Clocks clocks, SecureRandom random) {
         this.config = config;
         this.tls = tls;
         this.serverId = Long.toUnsignedString(random.nextLong(), 36);
@@ -48,7 +49,7 @@ final class ServerStart {
         this.ports = new ClientPorts(transport, threads);
         this.observerPort = new ObserverPort(
                 transport, mode.loop(), clocks, figures, rows, mode.facts(), config.observerToken(), tls);
-        this.metricsPort = config.metrics().map(_ -> metricsPort(transport, clocks));
+        this.metricsPort = config.metrics().map(_ -> metricsPort(transport, expiry, clocks));
         this.frontEnds = new FrontEndContext(
                 mode.loop(),
                 config.limits(),
@@ -65,7 +66,7 @@ final class ServerStart {
                 .orElseGet(() -> new SingleMode(config.limits(), thread, clocks));
     }
 
-    private MetricsPort metricsPort(Transport transport, Clocks clocks) {
+    private MetricsPort metricsPort(Transport transport, ExpiryWatch expiry, Clocks clocks) {
         return new MetricsPort(
                 transport,
                 mode.loop(),
@@ -75,6 +76,7 @@ final class ServerStart {
                 mode.facts(),
                 observerPort::observerCount,
                 mode::log,
+                expiry,
                 ServerVersion.text());
     }
 

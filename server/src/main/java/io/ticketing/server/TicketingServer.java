@@ -4,6 +4,8 @@ import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.server.config.Listener;
 import io.ticketing.server.config.ServerConfig;
+import io.ticketing.server.expiry.CertificateDates;
+import io.ticketing.server.expiry.ExpiryWatch;
 import io.ticketing.server.loop.Clocks;
 import io.ticketing.server.loop.FrontEndFigures;
 import io.ticketing.server.loop.LockService;
@@ -59,15 +61,18 @@ public final class TicketingServer implements AutoCloseable {
      * @param random the nonces of handshakes
      */
     public static StartOutcome start(ServerConfig config, Clocks clocks, SecureRandom random) {
-        Optional<ServerTls> tls = Optional.empty();
-        if (config.tls().isPresent()) {
-            try {
-                tls = Optional.of(ServerTls.open(config.tls().get()));
-            } catch (IOException unusable) {
-                return new StartOutcome.Failed(String.valueOf(unusable.getMessage()));
-            }
+        try {
+            List<CertificateDates> authorities = CertificateDates.ofAuthorities(config);
+            Optional<ServerTls> tls = config.tls().isPresent()
+                    ? Optional.of(ServerTls.open(config.tls().get()))
+                    : Optional.empty();
+            ExpiryWatch expiry =
+                    new ExpiryWatch(() -> tls.map(ServerTls::chain).orElse(List.of()), authorities, clocks);
+            tls.ifPresent(open -> open.watch(expiry::logDue));
+            return new ServerStart(config, tls, expiry, clocks, random).run();
+        } catch (IOException unusable) {
+            return new StartOutcome.Failed(String.valueOf(unusable.getMessage()));
         }
-        return new ServerStart(config, tls, clocks, random).run();
     }
 
     /** The listeners in the configuration's order, with the ports that were taken where 0 was asked for. */

@@ -45,7 +45,8 @@ class ArchitectureTest {
             .that()
             .doNotBelongToAnyOf(Clocks.class)
             .and()
-            .resideOutsideOfPackages("..server.observer..", "..server.metrics..", "..server.check..")
+            .resideOutsideOfPackages(
+                    "..server.observer..", "..server.metrics..", "..server.check..", "..server.expiry..")
             .should()
             .accessTargetWhere(TimeOfDay.IS_READ)
             .orShould()

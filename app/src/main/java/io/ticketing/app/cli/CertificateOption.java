@@ -28,7 +28,8 @@ final class CertificateOption {
             names = TlsFlags.KEY,
             paramLabel = "FILE",
             scope = CommandLine.ScopeType.INHERIT,
-            description = "The certificate's private key, in PEM form (default: TICKETING_TLS_KEY).")
+            description =
+                    "The certificate's private key, in PEM form (default: TICKETING_TLS_KEY, or the certificate's file).")
     private @Nullable String key;
 
     @Option(

@@ -98,7 +98,9 @@ class ServeCheckTest {
         assertThat(check(certificate(Instant.now().minus(1, ChronoUnit.DAYS)))).isEqualTo(ExitCode.USAGE.number());
         assertThat(lines("WRONG")).singleElement().asString().contains("CN=server has expired on ");
         assertThat(check(certificate(Instant.now().plus(5, ChronoUnit.DAYS)))).isZero();
-        assertThat(lines("warn")).singleElement().asString().contains("CN=server ends on ");
+        assertThat(lines("warn"))
+                .filteredOn(line -> line.contains("CN=server ends on "))
+                .hasSize(1);
     }
 
     private String[] node(Path data) throws Exception {

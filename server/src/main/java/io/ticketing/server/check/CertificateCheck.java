@@ -1,49 +1,47 @@
 package io.ticketing.server.check;
 
-import io.ticketing.server.config.TlsFiles;
+import io.ticketing.server.config.ServerConfig;
+import io.ticketing.server.expiry.CertificateDates;
 import io.ticketing.server.net.CertificatePair;
 import java.io.IOException;
-import java.security.cert.X509Certificate;
-import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
 
-/** The dates of a server's own certificate. */
+/** A server's certificate, its chain and the nodes' authorities: their dates, and whether all clients take them. */
 final class CertificateCheck {
     private static final String WHAT = "certificate";
-    private static final Duration SOON = Duration.ofDays(14);
 
-    private final TlsFiles files;
+    private final ServerConfig config;
     private final InstantSource wall;
 
-    CertificateCheck(TlsFiles files, InstantSource wall) {
-        this.files = files;
+    CertificateCheck(ServerConfig config, InstantSource wall) {
+        this.config = config;
         this.wall = wall;
     }
 
-    Checked check() {
-        try {
-            return judge(CertificatePair.read(files).chain().getFirst());
-        } catch (IOException unusable) {
-            return Checked.wrong(WHAT, String.valueOf(unusable.getMessage()));
+    /** Nothing without TLS. */
+    List<Checked> check() {
+        if (config.tls().isEmpty()) {
+            return List.of();
         }
+        List<Checked> all = new ArrayList<>();
+        try {
+            CertificatePair pair = CertificatePair.read(config.tls().get());
+            CertificateDates.ofChain(pair.chain()).forEach(dates -> all.add(judge(WHAT, dates)));
+            pair.incompatibility().ifPresent(sentence -> all.add(Checked.warning(WHAT, sentence)));
+            CertificateDates.ofAuthorities(config).forEach(dates -> all.add(judge("authority", dates)));
+        } catch (IOException unusable) {
+            all.add(Checked.wrong(WHAT, String.valueOf(unusable.getMessage())));
+        }
+        return all;
     }
 
-    private Checked judge(X509Certificate own) {
-        Instant now = wall.instant();
-        Instant end = own.getNotAfter().toInstant();
-        String name = own.getSubjectX500Principal().getName();
-        if (end.isBefore(now)) {
-            return Checked.wrong(WHAT, name + " has expired on " + end + "; clients refuse it. Have it renewed.");
-        }
-        if (own.getNotBefore().toInstant().isAfter(now)) {
-            return Checked.wrong(
-                    WHAT,
-                    name + " is valid from " + own.getNotBefore().toInstant()
-                            + " on only; clients refuse it. Check this machine's clock, or wait.");
-        }
-        return end.isBefore(now.plus(SOON))
-                ? Checked.warning(WHAT, name + " ends on " + end + "; have it renewed.")
-                : Checked.fine(WHAT, name + ", valid until " + end);
+    private Checked judge(String what, CertificateDates dates) {
+        return dates.noticeAt(wall.instant())
+                .map(notice -> notice.stopsConnections()
+                        ? Checked.wrong(what, notice.sentence())
+                        : Checked.warning(what, notice.sentence()))
+                .orElseGet(() -> Checked.fine(what, dates.subject() + ", valid until " + dates.end()));
     }
 }

@@ -19,7 +19,7 @@ public final class StartCheck {
     /** Each thing in the order in which a start needs it. Waits for other nodes some seconds. */
     public List<Checked> check() {
         List<Checked> all = new ArrayList<>(tokens());
-        config.tls().ifPresent(files -> all.add(new CertificateCheck(files, wall).check()));
+        all.addAll(new CertificateCheck(config, wall).check());
         all.addAll(new PortsCheck(config).check());
         config.cluster().ifPresent(cluster -> all.addAll(new NodeCheck(cluster).check()));
         return all;

@@ -1,6 +1,7 @@
 package io.ticketing.server.config;
 
 import io.ticketing.server.net.CertificatePair;
+import io.ticketing.tls.PemFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -10,6 +11,10 @@ import java.util.Optional;
 
 /** Checks that a certificate is there, whole, and has its key. */
 final class TlsCheck {
+    private static final String NEEDS_BOTH =
+            "TLS needs a certificate and its key; name the files of both, with " + TlsFlags.CERTIFICATE + " and "
+                    + TlsFlags.KEY + ", or one that holds both with " + TlsFlags.CERTIFICATE + ".";
+
     private final TlsStatements statements;
     private final List<ConfigProblem> problems;
 
@@ -23,14 +28,12 @@ final class TlsCheck {
         if (statements.isSilent()) {
             return Optional.empty();
         }
-        if (statements.certificate().isEmpty() || statements.key().isEmpty()) {
-            Stated one = statements.certificate().or(statements::key).orElseThrow();
-            problems.add(one.problem("TLS needs a certificate and its key; name the files of both, with "
-                    + TlsFlags.CERTIFICATE + " and " + TlsFlags.KEY + "."));
+        if (statements.certificate().isEmpty()) {
+            problems.add(statements.key().orElseThrow().problem(NEEDS_BOTH));
             return Optional.empty();
         }
         Stated certificate = statements.certificate().get();
-        Stated key = statements.key().get();
+        Stated key = statements.key().orElse(certificate);
         return files(certificate, key).filter(files -> isReadable(files.key(), key) && isUsable(files, certificate));
     }
 
@@ -53,6 +56,10 @@ final class TlsCheck {
 
     private boolean isUsable(TlsFiles files, Stated stated) {
         try {
+            if (statements.key().isEmpty() && !PemFile.read(files.key()).hasPrivateKey()) {
+                problems.add(stated.problem(NEEDS_BOTH));
+                return false;
+            }
             var _ = CertificatePair.read(files);
             return true;
         } catch (IOException unusable) {

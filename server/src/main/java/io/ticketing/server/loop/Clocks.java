@@ -7,7 +7,7 @@ import java.util.function.LongSupplier;
  * The clocks of a server, passed in so that tests can be their own.
  *
  * @param nanoTime monotonic, from 0 upward; every deadline is one of its instants
- * @param wall for labels only, never compared
+ * @param wall for labels and the dates of certificates; no lock depends on it
  */
 public record Clocks(LongSupplier nanoTime, InstantSource wall) {
     /** The machine's clocks; the monotonic one starts at 0 now. */

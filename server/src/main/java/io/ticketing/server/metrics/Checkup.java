@@ -2,6 +2,7 @@ package io.ticketing.server.metrics;
 
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Role;
+import io.ticketing.server.expiry.CertificateNotice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +38,14 @@ final class Checkup {
                 sample -> judge(sample.place(), before.map(Sample::place), reasons),
                 () -> reasons.add("The lock loop has not been read yet."));
         return new Health(reasons);
+    }
+
+    /** A server that nobody can connect to is not ready; all else about certificates is a warning. */
+    static Health certificates(List<CertificateNotice> notices) {
+        List<String> reasons = new ArrayList<>();
+        List<String> warnings = new ArrayList<>();
+        notices.forEach(notice -> (notice.stopsConnections() ? reasons : warnings).add(notice.sentence()));
+        return new Health(reasons, warnings);
     }
 
     private static void judge(NodeFigures now, Optional<NodeFigures> before, List<String> reasons) {

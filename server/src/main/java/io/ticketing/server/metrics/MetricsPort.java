@@ -11,6 +11,7 @@ import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import io.ticketing.protocol.HostPort;
+import io.ticketing.server.expiry.ExpiryWatch;
 import io.ticketing.server.loop.Clocks;
 import io.ticketing.server.loop.FrontEndFigures;
 import io.ticketing.server.loop.LockService;
@@ -63,12 +64,13 @@ public final class MetricsPort implements AutoCloseable {
             NodeFacts node,
             IntSupplier observers,
             Supplier<Optional<LogFacts>> log,
+            ExpiryWatch expiry,
             String version) {
         this.transport = transport;
         this.threads = transport.threads("ticketing-metrics", 1);
         this.thread = threads.next();
         this.sampler = new Sampler(loop, frontEnds, rows, node);
-        this.vitals = new Vitals(sampler, observers, log, clocks, version);
+        this.vitals = new Vitals(sampler, observers, log, expiry, clocks, version);
         this.pages = new Pages(vitals, clocks.nanoTime());
     }
 

@@ -75,17 +75,18 @@ final class Pages {
 
     private static Page health(Health health) {
         String body = "{\"status\":\"" + (health.isWell() ? "up" : "down") + "\",\"reasons\":" + json(health.reasons())
-                + "}\n";
+                + ",\"warnings\":" + json(health.warnings()) + "}\n";
         return new Page(
                 health.isWell() ? HttpResponseStatus.OK : HttpResponseStatus.SERVICE_UNAVAILABLE,
                 JSON,
                 body.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Of sentences of our own, which have no quotes in them. */
     private static String json(List<String> sentences) {
-        return sentences.stream()
-                .collect(Collectors.joining("\",\"", "[\"", "\"]"))
-                .replace("[\"\"]", "[]");
+        return sentences.stream().map(Pages::quoted).collect(Collectors.joining(",", "[", "]"));
+    }
+
+    private static String quoted(String sentence) {
+        return '"' + sentence.replace("\\", "\\\\").replace("\"", "\\\"").replaceAll("\\p{Cntrl}", " ") + '"';
     }
 }

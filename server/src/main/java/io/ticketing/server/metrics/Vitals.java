@@ -12,9 +12,11 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import io.ticketing.server.expiry.ExpiryWatch;
 import io.ticketing.server.loop.Clocks;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -24,16 +26,24 @@ final class Vitals {
     private final Sampler sampler;
     private final IntSupplier observers;
     private final Supplier<Optional<LogFacts>> log;
+    private final ExpiryWatch expiry;
     private final Clocks clocks;
     private final String version;
     private final long startedNanos;
     private final PrometheusRegistry jvm = new PrometheusRegistry();
     private volatile Phase phase = Phase.STARTING;
 
-    Vitals(Sampler sampler, IntSupplier observers, Supplier<Optional<LogFacts>> log, Clocks clocks, String version) {
+    Vitals(
+            Sampler sampler,
+            IntSupplier observers,
+            Supplier<Optional<LogFacts>> log,
+            ExpiryWatch expiry,
+            Clocks clocks,
+            String version) {
         this.sampler = sampler;
         this.observers = observers;
         this.log = log;
+        this.expiry = expiry;
         this.clocks = clocks;
         this.version = version;
         this.startedNanos = clocks.nanoTime().getAsLong();
@@ -53,12 +63,17 @@ final class Vitals {
     }
 
     Health ready() {
-        return Checkup.ready(phase, live(), sampler.before(), sampler.newest());
+        return Checkup.ready(phase, live(), sampler.before(), sampler.newest())
+                .and(Checkup.certificates(expiry.notices()));
     }
 
     MetricSnapshots metrics() {
-        List<MetricSnapshot> all = Stream.concat(
-                        Stream.concat(own(), sampler.newest().stream().flatMap(this::sampled)), jvm.scrape().stream())
+        List<MetricSnapshot> all = Stream.of(
+                        own(),
+                        CertificateMetrics.of(expiry.dates()),
+                        sampler.newest().stream().flatMap(this::sampled),
+                        jvm.scrape().stream())
+                .flatMap(Function.identity())
                 .toList();
         return new MetricSnapshots(all);
     }
@@ -68,6 +83,10 @@ final class Vitals {
                 info("ticketing_build", "The server's version.", Labels.of("version", version)),
                 gauge("ticketing_live", "1 while the server lives.", live().isWell() ? 1 : 0),
                 gauge("ticketing_ready", "1 while the server is ready.", ready().isWell() ? 1 : 0),
+                gauge(
+                        "ticketing_warnings",
+                        "How many warnings /health/ready lists.",
+                        ready().warnings().size()),
                 gauge("ticketing_observers", "Observers that look at this server.", observers.getAsInt()),
                 gauge(
                         "ticketing_sample_age_seconds",

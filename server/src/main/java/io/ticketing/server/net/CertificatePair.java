@@ -1,103 +1,111 @@
 package io.ticketing.server.net;
 
+import io.ticketing.protocol.KeyText;
 import io.ticketing.server.config.TlsFiles;
-import java.io.ByteArrayInputStream;
+import io.ticketing.tls.PemFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
 import java.security.Signature;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
-import java.util.Base64;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Optional;
+import javax.security.auth.x500.X500Principal;
 
 /**
  * A certificate chain and the key that goes with it.
  *
- * @param chain the server's own certificate first; at least one
+ * @param chain the server's own certificate first, each followed by its issuer; at least one
  */
 public record CertificatePair(List<X509Certificate> chain, PrivateKey key) {
-    private static final Pattern PKCS8 =
-            Pattern.compile("-----BEGIN PRIVATE KEY-----([A-Za-z0-9+/=\\s]+)-----END PRIVATE KEY-----");
+    private static final String SUBJECT_ALT_NAME = "2.5.29.17";
     private static final byte[] PROBE = "a key that goes with its certificate".getBytes(StandardCharsets.UTF_8);
 
     /**
-     * Reads both, and sees that they go together.
+     * Reads both, which may be one file. The own certificate is the one that goes with the key, wherever it stands.
      *
      * @throws IOException with a sentence for people
      */
     public static CertificatePair read(TlsFiles files) throws IOException {
-        List<X509Certificate> chain = chain(files.certificate());
-        PrivateKey key = key(files.key(), chain.getFirst().getPublicKey().getAlgorithm());
-        if (!belongTogether(chain.getFirst(), key)) {
-            throw new IOException("The key in " + files.key() + " is not that of the certificate in "
-                    + files.certificate() + "; name the two files that were made together.");
-        }
-        return new CertificatePair(chain, key);
-    }
-
-    private static List<X509Certificate> chain(Path file) throws IOException {
-        try {
-            List<X509Certificate> chain = CertificateFactory.getInstance("X.509")
-                    .generateCertificates(new ByteArrayInputStream(Files.readAllBytes(file)))
-                    .stream()
-                    .map(X509Certificate.class::cast)
-                    .toList();
-            if (!chain.isEmpty()) {
-                return chain;
+        List<X509Certificate> all = PemFile.read(files.certificate()).certificates();
+        PKCS8EncodedKeySpec encoded = keyIn(files.key());
+        for (X509Certificate own : all) {
+            Optional<PrivateKey> key = keyOf(own, encoded);
+            if (key.isPresent()) {
+                return new CertificatePair(chainOf(own, all, files.certificate()), key.get());
             }
-        } catch (CertificateException unreadable) {
-            throw notPem(file, "certificate");
-        } catch (IOException failed) {
-            throw cannotRead(file, failed);
         }
-        throw notPem(file, "certificate");
+        throw new IOException("The key in " + files.key() + " is not that of the certificate in " + files.certificate()
+                + ", or is damaged; name the two files that were made together.");
     }
 
-    private static PrivateKey key(Path file, String algorithm) throws IOException {
-        try {
-            Matcher pem = PKCS8.matcher(text(file));
-            if (!pem.find()) {
-                throw new IOException("The file " + file + " holds no private key in PEM form (BEGIN PRIVATE KEY)"
-                        + " without a password; convert it with \"openssl pkcs8 -topk8 -nocrypt\".");
-            }
-            byte[] der = Base64.getMimeDecoder().decode(pem.group(1));
-            return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(der));
-        } catch (GeneralSecurityException | IllegalArgumentException unreadable) {
-            throw new IOException(
-                    "The private key in " + file + " is none of the kind that its certificate wants, " + algorithm
-                            + ".",
-                    unreadable);
+    /** Why the published Rust clients refuse this certificate though others take it, as a sentence; empty if they have no such reason. */
+    public Optional<String> incompatibility() {
+        X509Certificate own = chain.getFirst();
+        String advice = ", so the published Rust clients refuse it. Make one as the manual's page on TLS shows.";
+        if (own.getBasicConstraints() >= 0) {
+            return Optional.of(nameOf(own) + " is an authority's certificate (CA:TRUE)" + advice);
         }
+        return own.getExtensionValue(SUBJECT_ALT_NAME) == null
+                ? Optional.of(nameOf(own) + " names no host in a subjectAltName" + advice)
+                : Optional.empty();
     }
 
-    private static String text(Path file) throws IOException {
-        try {
-            return Files.readString(file, StandardCharsets.ISO_8859_1);
-        } catch (IOException failed) {
-            throw cannotRead(file, failed);
-        }
+    /** Its subject, safe to print. */
+    public static String nameOf(X509Certificate certificate) {
+        return KeyText.escaped(certificate.getSubjectX500Principal().getName());
     }
 
-    private static boolean belongTogether(X509Certificate certificate, PrivateKey key) throws IOException {
+    private static List<X509Certificate> chainOf(X509Certificate own, List<X509Certificate> all, Path file)
+            throws IOException {
+        List<X509Certificate> chain = new ArrayList<>(List.of(own));
+        List<X509Certificate> rest = new ArrayList<>(all);
+        rest.remove(own);
+        while (!rest.isEmpty()) {
+            X500Principal wanted = chain.getLast().getIssuerX500Principal();
+            X509Certificate issuer = rest.stream()
+                    .filter(one -> one.getSubjectX500Principal().equals(wanted))
+                    .findFirst()
+                    .orElseThrow(() -> new IOException("The file " + file + " holds a certificate of "
+                            + nameOf(rest.getFirst())
+                            + " that does not continue the chain: " + nameOf(chain.getLast()) + " was issued by "
+                            + KeyText.escaped(wanted.getName()) + ". Take it out, or add the one that is missing."));
+            rest.remove(issuer);
+            chain.add(issuer);
+        }
+        return List.copyOf(chain);
+    }
+
+    private static PKCS8EncodedKeySpec keyIn(Path file) throws IOException {
+        PemFile pem = PemFile.read(file);
+        if (!pem.hasPrivateKey()) {
+            throw new IOException("The file " + file + " holds no private key in PEM form; name one that does.");
+        }
+        return pem.privateKey()
+                .orElseThrow(() -> new IOException("The key in " + file
+                        + " has a password, or another form than PKCS #8 (BEGIN PRIVATE KEY); convert it with"
+                        + " \"openssl pkcs8 -topk8 -nocrypt -in OLD -out NEW\"."));
+    }
+
+    /** The key, if it is that of the certificate. */
+    private static Optional<PrivateKey> keyOf(X509Certificate certificate, PKCS8EncodedKeySpec encoded) {
         try {
+            PrivateKey key = KeyFactory.getInstance(certificate.getPublicKey().getAlgorithm())
+                    .generatePrivate(encoded);
             Signature signature = Signature.getInstance(signatureOf(key));
             signature.initSign(key);
             signature.update(PROBE);
             byte[] signed = signature.sign();
             signature.initVerify(certificate.getPublicKey());
             signature.update(PROBE);
-            return signature.verify(signed);
-        } catch (GeneralSecurityException unusable) {
-            return false;
+            return signature.verify(signed) ? Optional.of(key) : Optional.empty();
+        } catch (GeneralSecurityException ofAnotherKind) {
+            return Optional.empty();
         }
     }
 
@@ -107,14 +115,5 @@ public record CertificatePair(List<X509Certificate> chain, PrivateKey key) {
             case "EC" -> "SHA256withECDSA";
             default -> key.getAlgorithm();
         };
-    }
-
-    private static IOException notPem(Path file, String what) {
-        return new IOException("The file " + file + " holds no " + what + " in PEM form; name one that does.");
-    }
-
-    private static IOException cannotRead(Path file, IOException failed) {
-        return new IOException(
-                "The file " + file + " cannot be read (" + failed + "); check its path and permissions.");
     }
 }

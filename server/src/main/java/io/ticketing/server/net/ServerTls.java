@@ -19,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The TLS of a server's ports. Takes up a renewed certificate by itself within seconds: connections that are made from then on
+ * The TLS of a server's ports. Once it watches, it takes up a renewed certificate within seconds: connections that are made from then on
  * have it. A renewal that cannot be used is told once, and the certificate of before stays. Thread-safe.
  */
 public final class ServerTls implements AutoCloseable {
@@ -36,12 +36,14 @@ public final class ServerTls implements AutoCloseable {
             Thread.ofPlatform().daemon().name("ticketing-certificate").factory());
     private List<FileTime> seen;
     private boolean isTakenUp = true;
-    private volatile SslContext context;
+    private volatile InUse inUse;
 
-    private ServerTls(TlsFiles files, List<FileTime> seen, SslContext context) {
+    private record InUse(List<X509Certificate> chain, SslContext context) {}
+
+    private ServerTls(TlsFiles files, List<FileTime> seen, InUse inUse) {
         this.files = files;
         this.seen = seen;
-        this.context = context;
+        this.inUse = inUse;
     }
 
     /**
@@ -50,15 +52,16 @@ public final class ServerTls implements AutoCloseable {
      * @throws IOException with a sentence for people, if it cannot be used
      */
     public static ServerTls open(TlsFiles files) throws IOException {
-        ServerTls tls = of(files);
-        var _ = tls.lookout.scheduleWithFixedDelay(
-                tls::lookAgain, LOOK_EVERY_SECONDS, LOOK_EVERY_SECONDS, TimeUnit.SECONDS);
-        return tls;
+        return new ServerTls(files, times(files), load(files));
     }
 
-    /** Looks again only when it is told to. */
-    static ServerTls of(TlsFiles files) throws IOException {
-        return new ServerTls(files, times(files), contextOf(files));
+    /** From now on looks for a renewal once a second, on a thread of its own, and runs the task there after each look. */
+    public void watch(Runnable afterLook) {
+        Runnable look = () -> {
+            lookAgain();
+            afterLook.run();
+        };
+        var _ = lookout.scheduleWithFixedDelay(look, 0, LOOK_EVERY_SECONDS, TimeUnit.SECONDS);
     }
 
     private static List<FileTime> times(TlsFiles files) {
@@ -73,11 +76,13 @@ public final class ServerTls implements AutoCloseable {
         }
     }
 
-    private static SslContext contextOf(TlsFiles files) throws IOException {
+    private static InUse load(TlsFiles files) throws IOException {
         CertificatePair pair = CertificatePair.read(files);
-        return SslContextBuilder.forServer(pair.key(), pair.chain().toArray(X509Certificate[]::new))
+        pair.incompatibility().ifPresent(LOG::warn);
+        SslContext context = SslContextBuilder.forServer(pair.key(), pair.chain())
                 .protocols(TlsSetup.VERSIONS)
                 .build();
+        return new InUse(pair.chain(), context);
     }
 
     /** Takes up a changed pair when it has rested from one look to the next: one that is being written is only half there. */
@@ -94,16 +99,21 @@ public final class ServerTls implements AutoCloseable {
 
     private void takeUp() {
         try {
-            context = contextOf(files);
+            inUse = load(files);
             LOG.info("the renewed certificate in {} is in use", files.certificate());
         } catch (IOException unusable) {
             LOG.warn("the certificate stays as it was: {}", unusable.getMessage());
         }
     }
 
+    /** What a new connection is shown, the server's own certificate first; not what the files hold, if those cannot be used. */
+    public List<X509Certificate> chain() {
+        return inUse.chain();
+    }
+
     /** Makes the channel speak TLS below all that it has. */
     public void secure(Channel channel) {
-        channel.pipeline().addFirst(context.newHandler(channel.alloc()));
+        channel.pipeline().addFirst(inUse.context().newHandler(channel.alloc()));
     }
 
     @Override

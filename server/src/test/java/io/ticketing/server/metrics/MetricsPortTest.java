@@ -131,7 +131,7 @@ class MetricsPortTest {
 
     @Test
     void healthIsJsonWithItsReasons() throws Exception {
-        assertThat(get("/health/live").body()).isEqualTo("{\"status\":\"up\",\"reasons\":[]}\n");
+        assertThat(get("/health/live").body()).isEqualTo("{\"status\":\"up\",\"reasons\":[],\"warnings\":[]}\n");
         await().atMost(Duration.ofSeconds(20)).until(() -> get("/health/ready").statusCode() == 200);
         assertThat(get("/health/ready?verbose").headers().firstValue("content-type"))
                 .contains("application/json; charset=utf-8");

@@ -30,7 +30,7 @@ class ServerTlsTest {
     void open() throws Exception {
         pki = new Pki(directory);
         files = pki.write("server", pki.issue(Pki.ofLoopback()));
-        tls = ServerTls.of(files);
+        tls = ServerTls.open(files);
         log = new LogLines();
     }
 

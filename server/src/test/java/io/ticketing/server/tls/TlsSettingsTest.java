@@ -49,6 +49,15 @@ final class TlsSettingsTest {
     }
 
     @Test
+    void aFileThatHoldsBothIsEnough() throws Exception {
+        Path both = Files.writeString(
+                directory.resolve("both.pem"), Files.readString(files.key()) + Files.readString(files.certificate()));
+        TlsFlags one = new TlsFlags(Optional.of(both.toString()), Optional.empty());
+        assertThat(tlsOf(read(Optional.empty(), Map.of(), ServerFlags.NONE.withTls(one))))
+                .contains(new TlsFiles(both, both));
+    }
+
+    @Test
     void oneWithoutTheOtherIsAProblem() {
         TlsFlags half = new TlsFlags(Optional.of(files.certificate().toString()), Optional.empty());
 
@@ -67,7 +76,7 @@ final class TlsSettingsTest {
         assertThat(problem(read(Optional.empty(), Map.of(), flags(new TlsFiles(files.certificate(), missing)))))
                 .contains("missing.pem cannot be read");
         assertThat(problem(read(Optional.empty(), Map.of(), flags(new TlsFiles(files.key(), files.key())))))
-                .contains("holds no certificate in PEM form");
+                .contains("holds no certificates in PEM form");
         assertThat(problem(read(
                         Optional.empty(), Map.of(), flags(new TlsFiles(files.certificate(), files.certificate())))))
                 .contains("holds no private key in PEM form");

@@ -1,0 +1,166 @@
+package io.ticketing.tls;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A file of certificates, keys or both, as tools and editors save it: blocks in any order with any text between them, any line ends
+ * and indentation, UTF-8 or UTF-16. Certificates may also be in binary form (DER). Immutable. Every {@link IOException} has a sentence
+ * for people, which names the file and shows nothing of a key.
+ */
+public final class PemFile {
+    /** Many times all the authorities that a system trusts. */
+    private static final int LARGEST_BYTES = 8 << 20;
+
+    private static final Pattern BEGIN = Pattern.compile("-----BEGIN ([A-Z0-9 ]{1,40})-----");
+    private static final Set<String> CERTIFICATES =
+            Set.of("CERTIFICATE", "X509 CERTIFICATE", "TRUSTED CERTIFICATE", "PKCS7");
+    private static final String KEY = "PRIVATE KEY";
+
+    private final String name;
+    private final byte[] bytes;
+    private final List<Block> blocks = new ArrayList<>();
+
+    private record Block(String label, String body, int number) {}
+
+    private PemFile(String name, byte[] bytes) throws IOException {
+        this.name = name;
+        this.bytes = bytes;
+        // PEM is ASCII, which UTF-16 of either byte order only pads with zeros.
+        String text = new String(bytes, StandardCharsets.ISO_8859_1).replace("\0", "");
+        Matcher begin = BEGIN.matcher(text);
+        int end = 0;
+        while (begin.find(end)) {
+            String label = begin.group(1);
+            end = text.indexOf("-----END " + label + "-----", begin.end());
+            if (end < 0) {
+                throw problem(" is cut off: its BEGIN " + label + " has no END line. Copy it again.");
+            }
+            blocks.add(new Block(label, text.substring(begin.end(), end), blocks.size() + 1));
+        }
+    }
+
+    /**
+     * Reads the disk.
+     *
+     * @throws IOException if it cannot be read, is over 8 MiB or is cut off
+     */
+    public static PemFile read(Path file) throws IOException {
+        String name = "The file " + file;
+        byte[] bytes;
+        try (InputStream in = Files.newInputStream(file)) {
+            bytes = in.readNBytes(LARGEST_BYTES + 1);
+        } catch (IOException failed) {
+            throw new IOException(
+                    name + " cannot be read (" + cause(file, failed) + "); check its path and permissions.", failed);
+        }
+        if (bytes.length > LARGEST_BYTES) {
+            throw new IOException(name + " is too large for certificates and keys; name a PEM file.");
+        }
+        return new PemFile(name, bytes);
+    }
+
+    private static String cause(Path file, IOException failed) {
+        return switch (failed) {
+            case NoSuchFileException _ -> "there is no such file";
+            case AccessDeniedException _ -> "this user may not read it";
+            default -> Files.isDirectory(file) ? "it is a folder" : String.valueOf(failed.getMessage());
+        };
+    }
+
+    /**
+     * Its certificates in the file's order, each once; at least one.
+     *
+     * @throws IOException if there is none, or one is damaged
+     */
+    public List<X509Certificate> certificates() throws IOException {
+        Set<X509Certificate> found = new LinkedHashSet<>(blocks.isEmpty() ? parse(bytes) : List.of());
+        for (Block block : blocks) {
+            if (CERTIFICATES.contains(block.label())) {
+                List<X509Certificate> parsed = parse(decode(block));
+                if (parsed.isEmpty()) {
+                    throw damaged(block);
+                }
+                found.addAll(parsed);
+            }
+        }
+        if (found.isEmpty()) {
+            throw problem(
+                    blocks.isEmpty()
+                            ? " holds no certificates in PEM form; name one that does. A .p12 or .pfx file is converted with"
+                                    + " \"openssl pkcs12 -nodes -in OLD -out NEW\"."
+                            : " holds no certificates in PEM form, but BEGIN "
+                                    + blocks.getFirst().label() + "; name one that does.");
+        }
+        return List.copyOf(found);
+    }
+
+    /** Empty if the bytes are no certificates. */
+    private static List<X509Certificate> parse(byte[] der) {
+        try {
+            return CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(der)).stream()
+                    .map(X509Certificate.class::cast)
+                    .toList();
+        } catch (CertificateException none) {
+            return List.of();
+        }
+    }
+
+    /** Whether it has a private key in any form, usable or not. */
+    public boolean hasPrivateKey() {
+        return blocks.stream().anyMatch(block -> block.label().endsWith(KEY));
+    }
+
+    /**
+     * Its first private key in PKCS #8 without a password; empty if it has none such.
+     *
+     * @throws IOException if that is damaged
+     */
+    public Optional<PKCS8EncodedKeySpec> privateKey() throws IOException {
+        for (Block block : blocks) {
+            if (block.label().equals(KEY)) {
+                return Optional.of(new PKCS8EncodedKeySpec(decode(block)));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private byte[] decode(Block block) throws IOException {
+        if (BEGIN.matcher(block.body()).find()) {
+            throw damaged(block);
+        }
+        try {
+            // Copied out of JSON, line ends are a backslash and a letter.
+            return Base64.getMimeDecoder()
+                    .decode(block.body().replace("\\n", "").replace("\\r", ""));
+        } catch (IllegalArgumentException noBase64) {
+            throw damaged(block);
+        }
+    }
+
+    private IOException damaged(Block block) {
+        return problem(" is damaged in block " + block.number() + " (BEGIN " + block.label() + "). Copy it again.");
+    }
+
+    private IOException problem(String words) {
+        return new IOException(name + words);
+    }
+}

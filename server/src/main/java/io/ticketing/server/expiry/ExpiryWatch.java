@@ -1,0 +1,64 @@
+package io.ticketing.server.expiry;
+
+import io.ticketing.server.loop.Clocks;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/**
+ * Watches the dates of the certificates that a running server uses. A notice is logged when it is new, which is daily and on the last day
+ * hourly, and again each day that it stands. Thread-safe; reads no files.
+ */
+public final class ExpiryWatch {
+    private static final Logger LOG = LoggerFactory.getLogger(ExpiryWatch.class);
+    private static final long REPEAT_NANOS = TimeUnit.DAYS.toNanos(1);
+
+    private final Supplier<List<X509Certificate>> chain;
+    private final List<CertificateDates> authorities;
+    private final Clocks clocks;
+    private final Map<CertificateNotice, Long> loggedAtNanos = new HashMap<>();
+
+    /**
+     * @param chain the one in use, the server's own certificate first; empty without TLS
+     * @param authorities as they were read at the start
+     */
+    public ExpiryWatch(Supplier<List<X509Certificate>> chain, List<CertificateDates> authorities, Clocks clocks) {
+        this.chain = chain;
+        this.authorities = List.copyOf(authorities);
+        this.clocks = clocks;
+    }
+
+    /** Of all that are in use now. */
+    public List<CertificateDates> dates() {
+        return Stream.concat(CertificateDates.ofChain(chain.get()).stream(), authorities.stream())
+                .toList();
+    }
+
+    /** What has to be known of them now. */
+    public List<CertificateNotice> notices() {
+        Instant now = clocks.wall().instant();
+        return dates().stream().flatMap(dates -> dates.noticeAt(now).stream()).toList();
+    }
+
+    /** Logs the notices that are due; may be called as often as wanted. */
+    public synchronized void logDue() {
+        long nowNanos = clocks.nanoTime().getAsLong();
+        List<CertificateNotice> notices = notices();
+        loggedAtNanos.keySet().retainAll(notices);
+        loggedAtNanos.values().removeIf(atNanos -> nowNanos - atNanos >= REPEAT_NANOS);
+        for (CertificateNotice notice : notices) {
+            if (loggedAtNanos.putIfAbsent(notice, nowNanos) == null) {
+                LOG.atLevel(notice.stopsConnections() ? Level.ERROR : Level.WARN)
+                        .log(notice.sentence());
+            }
+        }
+    }
+}

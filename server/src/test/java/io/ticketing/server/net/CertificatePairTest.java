@@ -1,0 +1,134 @@
+package io.ticketing.server.net;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.netty.pkitesting.CertificateBuilder;
+import io.netty.pkitesting.X509Bundle;
+import io.ticketing.server.config.TlsFiles;
+import io.ticketing.server.tls.Pki;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Certificate files as people put them together and save them. */
+class CertificatePairTest {
+    @TempDir
+    private Path directory;
+
+    private Pki pki;
+    private X509Bundle own;
+    private Map<Character, String> parts;
+
+    @BeforeEach
+    void makeAChainOfThree() throws Exception {
+        pki = new Pki(directory);
+        X509Bundle intermediate = pki.issue(Pki.forHost("intermediate").setIsCertificateAuthority(true));
+        own = Pki.ofLoopback().buildIssuedBy(intermediate);
+        parts = Map.of(
+                'k',
+                own.getPrivateKeyPEM(),
+                's',
+                own.getCertificatePEM(),
+                'i',
+                intermediate.getCertificatePEM(),
+                'r',
+                Files.readString(pki.caFile()));
+    }
+
+    /** @param order of key, server's certificate, intermediate and root, by their first letters */
+    private String text(String order) {
+        return order.chars()
+                .mapToObj(part -> parts.get((char) part))
+                .collect(Collectors.joining())
+                .replace("\r", "");
+    }
+
+    private CertificatePair read(String text, Charset charset) throws IOException {
+        Path file = Files.writeString(directory.resolve("all.pem"), text, charset);
+        return CertificatePair.read(new TlsFiles(file, file));
+    }
+
+    private void assertIsWhole(CertificatePair pair) {
+        assertThat(pair.chain())
+                .map(CertificatePair::nameOf)
+                .containsExactly("CN=loopback", "CN=intermediate", "CN=Test authority");
+        assertThat(pair.key()).isEqualTo(own.getKeyPair().getPrivate());
+    }
+
+    private void assertIsRefused(String text, String words) {
+        assertThatThrownBy(() -> read(text, UTF_8))
+                .isInstanceOf(IOException.class)
+                .hasMessageContainingAll("all.pem", words);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"sirk", "ksir", "risk", "srki", "iksr", "ssirik"})
+    void keyAndChainAreReadFromOneFileInAnyOrder(String order) throws Exception {
+        assertIsWhole(read(text(order), UTF_8));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\r\n", "\r", "", " ", "\n\n", " \n    ", "\\n", "\n> "})
+    void lineEndsAndIndentationDoNotMatter(String lineEnd) throws Exception {
+        assertIsWhole(read(text("sirk").replace("\n", lineEnd), UTF_8));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void aByteOrderMarkAndNotesDoNotMatter(String charset) throws Exception {
+        assertIsWhole(read(
+                "\uFEFF" + text("si") + "Bag Attributes: Büro\n" + text("rk") + "# end", Charset.forName(charset)));
+    }
+
+    @Test
+    void aCertificateInBinaryFormIsRead() throws Exception {
+        TlsFiles files = pki.write("binary", own);
+        Files.write(files.certificate(), own.getCertificate().getEncoded());
+        assertThat(CertificatePair.read(files).chain()).containsExactly(own.getCertificate());
+    }
+
+    @Test
+    void aGapInTheChainIsNamed() {
+        assertIsRefused(text("srk"), "does not continue the chain: CN=loopback was issued by CN=intermediate");
+    }
+
+    @Test
+    void aHalfCopiedFileIsNotTakenForAShorterChain() {
+        String half = text("ks") + text("i").substring(0, 200);
+        assertIsRefused(half, "is cut off");
+        assertIsRefused(half + text("r"), "is damaged in block 3");
+        assertIsRefused(half + "-----END CERTIFICATE-----", "is damaged in block 3");
+    }
+
+    @Test
+    void whatAFileHoldsInsteadIsNamed() {
+        assertIsRefused(text("sk").replace("CERTIFICATE", "CERTIFICATE REQUEST"), "but BEGIN CERTIFICATE REQUEST");
+        assertIsRefused(text("sk").replace("PRIVATE", "ENCRYPTED PRIVATE"), "has a password");
+        assertIsRefused(text("sk").replace("PRIVATE", "EC PRIVATE"), "openssl pkcs8");
+    }
+
+    @Test
+    void whatRustClientsRefuseIsSaid() throws Exception {
+        assertThat(incompatibilityOf(Pki.ofLoopback())).isEmpty();
+        assertThat(incompatibilityOf(Pki.ofLoopback().setIsCertificateAuthority(true)))
+                .contains("CA:TRUE");
+        assertThat(incompatibilityOf(new CertificateBuilder().subject("CN=localhost")))
+                .contains("subjectAltName");
+    }
+
+    private String incompatibilityOf(CertificateBuilder certificate) throws Exception {
+        return CertificatePair.read(pki.write("other", pki.issue(certificate)))
+                .incompatibility()
+                .orElse("");
+    }
+}
