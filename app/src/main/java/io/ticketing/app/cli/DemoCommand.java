@@ -5,7 +5,6 @@ import io.ticketing.app.demo.DemoLoad;
 import io.ticketing.app.sandbox.EmbeddedSandbox;
 import io.ticketing.app.sandbox.Sandbox;
 import io.ticketing.app.state.Target;
-import io.ticketing.observer.ObserverOptions;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine;
@@ -54,14 +53,13 @@ final class DemoCommand extends Command {
     }
 
     private ExitCode watch(Target target) throws InterruptedException {
-        boolean table = System.console() != null && System.console().isTerminal();
+        boolean table = StandardStreams.isTerminal();
         errors().line("ticketing: the demo's server is on " + target.client() + ", its observer port on "
                 + target.observer() + ".");
-        ObserverOptions options = ObserverOptions.to(target.observer(), "ticketing demo");
-        try (Look look = new Look(options, filter.subscription(!table))) {
+        try (Look look = Look.at(target, filter.subscription(!table))) {
             return table
                     ? new LiveTable(look, filter, errors()).run(endAfter.seconds())
-                    : new EventPrinter(look, filter.keyMatcher(), words(), errors()).run(endAfter.seconds());
+                    : new EventPrinter(look, filter.checkedKeys(), words(), errors()).run(endAfter.seconds());
         }
     }
 }

@@ -19,7 +19,6 @@ final class EventPrinter {
     private final Optional<CsvPrinter> table;
     private final Printer err;
     private final EventWords words = new EventWords();
-    private boolean lost;
 
     EventPrinter(Look look, Predicate<Key> passes, Printer out, Printer err) {
         this(look, passes, out, Optional.empty(), err);
@@ -36,14 +35,15 @@ final class EventPrinter {
 
     /** Until the time is over, the reader goes, or the server refuses; 0 seconds is no limit. */
     ExitCode run(long seconds) throws InterruptedException {
+        LinkNotices notices = new LinkNotices(err);
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
         while (seconds == 0 || System.nanoTime() - end < 0) {
-            Optional<ObserverSignal> signal = look.next(200);
-            if (signal.isPresent() && signal.get() instanceof ObserverSignal.Refused refused) {
-                err.line("ticketing: " + refused.sentence());
+            look.next(200).ifPresent(this::print);
+            notices.tell(look.nodes());
+            if (LinkProblem.isFinal(look.nodes())) {
+                err.line("ticketing: " + look.problem());
                 return ExitCode.NO_CONNECTION;
             }
-            signal.ifPresent(this::print);
             if (out.isClosed()) {
                 return ExitCode.OK;
             }
@@ -51,18 +51,8 @@ final class EventPrinter {
         return ExitCode.OK;
     }
 
-    private void print(ObserverSignal signal) {
-        switch (signal) {
-            case ObserverSignal.Events batch ->
-                table.ifPresentOrElse(csv -> csv.events(batch, this::passes, ""), () -> print(batch));
-            case ObserverSignal.Lost loss -> tellOnce(loss.reason());
-            case ObserverSignal.Connected connected
-            when lost -> {
-                lost = false;
-                err.line("ticketing: connected to " + connected.address() + ".");
-            }
-            default -> {}
-        }
+    private void print(Look.Told told) {
+        table.ifPresentOrElse(csv -> csv.events(told.batch(), this::passes, told.node()), () -> print(told.batch()));
     }
 
     private boolean passes(ObservedEvent event) {
@@ -74,14 +64,6 @@ final class EventPrinter {
             out.print(batch.missed() + " events not seen", "missed", batch.missed());
         }
         batch.events().stream().filter(this::passes).forEach(this::print);
-    }
-
-    /** Each attempt fails; the reader hears of the first, and of the one that does not. */
-    private void tellOnce(String reason) {
-        if (!lost) {
-            lost = true;
-            err.line("ticketing: no connection: " + reason + " Trying again until there is one.");
-        }
     }
 
     private void print(ObservedEvent event) {

@@ -1,8 +1,6 @@
 package io.ticketing.app.cli;
 
 import io.ticketing.app.state.ConsoleState;
-import io.ticketing.app.state.Link;
-import io.ticketing.app.state.NodeState;
 import io.ticketing.app.threshold.Alarm;
 import io.ticketing.app.threshold.Moment;
 import io.ticketing.app.threshold.Threshold;
@@ -17,10 +15,10 @@ final class FailIf {
     private final Watchman watchman;
     private final AlarmPrinter out;
     private final Printer err;
+    private final LinkNotices notices;
     private final boolean watchesNodes;
     private final Optional<Long> endNanos;
     private long seenNanos;
-    private boolean toldOfLoss;
     private int started;
 
     /**
@@ -38,6 +36,7 @@ final class FailIf {
         this.watchman = watchman;
         this.out = out;
         this.err = err;
+        this.notices = new LinkNotices(err);
         this.watchesNodes = thresholds.contains(new Threshold.NodeDown());
         this.endNanos = endNanos;
         this.seenNanos = now.nanos();
@@ -50,18 +49,13 @@ final class FailIf {
         news.forEach(out::print);
         started += (int) news.stream().filter(Alarm::stands).count();
         seenNanos = state.link().isLive() ? now.nanos() : seenNanos;
-        tellLink(state.link());
-        if (isRefused(state) || isUnseen(now)) {
+        notices.tell(state.nodes());
+        if (LinkProblem.isFinal(state.nodes()) || isUnseen(now)) {
             return Optional.of(unseen(state));
         }
         boolean firstIsEnough = endNanos.isEmpty() && started > 0;
         boolean timeIsOver = endNanos.filter(end -> now.nanos() - end >= 0).isPresent();
         return firstIsEnough || timeIsOver || out.isClosed() ? Optional.of(over(state)) : Optional.empty();
-    }
-
-    private static boolean isRefused(ConsoleState state) {
-        List<NodeState> nodes = state.nodes().all();
-        return !nodes.isEmpty() && nodes.stream().allMatch(NodeState::isRefused);
     }
 
     /** A server that is down is what was asked for, where nodes are watched. */
@@ -70,7 +64,8 @@ final class FailIf {
     }
 
     private ExitCode unseen(ConsoleState state) {
-        err.line("ticketing: Nothing is seen of the server: " + why(state.link())
+        err.line("ticketing: Nothing is seen of the server: "
+                + LinkProblem.of(state.nodes()).orElse("It has not told its keys yet.")
                 + " Whether a threshold was passed since is not known.");
         return ended(ExitCode.NO_CONNECTION);
     }
@@ -86,26 +81,5 @@ final class FailIf {
             err.line("ticketing: warning: " + missed + " events were not seen, and not counted.");
         }
         return started > 0 ? ExitCode.ALARM : withoutAlarm;
-    }
-
-    /** Each attempt fails; the reader hears of the first, and of the one that does not. */
-    private void tellLink(Link link) {
-        if (link instanceof Link.Lost lost && !toldOfLoss) {
-            toldOfLoss = true;
-            err.line("ticketing: no connection: " + lost.reason() + " Trying again.");
-        } else if (link.isLive() && toldOfLoss) {
-            toldOfLoss = false;
-            err.line("ticketing: connected.");
-        }
-    }
-
-    private static String why(Link link) {
-        return switch (link) {
-            case Link.Lost lost -> lost.reason();
-            case Link.Refused refused -> refused.sentence();
-            case Link.NoLeader _ -> "No node leads.";
-            case Link.Silent _ -> "It is silent.";
-            case Link.None _, Link.Connecting _, Link.Reading _, Link.Live _ -> "It has not told its keys yet.";
-        };
     }
 }

@@ -12,12 +12,9 @@ import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObservedWaiter;
 import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.protocol.Key;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.Charset;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -37,6 +34,7 @@ import picocli.CommandLine.Parameters;
 final class ForceReleaseCommand extends Command {
     private static final long PATIENCE_SECONDS = 15;
     private static final long AFTERMATH_SECONDS = 2;
+    private static final long POLL_MILLIS = 50;
 
     @Mixin
     private ServerOption server = new ServerOption();
@@ -68,10 +66,15 @@ final class ForceReleaseCommand extends Command {
         }
         // Before the question: a token that cannot be read is told before anybody says yes.
         ClientOptions client = server.clientOptions();
-        ObserverSubscription subscription = ObserverSubscription.EVERYTHING.withQueuesOf(Set.of(key));
-        try (Look look = new Look(server.observerOptions(), subscription)) {
+        ObserverSubscription subscription =
+                ObserverSubscription.EVERYTHING.withoutEvents().withQueuesOf(Set.of(key));
+        try (Look look = Look.at(server.observedTarget(), subscription)) {
             if (look.snapshot(PATIENCE_SECONDS).isEmpty()) {
                 return fail(ExitCode.NO_CONNECTION, look.problem());
+            }
+            server.checkWritable(look.clientAddresses());
+            if (look.isCopy()) {
+                errors().line("ticketing: warning: " + look.problem());
             }
             // The queue comes right behind the snapshot.
             Optional<ObservedKey> seen =
@@ -93,7 +96,7 @@ final class ForceReleaseCommand extends Command {
         if (!yes && token != holder.fencingToken()) {
             return notCurrent(look, token);
         }
-        if (!yes && !isConfirmed(seen, holder)) {
+        if (!yes && !isConfirmed(look, seen, holder)) {
             return fail(ExitCode.DECLINED, "Nothing was released.");
         }
         Audit audit = new Audit(server, errors());
@@ -101,7 +104,7 @@ final class ForceReleaseCommand extends Command {
         if (unwritten.isPresent()) {
             return fail(ExitCode.USAGE, unwritten.get() + " Nothing was released, as it could not be written down.");
         }
-        try (NettyTicketingClient client = NettyTicketingClient.open(options)) {
+        try (NettyTicketingClient client = NettyTicketingClient.open(toLeader(options, look))) {
             ReleaseOutcome outcome = client.release(new ReleaseRequest(seen.grantedKeys(), token))
                     .join();
             audit.ended(FateOf.release(outcome));
@@ -113,24 +116,33 @@ final class ForceReleaseCommand extends Command {
         }
     }
 
+    /** What was typed may be the only way there, such as a tunnel: it stays if it has the leader and differs from what nodes tell. */
+    private static ClientOptions toLeader(ClientOptions typed, Look look) {
+        boolean hasLeader = typed.addresses().size() >= look.nodes().all().size()
+                || look.nodes().leader().filter(leader -> !leader.told()).isPresent();
+        return hasLeader && !look.clientAddresses().containsAll(typed.addresses())
+                ? typed
+                : typed.withAddresses(look.clientAddresses());
+    }
+
     /** In production by the key's own name, which no habit types. */
-    private boolean isConfirmed(ObservedKey seen, ObservedHolder holder) {
-        String expected = server.isProduction() ? key.text() : "yes";
+    private boolean isConfirmed(Look look, ObservedKey seen, ObservedHolder holder) throws InterruptedException {
+        String expected = server.isProduction(look.clientAddresses()) ? key.text() : "yes";
         errors().line(String.join(
                 " ",
                 "Release " + words(seen) + " held by " + holder.address() + " (owner "
                         + Long.toUnsignedString(holder.owner()) + ") with token "
                         + Long.toUnsignedString(holder.fencingToken()) + "?",
-                nextWords(seen),
+                look.isCopy() ? "Who waits for it is not known." : nextWords(seen),
                 "The old holder may still be working.",
                 "Type " + expected + " to release:"));
-        try {
-            // Not closed: standard input is not ours.
-            BufferedReader in = new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset()));
-            return expected.equals(in.readLine());
-        } catch (IOException gone) {
-            return false;
+        CompletableFuture<String> answer =
+                CompletableFuture.supplyAsync(StandardStreams::readLine, Thread::startVirtualThread);
+        // The leader may change while somebody thinks.
+        while (!answer.isDone()) {
+            var _ = look.next(POLL_MILLIS);
         }
+        return expected.equals(answer.join());
     }
 
     /** The key, or the whole set that goes with it. */

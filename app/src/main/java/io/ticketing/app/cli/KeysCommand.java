@@ -2,6 +2,7 @@ package io.ticketing.app.cli;
 
 import io.ticketing.app.export.Instants;
 import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ObserverSubscription;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine;
@@ -36,10 +37,17 @@ final class KeysCommand extends Command {
     @Override
     ExitCode run() throws InterruptedException {
         checkOneShape(json, csv);
-        try (Look look = new Look(server.observerOptions(), filter.subscription(false))) {
+        ObserverSubscription subscription = filter.subscription(false);
+        try (Look look = Look.at(server.observedTarget(), subscription)) {
             Optional<List<ObservedKey>> keys = look.snapshot(PATIENCE_SECONDS);
             if (keys.isEmpty()) {
                 return fail(ExitCode.NO_CONNECTION, look.problem());
+            }
+            if (look.isCopy() && subscription.contendedOnly()) {
+                return fail(ExitCode.NO_CONNECTION, "Only the leader knows who waits. " + look.problem());
+            }
+            if (look.isCopy()) {
+                errors().line("ticketing: warning: " + look.problem());
             }
             print(filter.apply(keys.get()));
             return ExitCode.OK;

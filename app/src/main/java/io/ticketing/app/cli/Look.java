@@ -1,41 +1,94 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.intent.Watching;
+import io.ticketing.app.state.Action;
+import io.ticketing.app.state.Link;
+import io.ticketing.app.state.NodeState;
+import io.ticketing.app.state.Nodes;
+import io.ticketing.app.state.ReplicaState;
+import io.ticketing.app.state.Store;
+import io.ticketing.app.state.Target;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObserverClient;
 import io.ticketing.observer.ObserverOptions;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/** Looks at a server through its observer port, for commands that ask and go. Used by one thread. */
+/**
+ * The keys and events of a server, or of whichever node leads a cluster, found as the console finds them. While no leader can be
+ * observed, the keys are a follower's copy. Used by one thread, and moves on only while that thread reads.
+ */
 final class Look implements AutoCloseable {
     private static final int MAX_PENDING = 8;
-    private static final long PATIENCE_MILLIS = 50;
+    private static final long POLL_MILLIS = 50;
 
-    private final LinkedBlockingQueue<ObserverSignal> signals = new LinkedBlockingQueue<>(MAX_PENDING);
-    private final Map<Key, ObservedKey> keys = new LinkedHashMap<>();
-    private final ObserverClient session;
+    /** Longer than an election takes. */
+    private static final long LEADER_PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private final BlockingQueue<Pending> pending = new LinkedBlockingQueue<>(MAX_PENDING);
+    private final Map<HostPort, Map<Key, ObservedKey>> keysByNode = new HashMap<>();
+    private final LongSupplier nanoTime;
+    private final Store store;
+    private final Watching watching;
+    private Map<Key, ObservedKey> keys = Map.of();
     private String problem = "";
     private volatile boolean closed;
 
+    /** A signal on its way from a session's thread to the store. */
+    private record Pending(HostPort node, ObserverSignal signal, Consumer<ObserverSignal> store) {}
+
+    /** Events, and the name of the cluster's node that told them; a single server has none. */
+    record Told(ObserverSignal.Events batch, String node) {}
+
     /** Begins to look. */
-    Look(ObserverOptions options, ObserverSubscription subscription) {
-        session = ObserverClient.open(options, subscription, this::put);
+    Look(Target target, ObserverSubscription subscription, Watching.Observing network, LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+        store = Store.ofCaller(nanoTime);
+        watching = new Watching(
+                store,
+                target,
+                subscription,
+                (node, wanted, signals) ->
+                        network.observe(node, wanted, signal -> put(new Pending(node, signal, signals))));
     }
 
-    /** A slow reader holds its own session back, and so the server, which then coalesces and counts what it leaves out. */
-    private void put(ObserverSignal signal) {
+    /** Begins to look over TCP, with the target's TLS and observer token. */
+    static Look at(Target target, ObserverSubscription subscription) {
+        return new Look(target, subscription, overTcp(target), System::nanoTime);
+    }
+
+    /** How commands open a session with a node of this target. */
+    static Watching.Observing overTcp(Target target) {
+        return (node, subscription, signals) -> ObserverClient.open(
+                ObserverOptions.to(node, "ticketing command line")
+                        .withObserverToken(target.tokens().observer())
+                        .withTls(target.tls()),
+                subscription,
+                signals);
+    }
+
+    /** A slow reader holds its sessions back, and so the server, which then coalesces and counts what it leaves out. */
+    private void put(Pending signal) {
         try {
             boolean taken = false;
             while (!taken && !closed) {
-                taken = signals.offer(signal, PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+                taken = pending.offer(signal, POLL_MILLIS, TimeUnit.MILLISECONDS);
             }
         } catch (InterruptedException ending) {
             Thread.currentThread().interrupt();
@@ -44,77 +97,128 @@ final class Look implements AutoCloseable {
 
     /** Looks at something else from now on. */
     void subscribe(ObserverSubscription subscription) {
-        session.subscribe(subscription);
+        watching.subscribe(subscription);
     }
 
-    /** What went wrong so far, or empty. */
+    Nodes nodes() {
+        return store.state().nodes();
+    }
+
+    /** The client addresses of all nodes, as far as they have told them. */
+    List<HostPort> clientAddresses() {
+        return store.state().clientAddresses();
+    }
+
+    /** Why the keys are not the server's or the leader's of now, or empty. */
     String problem() {
-        return problem;
+        return follower()
+                        .map(node ->
+                                "This is the copy of " + node.name() + ", which may be behind and shows no waiters. ")
+                        .orElse("")
+                + problem;
+    }
+
+    /** Whether the keys are a follower's, who knows of no waiters. */
+    boolean isCopy() {
+        return follower().isPresent();
+    }
+
+    private Optional<NodeState> follower() {
+        return store.state().replica().map(ReplicaState::node).flatMap(nodes()::node);
     }
 
     /** The keys as they stand, once they are known; empty, with a {@link #problem}, when they are not in time. */
     Optional<List<ObservedKey>> snapshot(long seconds) throws InterruptedException {
-        return await(seconds, signal -> signal instanceof ObserverSignal.Snapshot)
-                .map(_ -> List.copyOf(keys.values()));
+        await(seconds, () -> currentKeys().isPresent());
+        if (currentKeys().isEmpty() && problem.isEmpty()) {
+            problem = "The server did not answer within " + seconds + " s.";
+        }
+        return currentKeys().map(_ -> keys());
     }
 
     /** The key, when it meets the condition within the time; otherwise as last seen. */
     Optional<ObservedKey> key(Key key, long seconds, Predicate<Optional<ObservedKey>> condition)
             throws InterruptedException {
-        if (!condition.test(Optional.ofNullable(keys.get(key)))) {
-            var _ = await(seconds, _ -> condition.test(Optional.ofNullable(keys.get(key))));
-        }
+        await(seconds, () -> condition.test(Optional.ofNullable(keys.get(key))));
         return Optional.ofNullable(keys.get(key));
     }
 
-    private Optional<ObserverSignal> await(long seconds, Predicate<ObserverSignal> wanted) throws InterruptedException {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
-        while (true) {
-            ObserverSignal signal = signals.poll(end - System.nanoTime(), TimeUnit.NANOSECONDS);
-            if (signal == null) {
-                problem = problem.isEmpty() ? "The server did not answer within " + seconds + " s." : problem;
-                return Optional.empty();
-            }
-            note(signal);
-            if (signal instanceof ObserverSignal.Refused || signal instanceof ObserverSignal.Lost) {
-                return Optional.empty();
-            }
-            if (wanted.test(signal)) {
-                return Optional.of(signal);
-            }
+    private void await(long seconds, BooleanSupplier condition) throws InterruptedException {
+        long end = nanoTime.getAsLong() + TimeUnit.SECONDS.toNanos(seconds);
+        while (!condition.getAsBoolean() && !isUnreachable() && nanoTime.getAsLong() - end < 0) {
+            var _ = next(POLL_MILLIS);
         }
     }
 
-    /** The next signal, or empty when none comes within the time. */
-    Optional<ObserverSignal> next(long millis) throws InterruptedException {
-        ObserverSignal signal = signals.poll(millis, TimeUnit.MILLISECONDS);
-        if (signal != null) {
-            note(signal);
-        }
-        return Optional.ofNullable(signal);
+    private boolean isUnreachable() {
+        return nodes().link() instanceof Link.Lost || nodes().link() instanceof Link.Refused;
     }
 
-    private void note(ObserverSignal signal) {
+    /** Takes the next signal in, if one comes within the time; its events, if it has any. */
+    Optional<Told> next(long millis) throws InterruptedException {
+        Pending next = pending.poll(millis, TimeUnit.MILLISECONDS);
+        if (next == null) {
+            return Optional.empty();
+        }
+        next.store().accept(next.signal());
+        problem = nodes().link().isLive() ? "" : LinkProblem.of(nodes()).orElse(problem);
+        chooseFollower();
+        noteKeys(next.node(), next.signal());
+        return next.signal() instanceof ObserverSignal.Events batch
+                ? nodes().node(next.node())
+                        .filter(node -> !node.isRefused())
+                        .map(node -> new Told(batch, node.isOfCluster() ? node.name() : ""))
+                : Optional.empty();
+    }
+
+    private void chooseFollower() {
+        boolean isNeeded = nodes().link() instanceof Link.NoLeader none
+                && !problem.isEmpty()
+                && nanoTime.getAsLong() - none.sinceNanos() >= LEADER_PATIENCE_NANOS;
+        Optional<NodeState> chosen =
+                isNeeded ? follower().filter(NodeState::isLive).or(this::furthestFollower) : Optional.empty();
+        if (!chosen.equals(follower())) {
+            store.dispatch(new Action.ReplicaChosen(chosen.map(NodeState::id)));
+        }
+    }
+
+    private Optional<NodeState> furthestFollower() {
+        return nodes().all().stream()
+                .filter(node -> node.isLive() && appliedIndex(node) > 0)
+                .max(Comparator.comparingLong(Look::appliedIndex));
+    }
+
+    private static long appliedIndex(NodeState node) {
+        return node.facts().figures().getAppliedIndex();
+    }
+
+    private void noteKeys(HostPort node, ObserverSignal signal) {
+        Map<Key, ObservedKey> known = keysByNode.get(node);
         switch (signal) {
             case ObserverSignal.Snapshot snapshot -> {
-                keys.clear();
-                snapshot.keys().forEach(key -> keys.put(key.key(), key));
-                problem = "";
+                Map<Key, ObservedKey> all = new LinkedHashMap<>();
+                snapshot.keys().forEach(key -> all.put(key.key(), key));
+                keysByNode.put(node, all);
             }
-            case ObserverSignal.Delta delta -> {
-                delta.changed().forEach(key -> keys.put(key.key(), key));
-                delta.gone().forEach(keys::remove);
+            case ObserverSignal.Delta delta
+            when known != null -> {
+                delta.changed().forEach(key -> known.put(key.key(), key));
+                delta.gone().forEach(known::remove);
             }
-            case ObserverSignal.Refused refused -> problem = refused.sentence();
-            case ObserverSignal.Lost lost -> problem = lost.reason();
-            case ObserverSignal.Silent _ -> problem = "The server is silent; this is as of then.";
-            case ObserverSignal.Heard _ -> problem = "";
-            case ObserverSignal.Connecting _,
-                    ObserverSignal.Connected _,
-                    ObserverSignal.Events _,
-                    ObserverSignal.Figures _,
-                    ObserverSignal.RoundTrip _ -> {}
+            case ObserverSignal.Lost _ -> keysByNode.remove(node);
+            default -> {}
         }
+        keysByNode
+                .keySet()
+                .retainAll(Stream.concat(nodes().source().stream(), follower().map(NodeState::id).stream())
+                        .toList());
+        keys = currentKeys().orElse(keys);
+    }
+
+    private Optional<Map<Key, ObservedKey>> currentKeys() {
+        Optional<HostPort> node =
+                nodes().link().isLive() ? nodes().source() : follower().map(NodeState::id);
+        return node.map(keysByNode::get);
     }
 
     /** The keys as last seen. */
@@ -125,6 +229,7 @@ final class Look implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        session.close();
+        watching.close();
+        store.close();
     }
 }

@@ -3,13 +3,9 @@ package io.ticketing.app.cli;
 import io.ticketing.app.intent.Watching;
 import io.ticketing.app.recording.DiskTrouble;
 import io.ticketing.app.recording.Recorder;
-import io.ticketing.app.state.NodeState;
-import io.ticketing.app.state.Nodes;
 import io.ticketing.app.state.Store;
-import io.ticketing.observer.ObserverClient;
-import io.ticketing.observer.ObserverSession;
+import io.ticketing.app.state.Target;
 import io.ticketing.observer.ObserverSignal;
-import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.protocol.HostPort;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -20,7 +16,6 @@ import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -69,8 +64,9 @@ final class RecordCommand extends Command {
         if (limitMebibytes < 1 || limitMebibytes > MAX_LIMIT_MEBIBYTES) {
             throw wrong("--limit is 1 to " + MAX_LIMIT_MEBIBYTES + ", not " + limitMebibytes + ".");
         }
+        Target target = server.observedTarget();
         try (HeldEnd _ = HeldEnd.telling(() -> isStopped = true)) {
-            ExitCode code = recordInto(begin());
+            ExitCode code = recordInto(begin(), target);
             if (isStopped) {
                 // A stop that was asked for is a success, and not 128 + the signal.
                 Runtime.getRuntime().halt(code.number());
@@ -90,9 +86,9 @@ final class RecordCommand extends Command {
         }
     }
 
-    private ExitCode recordInto(Recorder begun) throws InterruptedException {
+    private ExitCode recordInto(Recorder begun, Target target) throws InterruptedException {
         try {
-            return record(begun);
+            return record(begun, target);
         } catch (IOException failed) {
             return fail(
                     ExitCode.USAGE,
@@ -106,24 +102,17 @@ final class RecordCommand extends Command {
      * Looks as the console does, so that the recording shows what the console would have shown. The file is closed before the
      * sessions, which may take longer to end than there is time.
      */
-    private ExitCode record(Recorder recorder) throws InterruptedException, IOException {
+    private ExitCode record(Recorder recorder, Target target) throws InterruptedException, IOException {
         BlockingQueue<Reported> reports = new ArrayBlockingQueue<>(MAX_PENDING);
         try (Store store = new Store(System::nanoTime);
-                Watching _ = new Watching(
-                        store,
-                        server.observedTarget(),
-                        (node, subscription, signals) -> open(node, subscription, signals, reports));
+                Watching _ = new Watching(store, target, reporting(Look.overTcp(target), reports));
                 recorder) {
             return record(recorder, reports, store);
         }
     }
 
-    private ObserverSession open(
-            HostPort node,
-            ObserverSubscription subscription,
-            Consumer<ObserverSignal> signals,
-            BlockingQueue<Reported> reports) {
-        return ObserverClient.open(server.observerOptions(node), subscription, signal -> {
+    private static Watching.Observing reporting(Watching.Observing network, BlockingQueue<Reported> reports) {
+        return (node, subscription, signals) -> network.observe(node, subscription, signal -> {
             put(reports, new Reported(node, signal));
             signals.accept(signal);
         });
@@ -140,13 +129,16 @@ final class RecordCommand extends Command {
 
     private ExitCode record(Recorder recorder, BlockingQueue<Reported> reports, Store store)
             throws InterruptedException, IOException {
+        LinkNotices notices = new LinkNotices(errors());
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(endAfter.seconds());
         while (!isStopped && (endAfter.seconds() == 0 || System.nanoTime() - end < 0)) {
             Reported report = reports.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
             if (report != null) {
                 take(report, recorder);
             }
-            if (isRefused(store.state().nodes())) {
+            notices.tell(store.state().nodes());
+            if (LinkProblem.isFinal(store.state().nodes())) {
+                takeRest(reports, recorder);
                 return ExitCode.NO_CONNECTION;
             }
             recorder.tick();
@@ -180,18 +172,12 @@ final class RecordCommand extends Command {
         tell(report.signal());
     }
 
-    private static boolean isRefused(Nodes nodes) {
-        return !nodes.all().isEmpty() && nodes.all().stream().allMatch(NodeState::isRefused);
-    }
-
     /** Says what is recorded, and what keeps a node from it. */
     private void tell(ObserverSignal signal) {
         switch (signal) {
             case ObserverSignal.Refused refused -> errors().line("ticketing: " + refused.sentence());
             case ObserverSignal.Connected connected ->
                 errors().line("ticketing: recording " + connected.address() + ".");
-            case ObserverSignal.Lost lost ->
-                errors().line("ticketing: no connection: " + lost.reason() + " Trying again.");
             default -> {}
         }
     }

@@ -3,12 +3,12 @@ package io.ticketing.app.cli;
 import io.ticketing.app.keyring.TokenSafe;
 import io.ticketing.app.settings.Profile;
 import io.ticketing.app.settings.SettingsFile;
+import io.ticketing.app.state.Care;
 import io.ticketing.app.state.Endpoint;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.state.Tokens;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.client.NettyTicketingClient;
-import io.ticketing.observer.ObserverOptions;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.HostPort;
@@ -43,7 +43,8 @@ final class ServerOption {
             names = {"-o", "--observer"},
             paramLabel = "HOST:PORT",
             converter = ClientAddress.class,
-            description = "Its observer port; of a cluster, one node's (default: the first client port + 100).")
+            description =
+                    "Its observer port; of a cluster any node's, which tells of the others (default: each client port + 100).")
     private @Nullable HostPort observer;
 
     @Option(
@@ -114,26 +115,36 @@ final class ServerOption {
         return saved().map(server -> server.target().client()).orElseGet(() -> servers.getFirst());
     }
 
-    HostPort observer() {
-        return Optional.ofNullable(observer).orElseGet(() -> target().observer());
-    }
-
     NettyTicketingClient openClient() {
         return NettyTicketingClient.open(clientOptions());
     }
 
-    /** Whether people depend on it. */
-    boolean isProduction() {
-        return target().care().production();
+    /** Whether people depend on it, by its own mark or by that of one of these nodes of its cluster. */
+    boolean isProduction(List<HostPort> nodes) {
+        return target().care().production() || careOf(nodes).production();
+    }
+
+    /** Refuses where one of these nodes of its cluster is marked as read-only. */
+    void checkWritable(List<HostPort> nodes) {
+        checkWritable(careOf(nodes));
+    }
+
+    /** A profile speaks for its whole cluster. */
+    private Care careOf(List<HostPort> nodes) {
+        return (saved().isPresent() ? target() : KnownAccess.to(typed(), nodes)).care();
+    }
+
+    private void checkWritable(Care care) {
+        if (care.readOnly()) {
+            throw wrong(target().clientText()
+                    + " is marked as read-only: nothing is sent to it. Take the mark away in the console first.");
+        }
     }
 
     /** For requests; refuses where the console would only look. */
     ClientOptions clientOptions() {
         Target target = target();
-        if (target.care().readOnly()) {
-            throw wrong(target.clientText()
-                    + " is marked as read-only: nothing is sent to it. Take the mark away in the console first.");
-        }
+        checkWritable(target.care());
         return ClientOptions.to(target.client())
                 .withAddresses(saved().isPresent() ? target.clients() : servers)
                 .withClientToken(clientToken())
@@ -153,18 +164,16 @@ final class ServerOption {
         return given.isNone() ? saved().map(SavedServer::observerToken).orElse(given) : given;
     }
 
-    ObserverOptions observerOptions() {
-        return observerOptions(observer());
-    }
-
-    /** To be looked at and nothing else: no client token is read. */
+    /** To be looked at and nothing else: with the observer token, and no client token is read. */
     Target observedTarget() {
-        return target();
-    }
-
-    ObserverOptions observerOptions(HostPort address) {
-        return ObserverOptions.to(address, "ticketing command line")
-                .withObserverToken(observerToken())
-                .withTls(target().tls());
+        Target target = target();
+        List<Endpoint> endpoints = observer == null ? target.endpoints() : List.of(new Endpoint(client(), observer));
+        return new Target(
+                target.name(),
+                endpoints,
+                new Tokens(ClientToken.NONE, observerToken()),
+                target.tls(),
+                target.wire(),
+                target.care());
     }
 }

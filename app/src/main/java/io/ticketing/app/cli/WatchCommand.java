@@ -2,10 +2,10 @@ package io.ticketing.app.cli;
 
 import io.ticketing.app.intent.Watching;
 import io.ticketing.app.state.Store;
+import io.ticketing.app.state.Target;
 import io.ticketing.app.threshold.Moment;
 import io.ticketing.app.threshold.Threshold;
 import io.ticketing.app.threshold.Watchman;
-import io.ticketing.observer.ObserverClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -66,12 +66,8 @@ final class WatchCommand extends Command {
         if (!thresholds.isEmpty()) {
             return failIf();
         }
-        boolean asLines = events
-                || json
-                || csv
-                || System.console() == null
-                || !System.console().isTerminal();
-        try (Look look = new Look(server.observerOptions(), filter.subscription(asLines))) {
+        boolean asLines = events || json || csv || !StandardStreams.isTerminal();
+        try (Look look = Look.at(server.observedTarget(), filter.subscription(asLines))) {
             return asLines
                     ? eventPrinter(look).run(endAfter.seconds())
                     : new LiveTable(look, filter, errors()).run(endAfter.seconds());
@@ -80,7 +76,7 @@ final class WatchCommand extends Command {
 
     private EventPrinter eventPrinter(Look look) {
         Optional<CsvPrinter> table = csv ? Optional.of(new CsvPrinter(out())) : Optional.empty();
-        return new EventPrinter(look, filter.keyMatcher(), new Printer(out(), json), table, errors());
+        return new EventPrinter(look, filter.checkedKeys(), new Printer(out(), json), table, errors());
     }
 
     private ExitCode failIf() throws InterruptedException {
@@ -100,9 +96,8 @@ final class WatchCommand extends Command {
     }
 
     private ExitCode watch(Store store, FailIf judge) throws InterruptedException {
-        Watching.Observing network = (node, subscription, signals) ->
-                ObserverClient.open(server.observerOptions(node), subscription, signals);
-        try (Watching _ = new Watching(store, server.observedTarget(), network)) {
+        Target target = server.observedTarget();
+        try (Watching _ = new Watching(store, target, Look.overTcp(target))) {
             Optional<ExitCode> ended = Optional.empty();
             while (ended.isEmpty()) {
                 Thread.sleep(LOOK_EVERY_MILLIS);

@@ -9,6 +9,7 @@ import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.protocol.HostPort;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Which connections a state asks for: a look at every node that did not refuse, with keys and events of the one that leads, and
@@ -25,7 +26,27 @@ record Wanted(Optional<Target> target, List<Look> looks, List<HostPort> clientAd
      * @param subscription what is wanted of it, but for the queues
      * @param reading another number asks for all of it anew
      */
-    record Look(HostPort node, ObserverSubscription subscription, int reading) {}
+    record Look(HostPort node, ObserverSubscription subscription, int reading) {
+        /**
+         * The same for no more than this. Events "from now on" are asked of every node: to ask a new leader only once it is known
+         * would lose its first ones.
+         */
+        Look within(ObserverSubscription scope) {
+            boolean events = scope.events() && (subscription.events() || !scope.eventsFromOldest());
+            ObserverSubscription narrowed = new ObserverSubscription(
+                    scope.keyPrefix(),
+                    scope.contendedOnly(),
+                    scope.expiredOnly(),
+                    scope.firstCount(),
+                    scope.order(),
+                    subscription.keys() ? scope.queuesOf() : Set.of(),
+                    events,
+                    events && scope.eventsFromOldest(),
+                    subscription.figuresEveryMillis(),
+                    subscription.keys());
+            return new Look(node, narrowed, reading);
+        }
+    }
 
     /** Often enough that a new leader is seen at once. */
     private static final int FIGURES_EVERY_MILLIS = 250;

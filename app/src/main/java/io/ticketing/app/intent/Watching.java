@@ -8,7 +8,9 @@ import io.ticketing.observer.ObserverSession;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.Key;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -29,6 +31,9 @@ public final class Watching implements AutoCloseable {
     /** On the state thread only. */
     private List<Wanted.Look> last = List.of();
 
+    /** On the state thread only. */
+    private ObserverSubscription scope;
+
     /** Begins to observe a node. */
     @FunctionalInterface
     public interface Observing {
@@ -36,8 +41,14 @@ public final class Watching implements AutoCloseable {
         ObserverSession observe(HostPort node, ObserverSubscription subscription, Consumer<ObserverSignal> signals);
     }
 
-    /** Begins to look at this target, as the only one of the store. */
+    /** Begins to look at all of this target, as the only one of the store. */
     public Watching(Store store, Target target, Observing network) {
+        this(store, target, ObserverSubscription.EVERYTHING, network);
+    }
+
+    /** The same for these keys, queues and events alone. */
+    public Watching(Store store, Target target, ObserverSubscription scope, Observing network) {
+        this.scope = scope;
         this.store = store;
         this.target = target;
         this.network = network;
@@ -45,17 +56,28 @@ public final class Watching implements AutoCloseable {
         store.dispatch(new Action.TargetChosen(target, false));
     }
 
+    /** Looks at these keys, queues and events from now on. On the state thread only. */
+    public void subscribe(ObserverSubscription next) {
+        scope = next;
+        follow(store.state());
+    }
+
     private void follow(ConsoleState state) {
-        List<Wanted.Look> wanted = Wanted.of(state).looks();
+        List<Wanted.Look> wanted = Wanted.of(state).looks().stream()
+                .map(look -> look.within(scope))
+                .toList();
         if (!wanted.equals(last)) {
             last = wanted;
-            become(wanted);
+            become(wanted, scope.queuesOf());
         }
     }
 
-    private void become(List<Wanted.Look> wanted) {
+    private void become(List<Wanted.Look> wanted, Set<Key> queues) {
         try {
-            thread.execute(() -> looks.become(wanted));
+            thread.execute(() -> {
+                looks.watchQueues(queues);
+                looks.become(wanted);
+            });
         } catch (RejectedExecutionException closed) {
             // It has ended: nothing is wanted any more.
         }

@@ -34,17 +34,24 @@ final class ClientAddresses {
         Optional<List<HostPort>> matching = each.stream()
                 .filter(list -> new HashSet<>(list).containsAll(named))
                 .findFirst();
-        return matching.isPresent() || named.size() > 1 ? matching : ofWireSpoken(welcome, client, each);
+        return matching.isPresent() || named.size() > 1
+                ? matching
+                : ofWireSpoken(target.client(), welcome, client, each);
     }
 
-    /** One address that the nodes do not have, such as the name of one that they know by number: the wire decides. */
+    /**
+     * One address that the nodes do not have, such as the name of one that they know by number: the wire decides, and until that is
+     * known the port.
+     */
     private static Optional<List<HostPort>> ofWireSpoken(
-            Welcome welcome, ConnectionState client, List<List<HostPort>> each) {
+            HostPort named, Welcome welcome, ConnectionState client, List<List<HostPort>> each) {
         if (client instanceof ConnectionState.Connected connected) {
             return Optional.of(addresses(welcome, connected.wire().label()))
                     .filter(list -> list.size() == welcome.getNodesCount());
         }
-        return each.size() == 1 ? Optional.of(each.getFirst()) : Optional.empty();
+        return each.stream()
+                .filter(list -> each.size() == 1 || list.stream().anyMatch(node -> node.port() == named.port()))
+                .findFirst();
     }
 
     private static Stream<String> wires(Welcome welcome) {

@@ -159,7 +159,7 @@ class FailIfTest {
         server.cluster();
         server.loseNode(0);
         assertThat(steps(judge, 61)).contains(ExitCode.NO_CONNECTION);
-        assertThat(err.toString()).contains("No node leads.");
+        assertThat(err.toString()).contains("Nothing is seen of the server: The leader n0 cannot be observed");
     }
 
     @Test

@@ -3,10 +3,10 @@ package io.ticketing.app.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ticketing.app.state.Target;
 import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.client.NettyTicketingClient;
-import io.ticketing.observer.ObserverOptions;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.server.StartOutcome;
@@ -54,9 +54,11 @@ class LiveTableTest {
     private ExitCode run() {
         Options options = new Options();
         new CommandLine(options).setCaseInsensitiveEnumValuesAllowed(true).parseArgs();
-        ObserverOptions server =
-                ObserverOptions.to(this.server.observerAddress().orElseThrow(), "test");
-        try (Look look = new Look(server, options.filter.subscription(false))) {
+        Target target = new Target(
+                "test",
+                server.addresses().getFirst().address(),
+                server.observerAddress().orElseThrow());
+        try (Look look = Look.at(target, options.filter.subscription(false))) {
             Printer err = new Printer(new PrintWriter(new StringWriter()), false);
             return new LiveTable(look, options.filter, err).run(terminal, 60);
         } catch (IOException | InterruptedException bug) {

@@ -2,13 +2,13 @@ package io.ticketing.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.app.state.Target;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.client.ReleaseRequest;
 import io.ticketing.observer.ObservedEvent;
-import io.ticketing.observer.ObserverOptions;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.protocol.Key;
@@ -53,8 +53,11 @@ class LookTest {
     }
 
     private Look look() throws InterruptedException {
-        ObserverOptions options = ObserverOptions.to(server.observerAddress().orElseThrow(), "test");
-        Look look = new Look(options, ObserverSubscription.EVERYTHING);
+        Target target = new Target(
+                "test",
+                server.addresses().getFirst().address(),
+                server.observerAddress().orElseThrow());
+        Look look = Look.at(target, ObserverSubscription.EVERYTHING);
         assertThat(look.snapshot(10)).isPresent();
         return look;
     }
@@ -77,7 +80,7 @@ class LookTest {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(15);
         long events = 0;
         while (events < EVENTS && System.nanoTime() - end < 0) {
-            if (look.next(200).orElse(null) instanceof ObserverSignal.Events batch) {
+            if (look.next(200).orElse(null) instanceof Look.Told(ObserverSignal.Events batch, String _)) {
                 events += batch.missed()
                         + batch.events().stream().filter(LookTest::isOfARound).count();
             }

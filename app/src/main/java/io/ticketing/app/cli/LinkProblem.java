@@ -1,0 +1,55 @@
+package io.ticketing.app.cli;
+
+import io.ticketing.app.state.Link;
+import io.ticketing.app.state.NodeState;
+import io.ticketing.app.state.Nodes;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Why the keys and events of a server, or of a cluster's leader, cannot be seen. */
+final class LinkProblem {
+    private LinkProblem() {}
+
+    /** In sentences; empty when they can, and while an attempt is under way that may still tell. */
+    static Optional<String> of(Nodes nodes) {
+        return switch (nodes.link()) {
+            case Link.NoLeader(long _, String claimed) ->
+                claimed.isEmpty() ? ofElection(nodes) : ofLeader(nodes, claimed);
+            case Link.Lost _, Link.Refused _, Link.Silent _ ->
+                Optional.of(nodes.all().stream()
+                        .flatMap(node -> of(node).stream())
+                        .distinct()
+                        .collect(Collectors.joining(" ")));
+            case Link.None _, Link.Connecting _, Link.Reading _, Link.Live _ -> Optional.empty();
+        };
+    }
+
+    /** Whether every node has refused, so that no attempt follows. */
+    static boolean isFinal(Nodes nodes) {
+        return !nodes.all().isEmpty() && nodes.all().stream().allMatch(NodeState::isRefused);
+    }
+
+    private static Optional<String> ofElection(Nodes nodes) {
+        boolean allWereTried =
+                nodes.all().stream().noneMatch(node -> node.link().equals(new Link.Connecting(1)));
+        return allWereTried ? Optional.of("No node leads.") : Optional.empty();
+    }
+
+    private static Optional<String> ofLeader(Nodes nodes, String leader) {
+        return nodes.all().stream()
+                .filter(node -> node.name().equals(leader))
+                .findFirst()
+                .flatMap(LinkProblem::of)
+                .map(why -> "The leader " + leader + " cannot be observed: " + why
+                        + " If it runs, open its observer port with serve --observer.");
+    }
+
+    private static Optional<String> of(NodeState node) {
+        return switch (node.link()) {
+            case Link.Lost lost -> Optional.of(lost.reason());
+            case Link.Refused refused -> Optional.of(refused.sentence());
+            case Link.Silent _ -> Optional.of(node.id() + " is silent.");
+            default -> Optional.empty();
+        };
+    }
+}

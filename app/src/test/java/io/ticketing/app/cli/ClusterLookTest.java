@@ -1,0 +1,153 @@
+package io.ticketing.app.cli;
+
+import static io.ticketing.app.state.ClusterObservations.cluster;
+import static io.ticketing.app.state.ClusterObservations.connected;
+import static io.ticketing.app.state.ClusterObservations.follows;
+import static io.ticketing.app.state.ClusterObservations.leads;
+import static io.ticketing.app.state.ClusterObservations.lost;
+import static io.ticketing.app.state.ClusterObservations.observer;
+import static io.ticketing.app.state.ClusterObservations.says;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ticketing.app.state.Observations;
+import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ObserverSession;
+import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.observer.proto.KeyOrder;
+import io.ticketing.observer.proto.NodeFigures;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.Key;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What commands see of scripted nodes, in virtual time. */
+class ClusterLookTest {
+    private static final Key KEY = Key.of("order:42");
+    private static final ObservedKey COPY = Observations.held(KEY, 7, 1, "a:1");
+    private static final ObservedKey CONTENDED = Observations.held(KEY, 7, 1, "a:1", Observations.waiter(2, "b:1"));
+    private static final ObserverSubscription ORDERS =
+            new ObserverSubscription("order:", false, false, 0, KeyOrder.KEY_ORDER_KEY, Set.of(), true, false, 1_000);
+
+    private final Map<HostPort, Consumer<ObserverSignal>> sessions = new ConcurrentHashMap<>();
+    private final Map<HostPort, ObserverSubscription> asked = new ConcurrentHashMap<>();
+    private final StringWriter err = new StringWriter();
+    private final LinkNotices notices = new LinkNotices(new Printer(new PrintWriter(err), false));
+    private long nowNanos = 1;
+    private final Look look = new Look(cluster(), ORDERS, this::observe, () -> nowNanos);
+
+    private ObserverSession observe(HostPort node, ObserverSubscription first, Consumer<ObserverSignal> signals) {
+        asked.put(node, first);
+        sessions.put(node, signals);
+        return new ObserverSession() {
+            @Override
+            public void subscribe(ObserverSubscription next) {
+                asked.put(node, next);
+            }
+
+            @Override
+            public void close() {}
+        };
+    }
+
+    @BeforeEach
+    void awaitSessions() {
+        await().until(() -> sessions.size() == 3);
+    }
+
+    @AfterEach
+    void close() {
+        look.close();
+    }
+
+    private Optional<Look.Told> report(int slot, ObserverSignal signal) throws InterruptedException {
+        Objects.requireNonNull(sessions.get(observer(slot))).accept(signal);
+        Optional<Look.Told> told = look.next(0);
+        notices.tell(look.nodes());
+        return told;
+    }
+
+    private void join(int slot, NodeFigures.Builder figures) throws InterruptedException {
+        report(slot, connected(slot));
+        report(slot, says(figures, nowNanos));
+    }
+
+    private void answerWith(int slot, ObservedKey key) throws InterruptedException {
+        await().until(() -> Objects.requireNonNull(asked.get(observer(slot))).keys());
+        report(slot, Observations.snapshot(key));
+    }
+
+    @Test
+    void aFollowerThatAnswersFirstIsNotTakenForTheCluster() throws InterruptedException {
+        join(0, follows(1, 1, 5));
+        report(0, Observations.snapshot(COPY));
+        assertThat(look.keys()).isEmpty();
+
+        join(1, leads(1, 1, 5));
+        answerWith(1, CONTENDED);
+
+        assertThat(look.snapshot(0)).contains(List.of(CONTENDED));
+        assertThat(asked.values())
+                .filteredOn(ObserverSubscription::keys)
+                .extracting(ObserverSubscription::keyPrefix)
+                .containsExactly("order:");
+        assertThat(look.problem() + err).isEmpty();
+    }
+
+    @Test
+    void theFirstEventsOfANewLeaderAreToldBeforeItIsKnownToLead() throws InterruptedException {
+        join(0, leads(0, 1, 5));
+        join(1, follows(0, 1, 5));
+
+        assertThat(asked.values()).allMatch(ObserverSubscription::events);
+        assertThat(report(1, Observations.tells(Observations.granted(KEY, 8, 7, 2, nowNanos))))
+                .map(Look.Told::node)
+                .contains("n1");
+    }
+
+    @Test
+    void whileTheLeaderCannotBeObservedTheFurthestCopyIsShownAndCalledOne() throws InterruptedException {
+        join(0, follows(2, 1, 4));
+        join(1, follows(2, 1, 5));
+        report(2, lost(2, nowNanos));
+        assertThat(look.isCopy()).isFalse();
+
+        nowNanos += TimeUnit.SECONDS.toNanos(5);
+        report(2, lost(2, nowNanos));
+        answerWith(1, COPY);
+        assertThat(look.snapshot(0)).contains(List.of(COPY));
+        assertThat(look.problem()).contains("copy of n1", "shows no waiters", "The leader n2 cannot be observed");
+
+        join(2, leads(2, 1, 5));
+        answerWith(2, CONTENDED);
+        assertThat(look.keys()).containsExactly(CONTENDED);
+        assertThat(look.problem()).isEmpty();
+        assertThat(err.toString().lines()).hasSize(2).endsWith("ticketing: n2 leads now.");
+    }
+
+    @Test
+    void whenNoNodeAnswersEachIsNamed() throws InterruptedException {
+        for (int slot = 0; slot < 3; slot++) {
+            report(slot, lost(slot, nowNanos));
+        }
+
+        assertThat(look.snapshot(0)).isEmpty();
+        assertThat(look.problem())
+                .contains(
+                        observer(0).toString(),
+                        observer(1).toString(),
+                        observer(2).toString());
+    }
+}

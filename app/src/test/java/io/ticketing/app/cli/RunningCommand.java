@@ -1,0 +1,44 @@
+package io.ticketing.app.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+/** A command line on a thread of this process, until it ends or is closed. */
+final class RunningCommand implements AutoCloseable {
+    static final Duration PATIENCE = Duration.ofSeconds(120);
+
+    private final StringWriter out = new StringWriter();
+    private final StringWriter err = new StringWriter();
+    private final CompletableFuture<Integer> code = new CompletableFuture<>();
+    private final Thread thread;
+
+    RunningCommand(String... arguments) {
+        thread = Thread.ofPlatform()
+                .daemon()
+                .start(() -> code.complete(CommandLines.run(new PrintWriter(out), new PrintWriter(err), arguments)));
+    }
+
+    /** Waits for the end, which has to be this one. */
+    RunningCommand endedWith(int expected) {
+        assertThat(code).succeedsWithin(PATIENCE).as("%s%s", out, err).isEqualTo(expected);
+        return this;
+    }
+
+    String out() {
+        return out.toString();
+    }
+
+    String err() {
+        return err.toString();
+    }
+
+    @Override
+    public void close() {
+        thread.interrupt();
+        assertThat(code).succeedsWithin(PATIENCE);
+    }
+}
