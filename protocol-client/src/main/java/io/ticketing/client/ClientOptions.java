@@ -73,7 +73,7 @@ public record ClientOptions(
 
     /** Whether this text is, letter for letter, one of the addresses. Source: {@code docs/wire.md}, wire 0.3. */
     boolean lists(String address) {
-        return addresses.stream().anyMatch(known -> known.toString().equals(address));
+        return addresses.stream().anyMatch(known -> known.isWrittenAs(address));
     }
 
     /** The same, to these: all nodes of a cluster, of wire 0.4 in slot order. */

@@ -93,7 +93,7 @@ final class Link implements SessionEvents {
         if (!targets.prefer(leader)) {
             return;
         }
-        if (session != null && !target.toString().equals(leader)) {
+        if (session != null && !target.isWrittenAs(leader)) {
             session.leaveFor(leader);
         } else if (nextTry != null && nextTry.cancel(false)) {
             connect();

@@ -27,10 +27,10 @@ final class Targets {
         }
     }
 
-    /** Goes to the address that a server named, if it is letter for letter one of the list. */
+    /** Goes to the address that a server named, if it is one of the list. */
     boolean prefer(String leader) {
         for (int i = 0; i < addresses.size(); i++) {
-            if (addresses.get(i).toString().equals(leader)) {
+            if (addresses.get(i).isWrittenAs(leader)) {
                 next = i;
                 return true;
             }

@@ -1,7 +1,11 @@
 package io.ticketing.protocol;
 
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
 /**
- * A host name or address and a port. An IPv6 address is kept without brackets and written with them.
+ * A host name or address and a port. An IPv6 address is kept without brackets and written with them. The host keeps its
+ * spelling, but two addresses that differ only in case are equal.
  *
  * @param host not blank
  * @param port 0..65535; 0 only where a free port is to be chosen
@@ -11,6 +15,9 @@ public record HostPort(String host, int port) {
     public static final int DEFAULT_CLIENT_PORT = 5225;
     /** How far the observer port lies above the client port when none is named. */
     public static final int OBSERVER_PORT_OFFSET = 100;
+
+    /** Where a server is when nothing is named. */
+    public static final HostPort DEFAULT = new HostPort("127.0.0.1", DEFAULT_CLIENT_PORT);
 
     /**
      * Checks the port's range.
@@ -27,48 +34,17 @@ public record HostPort(String host, int port) {
     }
 
     /**
-     * Reads {@code host:port}, {@code [ipv6]:port}, {@code host} or {@code :port} (loopback).
+     * Reads an address as {@link AddressText#read} does; a port alone is on loopback.
      *
      * @throws IllegalArgumentException with a sentence for people
      */
     public static HostPort parse(String text, int defaultPort) {
-        String trimmed = text.trim();
-        if (trimmed.startsWith("[")) {
-            return parseBracketed(trimmed, defaultPort);
-        }
-        int colon = trimmed.indexOf(':');
-        if (colon < 0) {
-            return new HostPort(trimmed, defaultPort);
-        }
-        if (colon != trimmed.lastIndexOf(':')) {
-            return new HostPort(trimmed, defaultPort);
-        }
-        String host = colon == 0 ? "127.0.0.1" : trimmed.substring(0, colon);
-        return new HostPort(host, parsePort(trimmed.substring(colon + 1)));
+        return AddressText.read(text, DEFAULT.withPort(defaultPort));
     }
 
-    private static HostPort parseBracketed(String text, int defaultPort) {
-        int end = text.indexOf(']');
-        if (end < 0) {
-            throw new IllegalArgumentException("The address " + text + " opens a bracket and does not close it.");
-        }
-        String host = text.substring(1, end);
-        String rest = text.substring(end + 1);
-        if (rest.isEmpty()) {
-            return new HostPort(host, defaultPort);
-        }
-        if (!rest.startsWith(":")) {
-            throw new IllegalArgumentException("After the bracket of " + text + " comes a colon and a port.");
-        }
-        return new HostPort(host, parsePort(rest.substring(1)));
-    }
-
-    private static int parsePort(String text) {
-        try {
-            return Integer.parseInt(text);
-        } catch (NumberFormatException notANumber) {
-            throw new IllegalArgumentException("A port is a number from 0 to 65535, not \"" + text + "\".", notANumber);
-        }
+    /** Whether this is the address that a server names so, whatever the case. */
+    public boolean isWrittenAs(String text) {
+        return toString().equalsIgnoreCase(text);
     }
 
     /** This host with another port. */
@@ -79,6 +55,22 @@ public record HostPort(String host, int port) {
     /** Where the observer port is by convention: the client port + 100. */
     public HostPort observerByConvention() {
         return withPort(port + OBSERVER_PORT_OFFSET);
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof HostPort address
+                && port == address.port
+                && lowerCaseHost().equals(address.lowerCaseHost());
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * lowerCaseHost().hashCode() + port;
+    }
+
+    private String lowerCaseHost() {
+        return host.toLowerCase(Locale.ROOT);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.ticketing.secret;
 
+import io.ticketing.file.PathText;
 import io.ticketing.file.TextFile;
 import io.ticketing.file.UnreadableText;
 import java.io.IOException;
@@ -33,7 +34,7 @@ public record SecretFile(String path, String source) {
 
     Reading read() {
         try {
-            Path file = Path.of(path);
+            Path file = PathText.read(path);
             return reading(TextFile.read(file, MAX_BYTES), file);
         } catch (UnreadableText unreadable) {
             return new Unreadable(unreadable.sentence(path));

@@ -36,11 +36,17 @@ final class AcquireCommand extends Command {
     @Option(
             names = "--wait",
             paramLabel = "SECONDS",
+            converter = DurationArgument.Seconds.class,
             defaultValue = "0",
             description = "0..65535; 0 asks once (default).")
     private int waitSeconds;
 
-    @Option(names = "--lease", paramLabel = "SECONDS", defaultValue = "30", description = "1..65535 (default: 30).")
+    @Option(
+            names = "--lease",
+            paramLabel = "SECONDS",
+            converter = DurationArgument.Seconds.class,
+            defaultValue = "30",
+            description = "1..65535 (default: 30).")
     private int leaseSeconds;
 
     @Option(

@@ -20,8 +20,7 @@ final class AttachOption {
     @Option(
             names = "--attach",
             paramLabel = "HOST:PORT,...",
-            split = ",",
-            converter = ClientAddress.class,
+            converter = ClientAddressList.class,
             description = "On a cluster that is running: all its client addresses. Nothing is done to it but load on"
                     + " keys that begin with \"drill-\", and --fault transfer, which asks first; what else happens,"
                     + " somebody does by hand.")

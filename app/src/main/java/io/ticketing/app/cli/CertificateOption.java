@@ -1,9 +1,9 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.file.PathText;
 import io.ticketing.server.config.ClusterFlags;
 import io.ticketing.server.config.TlsFlags;
 import io.ticketing.tls.ClientTls;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -66,6 +66,6 @@ final class CertificateOption {
     /** How to speak to servers that were told the same: the certificate itself is what is trusted. */
     ClientTls ofOwnNodes(Map<String, String> environment) {
         String file = certificate == null ? environment.get(CERTIFICATE_VARIABLE) : certificate;
-        return file == null || file.isBlank() ? new ClientTls.Off() : new ClientTls.CaFile(Path.of(file.trim()));
+        return file == null || file.isBlank() ? new ClientTls.Off() : new ClientTls.CaFile(PathText.read(file.trim()));
     }
 }

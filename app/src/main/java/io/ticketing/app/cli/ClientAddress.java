@@ -1,5 +1,6 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.protocol.AddressText;
 import io.ticketing.protocol.HostPort;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
@@ -9,11 +10,7 @@ final class ClientAddress implements ITypeConverter<HostPort> {
     @Override
     public HostPort convert(String text) {
         try {
-            HostPort address = HostPort.parse(text, HostPort.DEFAULT_CLIENT_PORT);
-            if (address.port() == 0) {
-                throw new TypeConversionException("A port to connect to is 1 to 65535.");
-            }
-            return address;
+            return AddressText.toConnect(text, HostPort.DEFAULT);
         } catch (IllegalArgumentException bad) {
             throw new TypeConversionException(bad.getMessage());
         }

@@ -1,6 +1,8 @@
 package io.ticketing.app.cli;
 
 import java.io.PrintWriter;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import picocli.CommandLine;
 
 /** Runs a command line: every ending is an exit code, every failure one line. */
@@ -22,7 +24,7 @@ public final class CommandLines {
 
     /** All commands with their options, to write about them elsewhere, such as in the manual page. */
     public static CommandLine describe() {
-        return new CommandLine(new TicketingCommand());
+        return new CommandLine(new TicketingCommand()).registerConverter(Path.class, new PathArgument());
     }
 
     private static int usage(CommandLine.ParameterException problem) {
@@ -36,6 +38,9 @@ public final class CommandLines {
     private static int bug(Exception bug, CommandLine line) {
         if (bug instanceof CommandLine.ParameterException problem) {
             return usage(problem);
+        }
+        if (bug instanceof InvalidPathException typed) {
+            return usage(new CommandLine.ParameterException(line, PathArgument.sentence(typed)));
         }
         line.getErr().println("ticketing: this is a bug, please report it: " + bug);
         bug.printStackTrace(line.getErr());

@@ -4,8 +4,9 @@ import io.ticketing.app.boot.ConsoleLauncher;
 import io.ticketing.app.boot.ConsoleSecrets;
 import io.ticketing.app.log.LogFile;
 import io.ticketing.app.settings.ProfileLink;
+import io.ticketing.file.PathText;
+import io.ticketing.protocol.AddressText;
 import io.ticketing.protocol.HostPort;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -32,8 +33,7 @@ final class ConsoleCommand extends Command {
     @Option(
             names = {"-s", "--server"},
             paramLabel = "HOST:PORT[,...]",
-            split = ",",
-            converter = ClientAddress.class,
+            converter = ClientAddressList.class,
             description =
                     "Connect to this client port at once; of a cluster one node's, or those of all in slot order.")
     private List<HostPort> servers = List.of();
@@ -41,10 +41,8 @@ final class ConsoleCommand extends Command {
     @Option(
             names = {"-o", "--observer"},
             paramLabel = "HOST:PORT[,...]",
-            split = ",",
-            converter = ClientAddress.class,
             description = "The observer port of each (default: the client port + 100).")
-    private List<HostPort> observers = List.of();
+    private List<String> typedObservers = List.of();
 
     @Option(names = "--read-only", description = "Only look: no acquire and no release is sent, whatever is pressed.")
     private boolean readOnly;
@@ -68,9 +66,7 @@ final class ConsoleCommand extends Command {
 
     @Override
     ExitCode run() {
-        if (!observers.isEmpty() && observers.size() != servers.size()) {
-            return fail(ExitCode.USAGE, "Give one --observer address for each --server address, or none.");
-        }
+        List<HostPort> observers = observers();
         if (profile != null && (opened != null || !servers.isEmpty())) {
             return fail(ExitCode.USAGE, "Give --profile, a link or --server, and only one of them.");
         }
@@ -82,7 +78,7 @@ final class ConsoleCommand extends Command {
             return fail(ExitCode.USAGE, "Give a link, a recording or --server, not two of them.");
         }
         if (opened != null && isFile(opened)) {
-            arguments.add("--recording=" + Path.of(opened).toAbsolutePath());
+            arguments.add("--recording=" + PathText.read(opened).toAbsolutePath());
         } else if (opened != null) {
             if (ProfileLink.parse(opened) instanceof ProfileLink.Parsed.Bad bad) {
                 return fail(ExitCode.USAGE, bad.sentence());
@@ -106,6 +102,16 @@ final class ConsoleCommand extends Command {
                     "There is no display here. Use \"ticketing watch\" for a live table in the terminal.");
         }
         return ExitCode.OK;
+    }
+
+    private List<HostPort> observers() {
+        try {
+            return typedObservers.isEmpty()
+                    ? List.of()
+                    : AddressText.observers(String.join(",", typedObservers), servers);
+        } catch (IllegalArgumentException bad) {
+            throw wrong("--observer: " + bad.getMessage());
+        }
     }
 
     /** What has no scheme is a file, also one that is not there: the console says so. */

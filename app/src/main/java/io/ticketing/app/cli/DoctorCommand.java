@@ -4,6 +4,7 @@ import io.ticketing.app.doctor.Doctor;
 import io.ticketing.app.doctor.Findings;
 import io.ticketing.app.doctor.Question;
 import io.ticketing.app.doctor.Verdict;
+import io.ticketing.protocol.AddressText;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -28,21 +29,20 @@ final class DoctorCommand extends Command {
             arity = "0..1",
             paramLabel = "HOST:PORT[,...]",
             defaultValue = "127.0.0.1:5225",
-            split = ",",
             description = "The server's client port, or those of all nodes of a cluster in slot order (default:"
                     + " ${DEFAULT-VALUE}).")
-    private List<String> addresses = List.of();
+    private String typedAddresses = "";
 
     @Option(
             names = {"-o", "--observer"},
             paramLabel = "HOST:PORT[,...]",
-            split = ",",
             description = "The observer port of each (default: the client port + 100).")
-    private List<String> observers = List.of();
+    private List<String> typedObservers = List.of();
 
     @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
+            converter = DurationArgument.Seconds.class,
             defaultValue = "5",
             description = "For each step that waits for the network, 1..60 (default: ${DEFAULT-VALUE}).")
     private int timeoutSeconds;
@@ -58,18 +58,22 @@ final class DoctorCommand extends Command {
 
     @Override
     ExitCode run() throws InterruptedException {
+        List<String> addresses = AddressText.splitWithHosts(typedAddresses);
+        List<String> observers = typedObservers.isEmpty()
+                ? List.of()
+                : AddressText.splitFor(String.join(",", typedObservers), addresses.size());
         if (!observers.isEmpty() && observers.size() != addresses.size()) {
             throw wrong("Give one --observer address for each address, or none.");
         }
         if (timeoutSeconds < 1 || timeoutSeconds > 60) {
             throw wrong("A time-out is 1 to 60 s, not " + timeoutSeconds + ".");
         }
-        List<Findings> findings = new Doctor(question(), InstantSource.system()).examine();
+        List<Findings> findings = new Doctor(question(addresses, observers), InstantSource.system()).examine();
         new DoctorReport(new Printer(out(), json)).print(findings);
         return exitCode(findings);
     }
 
-    private Question question() {
+    private Question question(List<String> addresses, List<String> observers) {
         return new Question(
                 addresses,
                 observers,

@@ -79,6 +79,7 @@ final class DrillCommand extends Command {
     @Option(
             names = "--seconds",
             paramLabel = "SECONDS",
+            converter = DurationArgument.Seconds.class,
             defaultValue = "" + DrillPlan.AFTER_SECONDS,
             description = "Between the fault and its end (default: ${DEFAULT-VALUE}).")
     private int seconds;

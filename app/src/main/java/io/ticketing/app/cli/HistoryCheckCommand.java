@@ -27,6 +27,7 @@ final class HistoryCheckCommand extends Command {
     @Option(
             names = "--slack",
             paramLabel = "MILLIS",
+            converter = DurationArgument.Millis.class,
             defaultValue = "0",
             description = "How much too early a lease may end, for servers whose clock runs faster (0).")
     private int slackMillis;

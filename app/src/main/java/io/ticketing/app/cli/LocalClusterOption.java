@@ -50,6 +50,7 @@ final class LocalClusterOption {
     @Option(
             names = "--data-dir",
             paramLabel = "DIR",
+            converter = PathArgument.DataDirectory.class,
             description = "Where the nodes keep their data (default: a directory that goes with the cluster).")
     private @Nullable Path directory;
 

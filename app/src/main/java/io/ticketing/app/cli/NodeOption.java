@@ -13,7 +13,7 @@ final class NodeOption {
     @Option(
             names = ClusterFlags.SELF,
             paramLabel = "HOST:PORT",
-            description = "This node's client address, letter for letter as in --peers.")
+            description = "This node's client address, as in --peers.")
     private @Nullable String self;
 
     @Option(

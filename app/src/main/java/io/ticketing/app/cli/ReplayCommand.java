@@ -8,17 +8,19 @@ import io.ticketing.app.export.Instants;
 import io.ticketing.app.recording.Entry;
 import io.ticketing.app.recording.Recording;
 import io.ticketing.app.replay.KeysThen;
+import io.ticketing.app.time.TimeText;
 import io.ticketing.app.ui.events.EventWords;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObserverSignal;
+import io.ticketing.protocol.DurationText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +56,8 @@ final class ReplayCommand extends Command {
     @Option(
             names = "--at",
             paramLabel = "TIME",
-            description = "Print the keys as they stood then: ISO 8601 with a zone, or +SECONDS from the beginning.")
+            description = "Print the keys as they stood then: 19:25:48, 2026-03-02 12:03, ISO 8601, +90s from the"
+                    + " beginning, or -5m from the end.")
     private @Nullable String at;
 
     @Option(
@@ -187,7 +190,8 @@ final class ReplayCommand extends Command {
     }
 
     private long instant(Recording recording, String time) {
-        long nanos = time.startsWith("+") ? offset(recording, time) : recording.nanos(wallMillis(time));
+        long nanos =
+                time.strip().startsWith("+") ? offset(recording, time) : recording.nanos(wallMillis(recording, time));
         if (nanos < recording.startNanos() || nanos > recording.endNanos()) {
             throw wrong("--at " + time + " lies outside of the recording, which goes from "
                     + Instant.ofEpochMilli(recording.startWallMillis()) + " to "
@@ -197,19 +201,17 @@ final class ReplayCommand extends Command {
     }
 
     private long offset(Recording recording, String time) {
-        try {
-            return recording.startNanos() + (long) (Double.parseDouble(time.substring(1)) * 1e9);
-        } catch (NumberFormatException _) {
-            throw wrong("--at " + time + " is no number of seconds, such as +12.5.");
-        }
+        return recording.startNanos()
+                + DurationText.read(time.strip().substring(1), ChronoUnit.SECONDS)
+                        .orElseThrow(() -> wrong("--at " + time + " is no duration, such as +12.5 or +2min."))
+                        .toNanos();
     }
 
-    private long wallMillis(String time) {
-        try {
-            return OffsetDateTime.parse(time).toInstant().toEpochMilli();
-        } catch (DateTimeException _) {
-            throw wrong("--at " + time + " is no time with a zone, such as 2026-03-02T12:03:07+01:00.");
-        }
+    private long wallMillis(Recording recording, String time) {
+        return new TimeText(ZoneId.systemDefault(), recording.wallMillis(recording.endNanos()))
+                .read(time)
+                .orElseThrow(
+                        () -> wrong("--at " + time + " is no time, such as 19:25:48, 2026-03-02 12:03, +90s or -5m."));
     }
 
     private void keys(Recording recording, long atNanos) {

@@ -9,8 +9,8 @@ import io.ticketing.app.scenario.ScenarioReader;
 import io.ticketing.app.scenario.ScenarioRun;
 import io.ticketing.app.scenario.ServerRun;
 import io.ticketing.app.scenario.StepReport;
+import io.ticketing.file.PathText;
 import java.nio.file.InvalidPathException;
-import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -41,6 +41,7 @@ final class ScenarioRunCommand extends Command {
     @Option(
             names = "--time-limit",
             paramLabel = "SECONDS",
+            converter = DurationArgument.Seconds.class,
             defaultValue = "60",
             description = "With --server: how long one scenario may take (${DEFAULT-VALUE}).")
     private int limitSeconds;
@@ -74,7 +75,7 @@ final class ScenarioRunCommand extends Command {
             return ScenarioFiles.read(file);
         }
         try {
-            return ScenarioReader.read(Path.of(file));
+            return ScenarioReader.read(PathText.read(file));
         } catch (InvalidPathException noPath) {
             return new ReadOutcome.Unreadable(
                     List.of(new Problem(file, "This is no path of a file (" + noPath.getReason() + ").")));

@@ -6,10 +6,11 @@ import picocli.CommandLine.Option;
 final class SecondsOption {
     @Option(
             names = "--seconds",
-            paramLabel = "COUNT",
+            paramLabel = "SECONDS",
+            converter = DurationArgument.Seconds.class,
             defaultValue = "0",
-            description = "End after this long; 0 goes on (default).")
-    private long seconds;
+            description = "End after this long, such as 90 or 5min; 0 goes on (default).")
+    private int seconds;
 
     /** 0 for ever. */
     long seconds() {

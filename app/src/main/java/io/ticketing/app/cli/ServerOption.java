@@ -10,6 +10,7 @@ import io.ticketing.app.state.Tokens;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.observer.ObserverToken;
+import io.ticketing.protocol.AddressText;
 import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.HostPort;
 import java.util.List;
@@ -32,20 +33,18 @@ final class ServerOption {
     @Option(
             names = {"-s", "--server"},
             paramLabel = "HOST:PORT[,...]",
-            split = ",",
             defaultValue = "127.0.0.1:5225",
-            converter = ClientAddress.class,
+            converter = ClientAddressList.class,
             description = "The server's client port, or those of all nodes of a cluster in slot order (default:"
                     + " ${DEFAULT-VALUE}).")
-    private List<HostPort> servers = List.of(new HostPort("127.0.0.1", HostPort.DEFAULT_CLIENT_PORT));
+    private List<HostPort> servers = List.of(HostPort.DEFAULT);
 
     @Option(
             names = {"-o", "--observer"},
             paramLabel = "HOST:PORT",
-            converter = ClientAddress.class,
             description =
                     "Its observer port; of a cluster any node's, which tells of the others (default: each client port + 100).")
-    private @Nullable HostPort observer;
+    private @Nullable String observer;
 
     @Option(
             names = "--profile",
@@ -104,15 +103,30 @@ final class ServerOption {
     }
 
     private Target typed() {
-        List<Endpoint> endpoints = observer == null
-                ? servers.stream().map(Endpoint::at).toList()
-                : List.of(new Endpoint(client(), observer));
+        List<Endpoint> endpoints =
+                observer == null ? servers.stream().map(this::byConvention).toList() : List.of(observedAt(observer));
         return new Target(servers.getFirst().toString(), endpoints, Tokens.NONE, tls.tls());
     }
 
     /** The first of them. */
     HostPort client() {
         return saved().map(server -> server.target().client()).orElseGet(() -> servers.getFirst());
+    }
+
+    private Endpoint observedAt(String typed) {
+        try {
+            return new Endpoint(client(), AddressText.observer(typed, client()));
+        } catch (IllegalArgumentException bad) {
+            throw wrong("--observer: " + bad.getMessage());
+        }
+    }
+
+    private Endpoint byConvention(HostPort client) {
+        try {
+            return Endpoint.at(client);
+        } catch (IllegalArgumentException _) {
+            throw wrong("The observer port of " + client + " would be over 65535; name it with --observer.");
+        }
     }
 
     NettyTicketingClient openClient() {
@@ -167,7 +181,7 @@ final class ServerOption {
     /** To be looked at and nothing else: with the observer token, and no client token is read. */
     Target observedTarget() {
         Target target = target();
-        List<Endpoint> endpoints = observer == null ? target.endpoints() : List.of(new Endpoint(client(), observer));
+        List<Endpoint> endpoints = observer == null ? target.endpoints() : List.of(observedAt(observer));
         return new Target(
                 target.name(),
                 endpoints,

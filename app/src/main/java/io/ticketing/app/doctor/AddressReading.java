@@ -1,7 +1,7 @@
 package io.ticketing.app.doctor;
 
+import io.ticketing.protocol.AddressText;
 import io.ticketing.protocol.HostPort;
-import io.ticketing.protocol.KeyText;
 import java.util.Optional;
 
 /** Reads an address that a server is to be found at. */
@@ -12,21 +12,17 @@ final class AddressReading {
 
     /** The address, or empty after a step that failed. */
     static Optional<HostPort> read(String text, Notes notes) {
-        if (text.indexOf('/') >= 0) {
-            return wrong(notes, KeyText.escaped(text) + " is no HOST:PORT.", "Leave out what a web address has more.");
-        }
+
         try {
-            return usable(text.trim(), HostPort.parse(text, HostPort.DEFAULT_CLIENT_PORT), notes);
+            return usable(text, AddressText.toConnect(text, HostPort.DEFAULT), notes);
         } catch (IllegalArgumentException unreadable) {
             return wrong(notes, String.valueOf(unreadable.getMessage()), "Write HOST:PORT, such as 127.0.0.1:5225.");
         }
     }
 
     private static Optional<HostPort> usable(String text, HostPort address, Notes notes) {
-        if (address.port() == 0) {
-            return wrong(notes, "Nothing can listen on port 0.", "Name the port that the server says it serves on.");
-        }
-        boolean isBare = address.host().indexOf(':') >= 0 && !text.startsWith("[");
+
+        boolean isBare = address.host().indexOf(':') >= 0 && !text.contains("[");
         if (isBare) {
             notes.warned(
                     STEP,

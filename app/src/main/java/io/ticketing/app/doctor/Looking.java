@@ -3,6 +3,7 @@ package io.ticketing.app.doctor;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.proto.Mode;
 import io.ticketing.observer.proto.Welcome;
+import io.ticketing.protocol.AddressText;
 import io.ticketing.protocol.HostPort;
 import java.util.Locale;
 import java.util.Optional;
@@ -45,8 +46,8 @@ final class Looking {
 
     private Optional<HostPort> addressOf(HostPort client, Optional<String> named) {
         try {
-            return Optional.of(named.map(text -> HostPort.parse(text, client.port() + HostPort.OBSERVER_PORT_OFFSET))
-                    .orElseGet(client::observerByConvention));
+            return Optional.of(
+                    named.map(text -> AddressText.observer(text, client)).orElseGet(client::observerByConvention));
         } catch (IllegalArgumentException none) {
             notes.failed(OBSERVER, String.valueOf(none.getMessage()), "Name the observer port with --observer.");
             return Optional.empty();

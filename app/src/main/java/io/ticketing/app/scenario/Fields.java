@@ -1,6 +1,8 @@
 package io.ticketing.app.scenario;
 
+import io.ticketing.protocol.DurationText;
 import io.ticketing.server.config.NearName;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -8,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
@@ -110,9 +113,19 @@ final class Fields {
     }
 
     OptionalLong number(String name, long least, long most) {
+        return number(name, least, most, Long::parseLong);
+    }
+
+    /** A duration in whole seconds; {@code otherwise} when it is absent or wrong. */
+    long seconds(String name, long least, long most, long otherwise) {
+        return number(name, least, most, text -> DurationText.whole(text, ChronoUnit.SECONDS))
+                .orElse(otherwise);
+    }
+
+    private OptionalLong number(String name, long least, long most, ToLongFunction<String> reader) {
         String what = "\"" + name + "\" is a whole number, " + least + " to " + most;
         Optional<String> text = find(name).flatMap(value -> scalar(value, what + "."));
-        OptionalLong number = text.map(Fields::parse).orElse(OptionalLong.empty());
+        OptionalLong number = text.map(typed -> parse(typed, reader)).orElse(OptionalLong.empty());
         boolean isRight = number.isPresent() && number.getAsLong() >= least && number.getAsLong() <= most;
         if (text.isPresent() && !isRight) {
             problems.add(values.getOrDefault(name, node), what + ", not \"" + text.get() + "\".");
@@ -120,10 +133,10 @@ final class Fields {
         return isRight ? number : OptionalLong.empty();
     }
 
-    private static OptionalLong parse(String text) {
+    private static OptionalLong parse(String text, ToLongFunction<String> reader) {
         try {
-            return OptionalLong.of(Long.parseLong(text));
-        } catch (NumberFormatException none) {
+            return OptionalLong.of(reader.applyAsLong(text));
+        } catch (IllegalArgumentException none) {
             return OptionalLong.empty();
         }
     }

@@ -109,8 +109,8 @@ final class StepReader {
                 actor(fields, "by"),
                 keys(fields, "acquire"),
                 fields.number("owner", 0, Long.MAX_VALUE),
-                (int) fields.number("wait", 0, MOST_SECONDS, 0),
-                (int) fields.number("lease", 1, MOST_SECONDS, 30),
+                (int) fields.seconds("wait", 0, MOST_SECONDS, 0),
+                (int) fields.seconds("lease", 1, MOST_SECONDS, 30),
                 as,
                 expected(fields));
     }
@@ -123,7 +123,7 @@ final class StepReader {
     private Step pass(Step.Note note, Fields fields) {
         fields.allowOnly(List.of("pass", "timers", "expect", "say"));
         boolean late = fields.word("timers", List.of("on-time", "late")).equals("late");
-        return new Step.Pass(note, 1_000 * fields.number("pass", 1, Scenario.MOST_SECONDS, 1), late, expected(fields));
+        return new Step.Pass(note, 1_000 * fields.seconds("pass", 1, Scenario.MOST_SECONDS, 1), late, expected(fields));
     }
 
     private Step await(Step.Note note, Fields fields) {

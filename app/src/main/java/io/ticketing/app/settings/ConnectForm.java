@@ -3,13 +3,14 @@ package io.ticketing.app.settings;
 import io.ticketing.app.state.Endpoint;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.state.Tokens;
+import io.ticketing.protocol.AddressText;
 import io.ticketing.protocol.HostPort;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -26,6 +27,7 @@ public record ConnectForm(String address, String observer, String name) {
     public static final int MAX_ADDRESSES = 5;
 
     private static final int MAX_PORT = 65_535;
+    private static final Pattern COLON_BEFORE_PORT = Pattern.compile("(^|[,;])\\s*:(?=\\d)");
 
     /** What can be wrong with it. */
     public sealed interface Problem {
@@ -34,12 +36,6 @@ public record ConnectForm(String address, String observer, String name) {
 
         /** An address that cannot be read; the sentence says why. */
         record AddressBad(String sentence) implements Problem {}
-
-        /** A host name with a space in it. */
-        record HostWithSpace() implements Problem {}
-
-        /** Port 0. */
-        record PortZero() implements Problem {}
 
         /** The same address more than once. */
         record AddressTwice(HostPort address) implements Problem {}
@@ -56,7 +52,7 @@ public record ConnectForm(String address, String observer, String name) {
 
     /** What is wrong with the client addresses, or empty. */
     public Optional<Problem> addressProblem() {
-        boolean missing = parts(address).stream().allMatch(String::isEmpty);
+        boolean missing = AddressText.split(address).stream().allMatch(String::isEmpty);
         return missing ? Optional.of(new Problem.AddressMissing()) : problemOf(this::clients);
     }
 
@@ -91,12 +87,7 @@ public record ConnectForm(String address, String observer, String name) {
     }
 
     private static Optional<Problem> problemOf(List<HostPort> read) {
-        if (read.stream().anyMatch(one -> one.host().chars().anyMatch(Character::isWhitespace))) {
-            return Optional.of(new Problem.HostWithSpace());
-        }
-        if (read.stream().anyMatch(one -> one.port() == 0)) {
-            return Optional.of(new Problem.PortZero());
-        }
+
         Set<HostPort> seen = new HashSet<>();
         return read.stream()
                 .filter(one -> !seen.add(one))
@@ -116,43 +107,19 @@ public record ConnectForm(String address, String observer, String name) {
     }
 
     private List<HostPort> clients() {
-        return parts(address).stream()
-                .map(part -> HostPort.parse(part, HostPort.DEFAULT_CLIENT_PORT))
-                .toList();
+        return AddressText.clients(address);
     }
 
-    /** A comma at the end is one that somebody is about to write on after. */
-    private static List<String> parts(String typed) {
-        return Arrays.stream(typed.split(",")).map(String::strip).toList();
-    }
-
-    /** A port alone, with or without a colon, is one of the host of each address, or of the one in its place. */
+    /** Saved servers and links rely on this: ":PORT" is on the server's host too, and a host alone has port 5325. */
     private List<HostPort> observersTyped() {
         List<HostPort> clients = clients();
-        List<String> typed = parts(observer);
-        if (typed.size() == 1 && isPortAlone(typed.getFirst())) {
-            return clients.stream()
-                    .map(client -> observer(typed.getFirst(), client))
-                    .toList();
-        }
+        List<String> typed =
+                AddressText.splitFor(COLON_BEFORE_PORT.matcher(observer).replaceAll("$1"), clients.size());
         return IntStream.range(0, typed.size())
-                .mapToObj(i -> observer(typed.get(i), clients.get(Math.min(i, clients.size() - 1))))
+                .mapToObj(i -> AddressText.observer(
+                        typed.get(i),
+                        clients.get(Math.min(i, clients.size() - 1)).withPort(HostPort.DEFAULT_CLIENT_PORT)))
                 .toList();
-    }
-
-    private static boolean isPortAlone(String typed) {
-        String port = portOf(typed);
-        return !port.isEmpty() && port.chars().allMatch(c -> c >= '0' && c <= '9');
-    }
-
-    private static String portOf(String typed) {
-        return typed.startsWith(":") ? typed.substring(1) : typed;
-    }
-
-    private static HostPort observer(String typed, HostPort client) {
-        return isPortAlone(typed)
-                ? client.withPort(HostPort.parse(":" + portOf(typed), 0).port())
-                : HostPort.parse(typed, HostPort.DEFAULT_CLIENT_PORT + HostPort.OBSERVER_PORT_OFFSET);
     }
 
     /** Where the convention puts the observer ports, or empty while the addresses are not known. */

@@ -1,5 +1,6 @@
 package io.ticketing.app.settings;
 
+import io.ticketing.file.PathText;
 import io.ticketing.tls.ClientTls;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -42,7 +43,7 @@ public final class TlsText {
 
     private static ClientTls caFile(String path) {
         try {
-            return path.isBlank() ? new ClientTls.SystemRoots() : new ClientTls.CaFile(Path.of(path));
+            return path.isBlank() ? new ClientTls.SystemRoots() : new ClientTls.CaFile(PathText.read(path));
         } catch (InvalidPathException notAPath) {
             return new ClientTls.SystemRoots();
         }

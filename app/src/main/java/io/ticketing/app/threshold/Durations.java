@@ -1,9 +1,11 @@
 package io.ticketing.app.threshold;
 
-import java.math.BigDecimal;
+import io.ticketing.protocol.DurationText;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
-/** How times of a threshold are written and read: a number and ms, s, min or h. */
+/** How times of a threshold are written and read. */
 final class Durations {
     private static final List<Unit> LARGEST_FIRST = List.of(
             new Unit("h", 3_600_000_000_000L),
@@ -34,23 +36,13 @@ final class Durations {
                 .orElse(LARGEST_FIRST.get(2));
     }
 
-    /** Of a text that has the form of one. */
-    static long nanos(String text) {
-        Unit unit = LARGEST_FIRST.stream()
-                .filter(each -> text.endsWith(each.name()) && !endsInLetterBefore(text, each.name()))
-                .findFirst()
-                .orElseThrow();
-        String number = text.substring(0, text.length() - unit.name().length());
-        return number.isEmpty()
-                ? unit.nanos()
-                : new BigDecimal(number)
-                        .multiply(BigDecimal.valueOf(unit.nanos()))
-                        .longValue();
+    /** A unit alone is one of it, as in "3/min"; empty for what is no duration. */
+    static Optional<Duration> read(String text) {
+        return DurationText.read(text.chars().allMatch(Character::isLetter) ? "1" + text : text);
     }
 
-    /** The s of ms is no second. */
-    private static boolean endsInLetterBefore(String text, String unit) {
-        int before = text.length() - unit.length() - 1;
-        return before >= 0 && Character.isLetter(text.charAt(before));
+    /** Of a text that can be {@linkplain #read read}. */
+    static long nanos(String text) {
+        return read(text).orElseThrow().toNanos();
     }
 }

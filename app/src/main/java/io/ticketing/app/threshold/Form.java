@@ -74,7 +74,7 @@ enum Form {
     }
 
     private static Threshold rate(Refusal refusal, List<String> parts) {
-        double limit = Double.parseDouble(parts.get(1));
+        double limit = Double.parseDouble(parts.get(1).replace(',', '.'));
         String over = parts.get(3);
         return "%".equals(parts.get(2))
                 ? new Threshold.Share(refusal, limit, window(over, Threshold.Share.USUAL_WINDOW_NANOS))

@@ -1,5 +1,6 @@
 package io.ticketing.app.threshold;
 
+import java.time.Duration;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -7,12 +8,17 @@ import java.util.regex.Pattern;
 enum Part {
     ABOVE(">", Expected.ABOVE, _ -> true),
     COUNT("\\d{1,7}", Expected.COUNT, _ -> true),
-    NUMBER("\\d{1,2}(\\.\\d{1,6})?(?=\\s*%)|\\d{1,7}(\\.\\d{1,6})?(?!\\s*%|[\\d.])", Expected.NUMBER, _ -> true),
+    NUMBER(
+            "\\d{1,2}([.,]\\d{1,6})?(?=\\s*%)|\\d{1,7}([.,]\\d{1,6})?(?!\\s*%|[\\d.,])",
+            Expected.NUMBER, Part::hasNoThousands),
     RATE_UNIT("%|/s", Expected.RATE_UNIT, _ -> true),
     PER("/", Expected.PER, _ -> true),
-    WAIT("\\d{1,7}(\\.\\d{1,3})?(ms|s|min|h)\\b", Expected.WAIT, Part::isWait),
-    WINDOW("(\\d{1,5})?(s|min|h)\\b", Expected.WINDOW, Part::isWindow),
-    OVER("(over\\s*\\d{1,5}(s|min|h)\\b)?", Expected.OVER, Part::isOver);
+    WAIT(Part.DURATION, Expected.WAIT, Part::isWait),
+    WINDOW(Part.DURATION + "|\\p{L}+", Expected.WINDOW, Part::isWindow),
+    OVER("(over" + Part.DURATION + ")?", Expected.OVER, Part::isOver);
+
+    /** Only how far one reaches; {@link Durations} says whether it is one. */
+    private static final String DURATION = "(\\h*[\\d.,]+\\h*\\p{L}+){1,5}";
 
     private static final long MAX_WAIT_NANOS = Durations.nanos("24h");
     private static final long MIN_WINDOW_NANOS = Durations.nanos("1s");
@@ -41,13 +47,22 @@ enum Part {
         return inRange.test(text);
     }
 
+    /** 1,000 is a thousand in one language and one in another. */
+    private static boolean hasNoThousands(String text) {
+        return !text.matches("[1-9]\\d{0,2},\\d{3}");
+    }
+
     private static boolean isWait(String text) {
-        return Durations.nanos(text) <= MAX_WAIT_NANOS;
+        return Durations.read(text)
+                .filter(wait -> wait.toNanos() <= MAX_WAIT_NANOS)
+                .isPresent();
     }
 
     private static boolean isWindow(String text) {
-        long nanos = Durations.nanos(text);
-        return nanos >= MIN_WINDOW_NANOS && nanos <= MAX_WINDOW_NANOS;
+        return Durations.read(text)
+                .map(Duration::toNanos)
+                .filter(nanos -> nanos >= MIN_WINDOW_NANOS && nanos <= MAX_WINDOW_NANOS)
+                .isPresent();
     }
 
     private static boolean isOver(String text) {

@@ -125,12 +125,12 @@ class DoctorTest {
 
     @ParameterizedTest
     @CsvSource({
-        "127.0.0.1:0, port 0",
+        "127.0.0.1:0, 1 to 65535",
         "127.0.0.1:70000, A port is 0 to 65535",
         "127.0.0.1:http, A port is a number",
         "[::1:5225, does not close it",
         "[::1]5225, comes a colon and a port",
-        "http://127.0.0.1:80/, is no HOST:PORT",
+        "127.0.0.1:0/keys, has no path",
         "' ', An address needs a host"
     })
     void whatIsNoAddressIsSaidFirst(String text, String sentence) throws Exception {

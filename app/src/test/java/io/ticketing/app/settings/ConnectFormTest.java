@@ -20,6 +20,8 @@ class ConnectFormTest {
         "10.0.3.7:6000,        10.0.3.7:6000,   10.0.3.7:6100",
         "lock.example,         lock.example:5225, lock.example:5325",
         "'  lock.example:7 ',  lock.example:7,  lock.example:107",
+        "6900,                 127.0.0.1:6900,  127.0.0.1:7000",
+        "http://localhost:6800, localhost:6800, localhost:6900",
         ":7000,                127.0.0.1:7000,  127.0.0.1:7100",
         "[::1]:6000,           [::1]:6000,      [::1]:6100",
         "[fe80::1],            [fe80::1]:5225,  [fe80::1]:5325",
@@ -67,13 +69,17 @@ class ConnectFormTest {
 
     @Test
     void aHostNameWithASpaceIsNone() {
-        assertThat(form("lock server:5225", "").addressProblem()).contains(new Problem.HostWithSpace());
+        assertThat(form("lock server:5225", "").addressProblem())
+                .contains(new Problem.AddressBad(
+                        "A host name has no space; write HOST:PORT, with commas between several."));
     }
 
     @Test
     void portZeroCannotBeConnectedTo() {
-        assertThat(form("host:0", "").addressProblem()).contains(new Problem.PortZero());
-        assertThat(form("host:1", "0").observerProblem()).contains(new Problem.PortZero());
+        assertThat(form("host:0", "").addressProblem())
+                .contains(new Problem.AddressBad("A port to connect to is 1 to 65535."));
+        assertThat(form("host:1", "0").observerProblem())
+                .contains(new Problem.AddressBad("A port to connect to is 1 to 65535."));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.ticketing.server.config;
 
+import io.ticketing.file.PathText;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.IdentityFingerprint;
 import io.ticketing.protocol.WireVersion;
@@ -82,7 +83,8 @@ final class ClusterCheck {
         }
         Stated stated = statements.dataDirectory().get();
         try {
-            Path directory = Path.of(stated.value()).toAbsolutePath();
+            Path directory =
+                    PathText.readDataDirectory(stated.value(), Path.of("")).toAbsolutePath();
             return Optional.of(isSharedByNodes(stated) ? directory.resolve(StateDirectory.name(self)) : directory);
         } catch (InvalidPathException unreadable) {
             problems.add(stated.problem("This is not a path (" + unreadable.getReason() + "); name a directory."));

@@ -1,5 +1,7 @@
 package io.ticketing.server.config;
 
+import io.ticketing.protocol.AddressText;
+import io.ticketing.protocol.TypedText;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -44,8 +46,9 @@ record ClusterStatements(
     /** The same, as the first of the peers would say it. */
     ClusterStatements seenFromTheFirst() {
         Stated first = peers.getFirst();
-        String addresses = first.value().substring(first.value().indexOf('=') + 1);
-        Stated own = new Stated(addresses.split(",", 2)[0].trim(), first.source());
+        String list = TypedText.plain(first.value());
+        Stated own = new Stated(
+                AddressText.split(list.substring(list.indexOf('=') + 1)).getFirst(), first.source());
         return new ClusterStatements(
                 Optional.of(own),
                 peers,

@@ -1,5 +1,6 @@
 package io.ticketing.server.config;
 
+import io.ticketing.protocol.AddressText;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.IdentityFingerprint;
 import io.ticketing.secret.SecretLookup;
@@ -38,9 +39,9 @@ final class EnvironmentSource {
      *
      * @param own the address of a 0.3 listener that says only a part of its own
      */
-    static Statements read(Map<String, String> environment, HostPort own) {
+    static Statements read(Map<String, String> environment, HostPort own, List<ConfigProblem> problems) {
         return new Statements(
-                listener(said(environment, BIND), said(environment, PORT), own),
+                listener(said(environment, BIND), said(environment, PORT), own, problems),
                 Optional.empty(),
                 stated(environment, METRICS),
                 Map.of(),
@@ -77,14 +78,20 @@ final class EnvironmentSource {
         return Optional.ofNullable(said(environment, name)).map(value -> new Stated(value, name));
     }
 
-    private static List<Stated> listener(@Nullable String bind, @Nullable String port, HostPort own) {
+    private static List<Stated> listener(
+            @Nullable String bind, @Nullable String port, HostPort own, List<ConfigProblem> problems) {
         if (bind == null && port == null) {
             return List.of();
         }
-        String host = bind == null ? own.host() : bind;
-        String bracketed = host.indexOf(':') >= 0 && !host.startsWith("[") ? "[" + host + "]" : host;
-        String portOrDefault = port == null ? String.valueOf(own.port()) : port;
-        return List.of(new Stated("0.3=" + bracketed + ":" + portOrDefault, sourceOf(bind, port)));
+        try {
+            // As a host, 0 is short for 0.0.0.0.
+            HostPort bound = bind == null ? own : AddressText.read(bind.equals("0") ? "0.0.0.0" : bind, own);
+            HostPort address = port == null ? bound : bound.withPort(AddressText.port(port));
+            return List.of(new Stated("0.3=" + address, sourceOf(bind, port)));
+        } catch (IllegalArgumentException unreadable) {
+            problems.add(new ConfigProblem(sourceOf(bind, port), String.valueOf(unreadable.getMessage())));
+            return List.of();
+        }
     }
 
     private static String sourceOf(@Nullable String bind, @Nullable String port) {

@@ -1,11 +1,12 @@
 package io.ticketing.server.config;
 
+import io.ticketing.file.PathText;
+import io.ticketing.file.TextFile;
+import io.ticketing.file.UnreadableText;
+import io.ticketing.protocol.AddressText;
+import io.ticketing.protocol.WireVersion;
 import io.ticketing.secret.SecretName;
-import java.io.IOException;
-import java.nio.charset.MalformedInputException;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,6 +34,7 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
 /** The configuration file as a source: YAML, read strictly, every problem with its line. */
 final class FileSource {
+    private static final int MAX_BYTES = 1 << 20;
     private static final Set<String> NAMES = new TreeSet<>(Set.of(
             "listen",
             "observer",
@@ -44,6 +47,8 @@ final class FileSource {
             SecretName.OBSERVER_TOKEN.fileSetting()));
     private static final Set<String> CLUSTER_NAMES = new TreeSet<>(
             Set.of("self", "peers", "raft", "raft-tls-ca", "data-dir", "heartbeat-ms", "election-timeout-ms"));
+    private static final Set<String> WIRE_NAMES =
+            Stream.of(WireVersion.values()).map(WireVersion::label).collect(Collectors.toCollection(TreeSet::new));
     private static final Set<String> TLS_NAMES = new TreeSet<>(Set.of("certificate", "key"));
     private static final Set<String> LIMIT_NAMES =
             Stream.of(LimitName.values()).map(LimitName::text).collect(Collectors.toCollection(TreeSet::new));
@@ -69,13 +74,9 @@ final class FileSource {
     static Statements read(Path file, List<ConfigProblem> problems) {
         FileSource source = new FileSource(file.toString(), problems);
         try {
-            source.readText(Files.readString(file));
-        } catch (NoSuchFileException _) {
-            source.problem("The file does not exist; check the path.");
-        } catch (MalformedInputException _) {
-            source.problem("The file is not UTF-8 text; save it as UTF-8.");
-        } catch (IOException failure) {
-            source.problem("The file cannot be read (" + failure.getMessage() + "); check its permissions.");
+            source.readText(TextFile.read(file, MAX_BYTES));
+        } catch (UnreadableText unreadable) {
+            source.problem(unreadable.sentence("The file"));
         }
         return new Statements(
                 source.listen,
@@ -103,7 +104,7 @@ final class FileSource {
                 ofCluster("raft"),
                 Optional.empty(),
                 ofCluster("raft-tls-ca").map(this::besideThisFile),
-                ofCluster("data-dir").map(this::besideThisFile),
+                ofCluster("data-dir").map(path -> resolved(path, PathText::readDataDirectory)),
                 ofCluster("heartbeat-ms"),
                 ofCluster("election-timeout-ms"));
     }
@@ -129,7 +130,7 @@ final class FileSource {
     private void readEntry(String name, Node value) {
         switch (name) {
             case "listen" -> readListen(value);
-            case "observer" -> observer = scalar(value, "host:port, or off");
+            case "observer" -> observer = scalar(value, "a port, host:port, or off");
             case "metrics" -> metrics = scalar(value, "a port, host:port, or off");
             case "limits" -> eachOf(value, LIMIT_NAMES, this::readLimit);
             case "cluster" -> eachOf(value, CLUSTER_NAMES, this::readCluster);
@@ -146,8 +147,15 @@ final class FileSource {
     }
 
     private Stated besideThisFile(Stated path) {
+        return resolved(path, (text, folder) -> folder.resolve(PathText.read(text)));
+    }
+
+    private Stated resolved(Stated path, BiFunction<String, Path, Path> reader) {
         try {
-            return new Stated(Path.of(fileName).resolveSibling(path.value()).toString(), path.source());
+            return new Stated(
+                    reader.apply(path.value(), Path.of(fileName).resolveSibling(""))
+                            .toString(),
+                    path.source());
         } catch (InvalidPathException toBeReportedByItsReader) {
             return path;
         }
@@ -159,12 +167,41 @@ final class FileSource {
     }
 
     private void readCluster(String name, Node value) {
-        if (name.equals("peers")) {
-            eachElement(value, one -> scalar(one, "the nodes of a wire such as 0.4=a:5225,b:5225,c:5225")
-                    .ifPresent(peers::add));
-        } else {
-            scalar(value, "one value").ifPresent(stated -> cluster.put(name, stated));
+        switch (name) {
+            case "peers" -> readPeers(value);
+            case "raft" -> addresses(value).ifPresent(stated -> cluster.put(name, stated));
+            default -> scalar(value, "one value").ifPresent(stated -> cluster.put(name, stated));
         }
+    }
+
+    /** A list has an entry for each node, or one for each wire; under the name of a wire stand its nodes. */
+    private void readPeers(Node value) {
+        if (value instanceof MappingNode) {
+            eachOf(value, WIRE_NAMES, (wire, nodes) -> addresses(nodes)
+                    .ifPresent(stated -> peers.add(new Stated(wire + "=" + stated.value(), stated.source()))));
+        } else if (value instanceof SequenceNode list
+                && !list.getValue().stream().allMatch(FileSource::isOneAddress)) {
+            list.getValue().forEach(entry -> addresses(entry).ifPresent(peers::add));
+        } else {
+            addresses(value).ifPresent(peers::add);
+        }
+    }
+
+    private static boolean isOneAddress(Node node) {
+        return node instanceof ScalarNode scalar
+                && !scalar.getValue().contains("=")
+                && AddressText.split(scalar.getValue()).size() == 1;
+    }
+
+    /** A list of addresses, as a flag would have it. */
+    private Optional<Stated> addresses(Node value) {
+        int before = problems.size();
+        List<String> parts = new ArrayList<>();
+        eachElement(value, one -> scalar(one, "an address such as db7:5225, without a blank after the colon")
+                .ifPresent(stated -> parts.addAll(AddressText.split(stated.value()))));
+        return problems.size() > before
+                ? Optional.empty()
+                : Optional.of(new Stated(String.join(",", parts), place(value)));
     }
 
     private void readTls(String name, Node value) {

@@ -1,5 +1,6 @@
 package io.ticketing.server.config;
 
+import io.ticketing.protocol.AddressText;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
 import java.util.ArrayList;
@@ -77,7 +78,7 @@ final class MembershipCheck {
                 .filter(list -> !seen.add(list.wire()))
                 .forEach(list -> problems.add(list.stated()
                         .problem("The peers of wire " + list.wire().label()
-                                + " are named twice; keep one of the lists.")));
+                                + " are named twice; keep one of the lists, with all nodes in it.")));
     }
 
     private void checkLength(PeerList list, PeerList first) {
@@ -107,14 +108,21 @@ final class MembershipCheck {
     }
 
     private Optional<Membership> membership(Stated self, List<PeerList> lists) {
+        HostPort own;
+        try {
+            own = AddressText.read(self.value(), HostPort.DEFAULT);
+        } catch (IllegalArgumentException unreadable) {
+            problems.add(self.problem(String.valueOf(unreadable.getMessage())));
+            return Optional.empty();
+        }
         OptionalInt slot = lists.stream()
-                .mapToInt(list -> list.slotOf(self.value().trim()))
+                .mapToInt(list -> list.slotOf(own))
                 .filter(found -> found >= 0)
                 .findFirst();
         if (slot.isEmpty()) {
-            problems.add(self.problem("The address " + self.value() + " is none of the peers "
+            problems.add(self.problem("The address " + own + " is none of the peers "
                     + lists.stream().map(MembershipCheck::names).collect(Collectors.joining(", "))
-                    + "; write it letter for letter as it stands there."));
+                    + "; write it as it stands there."));
             return Optional.empty();
         }
         return Optional.of(new Membership(slot.getAsInt(), List.copyOf(lists), self));

@@ -28,7 +28,7 @@ final class MetricsCheck {
 
     /** The address; empty when there is to be none, and after a problem. */
     Optional<HostPort> check() {
-        return statement.filter(stated -> !stated.value().equals("off")).flatMap(this::read);
+        return statement.filter(stated -> !stated.isOff()).flatMap(this::read);
     }
 
     private Optional<HostPort> read(Stated stated) {
@@ -45,9 +45,9 @@ final class MetricsCheck {
     }
 
     private static HostPort parse(String text) {
-        boolean isPort = text.chars().allMatch(Character::isDigit);
-        HostPort address = HostPort.parse(isPort ? ":" + text : text, 0);
-        if (address.port() == 0 && !text.endsWith(":0") && !text.equals("0")) {
+        HostPort address = HostPort.parse(text, 0);
+        boolean namesPort = address.equals(HostPort.parse(text, 1));
+        if (!namesPort) {
             throw new IllegalArgumentException("The address " + text + " has no port.");
         }
         return address;

@@ -61,12 +61,7 @@ final class NodesCheck {
     /** One address for each node; with a problem where there is not. */
     List<HostPort> said(Stated stated) {
         try {
-            List<HostPort> addresses = AddressText.parseAll(stated.value());
-            if (addresses.size() != membership.size()) {
-                problems.add(stated.problem("Here are " + addresses.size() + " addresses for " + membership.size()
-                        + " nodes; name one for each, in the order of the peers."));
-            }
-            return addresses;
+            return NodeAddresses.logs(stated.value(), membership.first());
         } catch (IllegalArgumentException unreadable) {
             problems.add(stated.problem(String.valueOf(unreadable.getMessage())));
             return List.of();

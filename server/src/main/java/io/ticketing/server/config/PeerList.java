@@ -1,6 +1,7 @@
 package io.ticketing.server.config;
 
 import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.TypedText;
 import io.ticketing.protocol.WireVersion;
 import java.util.List;
 
@@ -19,16 +20,16 @@ record PeerList(WireVersion wire, List<HostPort> addresses, Stated stated) {
      * @throws IllegalArgumentException with a sentence for people
      */
     static PeerList parse(Stated stated) {
-        String text = stated.value();
+        String text = TypedText.plain(stated.value());
         int equals = text.indexOf('=');
         WireVersion wire = equals < 0
                 ? WireVersion.V0_3
                 : WireText.parse(text.substring(0, equals).trim(), EXAMPLE);
-        return new PeerList(wire, AddressText.parseAll(text.substring(equals + 1)), stated);
+        return new PeerList(wire, NodeAddresses.clients(text.substring(equals + 1)), stated);
     }
 
     /** The node's slot, or -1 if it is none of these. */
-    int slotOf(String self) {
-        return addresses.stream().map(HostPort::toString).toList().indexOf(self);
+    int slotOf(HostPort self) {
+        return addresses.indexOf(self);
     }
 }

@@ -1,12 +1,12 @@
 package io.ticketing.server.config;
 
+import io.ticketing.file.PathText;
 import io.ticketing.server.net.CertificatePair;
 import io.ticketing.tls.Authorities;
 import io.ticketing.tls.BadCertificate;
 import io.ticketing.tls.ExplainingTrust;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
-import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
@@ -43,7 +43,7 @@ final class PeerTlsCheck {
 
     private Optional<PeerTls> checked(Stated stated, TlsFiles files) {
         try {
-            PeerTls tls = new PeerTls(Path.of(stated.value()), files);
+            PeerTls tls = new PeerTls(PathText.read(stated.value()), files);
             X509Certificate[] chain = CertificatePair.read(files).chain().toArray(X509Certificate[]::new);
             ExplainingTrust peers = new ExplainingTrust(Authorities.in(tls.authorities()));
             peers.checkServerTrusted(chain, ANY_KIND);

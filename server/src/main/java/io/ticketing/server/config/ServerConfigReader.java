@@ -11,7 +11,6 @@ import java.util.Optional;
 
 /** Reads a server's configuration: flags before the environment, the environment before the file, then the defaults. */
 public final class ServerConfigReader {
-    private static final HostPort STANDARD = new HostPort("127.0.0.1", HostPort.DEFAULT_CLIENT_PORT);
 
     private final Map<String, String> environment;
     private final List<ConfigProblem> problems = new ArrayList<>();
@@ -38,9 +37,10 @@ public final class ServerConfigReader {
     private ConfigOutcome read() {
         Optional<IdentityFingerprint> identity = EnvironmentSource.identity(environment, problems);
         Optional<StatedCluster> cluster = cluster(identity);
-        HostPort own = cluster.map(ServerConfigReader::own03).orElse(STANDARD);
-        Statements merged =
-                fromFlags.over(EnvironmentSource.read(environment, own)).over(fromFile);
+        HostPort own = cluster.map(ServerConfigReader::own03).orElse(HostPort.DEFAULT);
+        Statements merged = fromFlags
+                .over(EnvironmentSource.read(environment, own, problems))
+                .over(fromFile);
         TokenStatements tokens = TokenStatements.read(merged, environment, problems);
         return new StatementCheck(merged, tokens, identity, cluster, problems)
                 .check()
@@ -58,6 +58,6 @@ public final class ServerConfigReader {
 
     private static HostPort own03(StatedCluster cluster) {
         HostPort own = cluster.config().self().clients().get(WireVersion.V0_3);
-        return own == null ? STANDARD : own;
+        return own == null ? HostPort.DEFAULT : own;
     }
 }

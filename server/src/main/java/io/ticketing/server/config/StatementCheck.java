@@ -160,7 +160,7 @@ final class StatementCheck {
     }
 
     private Optional<HostPort> observer(Stated stated) {
-        if (stated.value().equals("off")) {
+        if (stated.isOff()) {
             return Optional.empty();
         }
         try {
@@ -175,7 +175,7 @@ final class StatementCheck {
             }
             return Optional.of(address);
         } catch (IllegalArgumentException unreadable) {
-            problems.add(stated.problem(unreadable.getMessage() + " Name host:port, or off."));
+            problems.add(stated.problem(unreadable.getMessage() + " Name a port, host:port, or off."));
             return Optional.empty();
         }
     }
@@ -217,13 +217,10 @@ final class StatementCheck {
     }
 
     private boolean debug(Stated stated) {
-        return switch (stated.value()) {
-            case "0", "false" -> false;
-            case "1", "true" -> true;
-            default -> {
-                problems.add(stated.problem("This is 0 or 1, not \"" + stated.value() + "\"."));
-                yield false;
-            }
-        };
+        boolean isOn = stated.isOn() || stated.value().equals("1");
+        if (!isOn && !stated.isOff() && !stated.value().equals("0")) {
+            problems.add(stated.problem("This is 0 or 1, not \"" + stated.value() + "\"."));
+        }
+        return isOn;
     }
 }

@@ -1,5 +1,8 @@
 package io.ticketing.server.config;
 
+import io.ticketing.protocol.DurationText;
+import io.ticketing.protocol.TypedText;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 
@@ -75,21 +78,21 @@ final class TimingCheck {
     }
 
     private static Optional<Range> range(String text) {
-        int dots = text.indexOf("..");
-        if (dots < 0) {
+        String[] ends = TypedText.plain(text).split("\\.\\.|[-–]", 2);
+        if (ends.length == 1) {
             return millis(text).map(Range::from);
         }
-        Optional<Integer> max = millis(text.substring(dots + 2));
-        return millis(text.substring(0, dots))
+        Optional<Integer> max = millis(ends[1]);
+        // In 1..2s the unit is that of both ends.
+        String unit = ends[0].chars().anyMatch(Character::isLetter) ? "" : ends[1].replaceAll("\\P{L}", "");
+        return millis(ends[0] + unit)
                 .flatMap(min -> max.filter(end -> end > min).map(end -> new Range(min, end)));
     }
 
     private static Optional<Integer> millis(String text) {
-        try {
-            return Optional.of(Integer.parseInt(text.trim())).filter(value -> value >= 1 && value <= LONGEST_MILLIS);
-        } catch (NumberFormatException _) {
-            return Optional.empty();
-        }
+        return DurationText.wholeInRange(text, ChronoUnit.MILLIS, 1, LONGEST_MILLIS).stream()
+                .boxed()
+                .findFirst();
     }
 
     private record Range(int min, int max) {

@@ -1,5 +1,6 @@
 package io.ticketing.server.config;
 
+import io.ticketing.file.PathText;
 import io.ticketing.server.net.CertificatePair;
 import io.ticketing.tls.PemFile;
 import java.io.IOException;
@@ -39,7 +40,7 @@ final class TlsCheck {
 
     private Optional<TlsFiles> files(Stated certificate, Stated key) {
         try {
-            return Optional.of(new TlsFiles(Path.of(certificate.value()), Path.of(key.value())));
+            return Optional.of(new TlsFiles(PathText.read(certificate.value()), PathText.read(key.value())));
         } catch (InvalidPathException unreadable) {
             problems.add(certificate.problem("This is not a path (" + unreadable.getReason() + "); name a file."));
             return Optional.empty();

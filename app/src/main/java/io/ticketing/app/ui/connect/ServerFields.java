@@ -213,8 +213,7 @@ final class ServerFields extends GridPane {
         return switch (problem) {
             case ConnectForm.Problem.AddressMissing _ -> texts.text("problem.address.empty");
             case ConnectForm.Problem.AddressBad bad -> texts.text("problem.address.bad", bad.sentence());
-            case ConnectForm.Problem.HostWithSpace _ -> texts.text("problem.host.space");
-            case ConnectForm.Problem.PortZero _ -> texts.text("problem.port.zero");
+
             case ConnectForm.Problem.AddressTwice twice ->
                 texts.text("problem.address.twice", twice.address().toString());
             case ConnectForm.Problem.TooMany _ -> texts.text("problem.address.many", ConnectForm.MAX_ADDRESSES);

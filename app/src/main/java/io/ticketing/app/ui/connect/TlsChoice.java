@@ -2,6 +2,7 @@ package io.ticketing.app.ui.connect;
 
 import io.ticketing.app.ui.kit.Texts;
 import io.ticketing.app.ui.kit.WordBox;
+import io.ticketing.file.PathText;
 import io.ticketing.tls.ClientTls;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -62,7 +63,7 @@ final class TlsChoice extends HBox {
         try {
             return Optional.of(caFile.getText().strip())
                     .filter(text -> !text.isEmpty())
-                    .map(Path::of);
+                    .map(PathText::readPasted);
         } catch (InvalidPathException noPath) {
             return Optional.empty();
         }

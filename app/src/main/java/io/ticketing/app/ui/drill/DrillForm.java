@@ -2,6 +2,8 @@ package io.ticketing.app.ui.drill;
 
 import io.ticketing.app.drill.DrillOrder;
 import io.ticketing.app.drill.Fault;
+import io.ticketing.protocol.DurationText;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -39,7 +41,7 @@ record DrillForm(Place place, Fault fault, String workers, String keys, String s
 
     /** The seconds between the fault and its end, or empty when they are none. */
     OptionalInt afterSeconds() {
-        return inRange(seconds, MAX_SECONDS);
+        return DurationText.wholeInRange(seconds, ChronoUnit.SECONDS, 1, MAX_SECONDS);
     }
 
     private static OptionalInt inRange(String text, int most) {

@@ -1,5 +1,6 @@
 package io.ticketing.app.ui.events;
 
+import io.ticketing.app.time.TimeText;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.protocol.MatrixRow;
 import java.time.InstantSource;

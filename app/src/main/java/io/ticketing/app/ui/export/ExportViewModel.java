@@ -9,6 +9,7 @@ import io.ticketing.app.export.Outcome;
 import io.ticketing.app.export.Picture;
 import io.ticketing.app.export.PictureFormat;
 import io.ticketing.app.export.Progress;
+import io.ticketing.file.PathText;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -153,7 +154,7 @@ final class ExportViewModel {
         }
         Path to;
         try {
-            to = place.folder().resolve(file.get().strip());
+            to = place.folder().resolve(PathText.readPasted(file.get()));
         } catch (InvalidPathException _) {
             note.set(new ExportNote.NoName(file.get()));
             return;

@@ -1,6 +1,7 @@
 package io.ticketing.app.ui.recordings;
 
 import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.file.PathText;
 import java.io.File;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -65,17 +66,17 @@ final class FileRow extends HBox {
     }
 
     Path path() {
-        return Path.of(field.getText().strip());
+        return PathText.readPasted(field.getText());
     }
 
     /** Whether what is typed is no name that a file can have here. */
     BooleanBinding isUnusable() {
-        return Bindings.createBooleanBinding(() -> !isName(field.getText().strip()), field.textProperty());
+        return Bindings.createBooleanBinding(() -> !isName(field.getText()), field.textProperty());
     }
 
     private static boolean isName(String text) {
         try {
-            return !Path.of(text).toString().isEmpty();
+            return !PathText.readPasted(text).toString().isEmpty();
         } catch (InvalidPathException _) {
             return false;
         }
@@ -83,7 +84,7 @@ final class FileRow extends HBox {
 
     void onEnter(Runnable action) {
         field.setOnAction(_ -> {
-            if (isName(field.getText().strip())) {
+            if (isName(field.getText())) {
                 action.run();
             }
         });

@@ -1,8 +1,10 @@
 package io.ticketing.app.ui.requests;
 
 import io.ticketing.app.intent.Intent;
+import io.ticketing.protocol.DurationText;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyProblem;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -19,12 +21,12 @@ public record AcquireForm(String key, String waitSeconds, String leaseSeconds, S
 
     /** The wait, or empty when it is none. */
     public OptionalInt waiting() {
-        return Numbers.inRange(waitSeconds, 0, MAX_SECONDS);
+        return DurationText.wholeInRange(waitSeconds, ChronoUnit.SECONDS, 0, MAX_SECONDS);
     }
 
     /** The lease, or empty when it is none. */
     public OptionalInt leasing() {
-        return Numbers.inRange(leaseSeconds, 1, MAX_SECONDS);
+        return DurationText.wholeInRange(leaseSeconds, ChronoUnit.SECONDS, 1, MAX_SECONDS);
     }
 
     /** Whether the owner is blank, which leaves the choice to the console, or a number. */

@@ -1,6 +1,5 @@
 package io.ticketing.app.ui.requests;
 
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /** Numbers as people type them. */
@@ -19,15 +18,6 @@ final class Numbers {
             return OptionalLong.of(Long.parseUnsignedLong(digits, hex ? 16 : 10));
         } catch (NumberFormatException none) {
             return OptionalLong.empty();
-        }
-    }
-
-    static OptionalInt inRange(String text, int least, int most) {
-        try {
-            int number = Integer.parseInt(text.strip());
-            return number < least || number > most ? OptionalInt.empty() : OptionalInt.of(number);
-        } catch (NumberFormatException none) {
-            return OptionalInt.empty();
         }
     }
 }

@@ -1,7 +1,9 @@
 package io.ticketing.app.ui.kit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.ticketing.protocol.AddressText;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
@@ -61,6 +63,33 @@ class SentencesTest {
         assertThat(Sentences.said(english)).isEqualTo(german);
         Locale.setDefault(Locale.ENGLISH);
         assertThat(Sentences.said(english)).isEqualTo(english);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "a,,b",
+                "70000",
+                "a:x",
+                "a:",
+                "0",
+                "OFF",
+                "192.0.2",
+                "::1:6800",
+                "a@b",
+                "a/b",
+                "https://a",
+                "[::1",
+                "[::1]1",
+                "a b",
+                "*"
+            })
+    void whySomethingIsNoAddressIsSaidInGerman(String typed) {
+        Locale.setDefault(Locale.GERMANY);
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> AddressText.clients(typed))
+                .extracting(bad -> String.valueOf(bad.getMessage()))
+                .satisfies(english -> assertThat(Sentences.said(english)).isNotEqualTo(english));
     }
 
     @Test

@@ -1,0 +1,35 @@
+package io.ticketing.app.cli;
+
+import io.ticketing.file.PathText;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
+
+/** Reads the path of any option or parameter, and says why something is none. */
+class PathArgument implements ITypeConverter<Path> {
+    @Override
+    public final Path convert(String text) {
+        try {
+            return read(text);
+        } catch (InvalidPathException bad) {
+            throw new TypeConversionException(sentence(bad));
+        }
+    }
+
+    Path read(String text) {
+        return PathText.read(text);
+    }
+
+    static String sentence(InvalidPathException bad) {
+        return bad.getInput() + " is not a path: " + bad.getReason() + ".";
+    }
+
+    /** Of the data of nodes. */
+    static final class DataDirectory extends PathArgument {
+        @Override
+        Path read(String text) {
+            return PathText.readDataDirectory(text, Path.of(""));
+        }
+    }
+}

@@ -1,0 +1,131 @@
+package io.ticketing.app.time;
+
+import io.ticketing.protocol.DurationText;
+import io.ticketing.protocol.TypedText;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.MonthDay;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.time.chrono.IsoChronology;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.time.format.FormatStyle;
+import java.time.format.ResolverStyle;
+import java.time.temporal.ChronoField;
+import java.time.temporal.TemporalAccessor;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads times as people type them and as the product prints them: a day, a time of day with or without a zone, both, or a duration
+ * behind a minus for so long ago. Without a day or a year it is the last time that it was so late. Immutable.
+ *
+ * @param zone of times that name none
+ * @param nowMillis what is counted back from, in milliseconds since 1970
+ */
+public record TimeText(ZoneId zone, long nowMillis) {
+    private static final Pattern DAY_AND_TIME = Pattern.compile(
+            "(?:(?<day>.+?)(?:T|,? ))??(?<hour>\\d{1,2})(?<rest>:\\d{2}(?::\\d{2}(?:[.,]\\d{1,9})?)?)"
+                    + "(?: ?(?<half>[ap])\\.?m\\.?)?(?: ?(?<zone>Z|UTC|GMT|(?:UTC|GMT)?[+-][\\d:]{1,8}))?",
+            Pattern.CASE_INSENSITIVE);
+
+    /** Not 02/03/2026, which is in February for some and in March for others. */
+    private static final List<String> DAYS = List.of("uuuu-M-d", "uuuu/M/d", "d.M.uuuu", "d.M.uu", "d.M.");
+
+    /** In milliseconds since 1970; empty for what is no time. */
+    public OptionalLong read(String text) {
+        String typed = TypedText.plain(text);
+        if (typed.startsWith("-")) {
+            return DurationText.read(typed.substring(1)).stream()
+                    .mapToLong(ago -> nowMillis - ago.toMillis())
+                    .findFirst();
+        }
+        try {
+            return OptionalLong.of(at(typed).toInstant().toEpochMilli());
+        } catch (DateTimeException | ArithmeticException _) {
+            return OptionalLong.empty();
+        }
+    }
+
+    private ZonedDateTime at(String typed) {
+        Matcher parts = DAY_AND_TIME.matcher(typed);
+        if (!parts.matches()) {
+            return day(typed).atStartOfDay(zone);
+        }
+        String named = parts.group("zone");
+        ZoneId where = named == null ? zone : ZoneId.of(named.toUpperCase(Locale.ROOT));
+        LocalTime time = LocalTime.parse("00" + parts.group("rest").replace(',', '.'))
+                .withHour(hour(Integer.parseInt(parts.group("hour")), parts.group("half")));
+        String day = parts.group("day");
+        return day == null ? latest(time, where) : ZonedDateTime.of(day(day), time, where);
+    }
+
+    private static int hour(int typed, @Nullable String half) {
+        if (half == null) {
+            return typed;
+        }
+        return ChronoField.CLOCK_HOUR_OF_AMPM.checkValidIntValue(typed) % 12 + (half.equalsIgnoreCase("p") ? 12 : 0);
+    }
+
+    /** Just after midnight 23:50 is of the day before. */
+    private ZonedDateTime latest(LocalTime time, ZoneId where) {
+        ZonedDateTime now = Instant.ofEpochMilli(nowMillis).atZone(where);
+        ZonedDateTime today = now.with(time);
+        return today.isAfter(now) ? now.minusDays(1).with(time) : today;
+    }
+
+    private LocalDate day(String typed) {
+        return Stream.concat(
+                        DAYS.stream().map(pattern -> formatter(pattern, Locale.ROOT)),
+                        Stream.of(Locale.getDefault(), Locale.US, Locale.UK, Locale.GERMANY)
+                                .flatMap(TimeText::printedDays))
+                .flatMap(format -> day(typed, format).stream())
+                .findFirst()
+                .orElseThrow(() -> new DateTimeException("no day: " + typed));
+    }
+
+    /** As the console's tables have them, with a year and without. */
+    private static Stream<DateTimeFormatter> printedDays(Locale locale) {
+        return Stream.of(
+                        DateTimeFormatterBuilder.getLocalizedDateTimePattern(
+                                FormatStyle.MEDIUM, null, IsoChronology.INSTANCE, locale),
+                        DateTimeFormatterBuilder.getLocalizedDateTimePattern("MMMd", IsoChronology.INSTANCE, locale))
+                .map(pattern -> formatter(pattern.replaceAll("y+", "uuuu"), locale));
+    }
+
+    private static DateTimeFormatter formatter(String pattern, Locale locale) {
+        return new DateTimeFormatterBuilder()
+                .parseCaseInsensitive()
+                .appendPattern(pattern)
+                .toFormatter(locale)
+                .withResolverStyle(ResolverStyle.STRICT);
+    }
+
+    private Optional<LocalDate> day(String typed, DateTimeFormatter format) {
+        try {
+            TemporalAccessor read = format.parse(typed);
+            return Optional.of(
+                    read.isSupported(ChronoField.YEAR) ? LocalDate.from(read) : latestDay(MonthDay.from(read)));
+        } catch (DateTimeException _) {
+            return Optional.empty();
+        }
+    }
+
+    private LocalDate latestDay(MonthDay day) {
+        LocalDate today = LocalDate.ofInstant(Instant.ofEpochMilli(nowMillis), zone);
+        int year = today.getYear();
+        while (!day.isValidYear(year) || day.atYear(year).isAfter(today)) {
+            year--;
+        }
+        return day.atYear(year);
+    }
+}

@@ -1,0 +1,212 @@
+package io.ticketing.protocol;
+
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/**
+ * Reads addresses as people type them, for all fields, flags, variables and files: {@code HOST:PORT}, {@code [IPV6]:PORT}, a host
+ * or a port alone, {@code :PORT} on loopback, or one of these behind {@code http://}, {@code tcp://} or {@code ticketing://}.
+ *
+ * <p>A host keeps its spelling, since a cluster's identity and data directory derive from it. Nothing is looked up. What cannot
+ * be read is an {@link IllegalArgumentException} with a sentence for people. Any thread.
+ */
+public final class AddressText {
+    private static final Pattern URL = Pattern.compile("(\\p{Alpha}+)://([^/?#]*)(?:/[\\w/]*)?");
+    private static final Set<String> PLAIN_SCHEMES = Set.of("http", "tcp", "ticketing");
+    private static final Pattern SWITCH = Pattern.compile("(?i)on|off|yes|no|true|false|none|null");
+    private static final Pattern PORT = Pattern.compile("[+-]?\\d+");
+    private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}_][\\p{L}\\p{M}\\p{N}_.-]*");
+    private static final Pattern SEPARATOR = Pattern.compile(" ?[,;] ?|(?<=:\\d{1,5}) (?=[\\w\\[])");
+    private static final Pattern NUMERIC = Pattern.compile("[\\d.]+");
+    private static final Pattern WHOLE_OR_LOCAL = Pattern.compile("\\d+(\\.\\d+){3}|127(\\.\\d+){1,2}|0");
+    private static final Pattern PORT_WITHOUT_BRACKETS = Pattern.compile("(.+):(\\d{4})");
+
+    private AddressText() {}
+
+    /**
+     * One address; its port may be 0.
+     *
+     * @param usual has the host for a port alone, and the port for a host alone
+     */
+    public static HostPort read(String text, HostPort usual) {
+        String typed = bare(text);
+        if (SWITCH.matcher(typed).matches()) {
+            throw new IllegalArgumentException("\"" + typed + "\" is no address; write HOST:PORT.");
+        }
+        if (PORT.matcher(typed).matches()) {
+            return usual.withPort(port(typed));
+        }
+        HostPort address = typed.startsWith("[") ? bracketed(typed, usual.port()) : unbracketed(typed, usual.port());
+        checkHost(address.host());
+        return address;
+    }
+
+    /** As {@link #read}, without port 0 and without the slips that the system would take for another host. */
+    public static HostPort toConnect(String text, HostPort usual) {
+        HostPort address = read(text, usual);
+        String host = address.host();
+        if (address.port() == 0) {
+            throw new IllegalArgumentException("A port to connect to is 1 to 65535.");
+        }
+        // The system reads 10.0.3 as 10.0.0.3.
+        if (NUMERIC.matcher(host).matches() && !(WHOLE_OR_LOCAL.matcher(host).matches() && isLiteral(host))) {
+            throw new IllegalArgumentException("An IPv4 address is four numbers from 0 to 255, not \"" + host
+                    + "\"; a port follows after a colon.");
+        }
+        Matcher parts = PORT_WITHOUT_BRACKETS.matcher(host);
+        if (!text.contains("[") && parts.matches() && isLiteral(parts.group(1))) {
+            throw new IllegalArgumentException("It is not clear whether " + host + " ends with a port; write ["
+                    + parts.group(1) + "]:" + parts.group(2) + ", or all of it in brackets.");
+        }
+        return address;
+    }
+
+    /** The client ports of a {@linkplain #splitWithHosts list}, each as {@link #toConnect} reads it. */
+    public static List<HostPort> clients(String text) {
+        return splitWithHosts(text).stream()
+                .map(part -> toConnect(part, HostPort.DEFAULT))
+                .toList();
+    }
+
+    /** The observer port of the server at {@code client}: a port alone is on its host, a host alone has its port + 100. */
+    public static HostPort observer(String text, HostPort client) {
+        boolean hasRoom = client.port() + HostPort.OBSERVER_PORT_OFFSET <= 65_535;
+        return toConnect(text, hasRoom ? client.observerByConvention() : client.withPort(0));
+    }
+
+    /** The {@link #observer} port of each of these servers; one port alone is that of all. */
+    public static List<HostPort> observers(String text, List<HostPort> clients) {
+        List<String> parts = splitFor(text, clients.size());
+        if (parts.size() != clients.size()) {
+            throw new IllegalArgumentException("Give one observer address for each server address, or none.");
+        }
+        return IntStream.range(0, parts.size())
+                .mapToObj(i -> observer(parts.get(i), clients.get(i)))
+                .toList();
+    }
+
+    /** As {@link #split}, but a port alone gets the host before it: {@code db7:5225,5226} are both on db7. */
+    public static List<String> splitWithHosts(String text) {
+        List<String> parts = new ArrayList<>();
+        for (String part : split(text)) {
+            boolean needsHost = !parts.isEmpty() && PORT.matcher(part).matches();
+            parts.add(needsHost ? onHostOf(parts.getLast(), part) : part);
+        }
+        return List.copyOf(parts);
+    }
+
+    private static String onHostOf(String before, String port) {
+        try {
+            return read(port, read(before, HostPort.DEFAULT)).toString();
+        } catch (IllegalArgumentException toBeReportedByItsReader) {
+            return port;
+        }
+    }
+
+    /** As {@link #split}, but one port alone stands once for each of so many servers. */
+    public static List<String> splitFor(String text, int servers) {
+        List<String> parts = split(text);
+        boolean isForAll = servers > 1
+                && parts.size() == 1
+                && PORT.matcher(parts.getFirst()).matches();
+        return isForAll ? Collections.nCopies(servers, parts.getFirst()) : parts;
+    }
+
+    /**
+     * The parts of a list, unread and at least one: between commas or semicolons, or blanks after a port. A separator at the end
+     * means nothing; an empty part before another one stays, since leaving it out would move the slots.
+     */
+    public static List<String> split(String text) {
+        List<String> parts = SEPARATOR.splitAsStream(TypedText.plain(text)).toList();
+        return parts.isEmpty() ? List.of("") : parts;
+    }
+
+    private static String bare(String text) {
+        String typed = TypedText.plain(text).replaceAll(" ?: ?", ":");
+        if (typed.contains("@")) {
+            // Not quoted: it may hold a password.
+            throw new IllegalArgumentException("An address has no user and no password; write HOST:PORT.");
+        }
+        if (split(typed).size() > 1) {
+            throw new IllegalArgumentException("Only one address can stand here; write HOST:PORT.");
+        }
+        return typed.contains("/") ? withoutScheme(typed) : typed;
+    }
+
+    /** Whoever writes https expects TLS, which an address cannot turn on. */
+    private static String withoutScheme(String typed) {
+        Matcher url = URL.matcher(typed);
+        if (!url.matches()) {
+            throw new IllegalArgumentException("An address has no path and no parameters; write HOST:PORT.");
+        }
+        if (!PLAIN_SCHEMES.contains(url.group(1).toLowerCase(Locale.ROOT))) {
+            throw new IllegalArgumentException(
+                    "Write the address without " + url.group(1) + "://; TLS has a setting of its own.");
+        }
+        return url.group(2);
+    }
+
+    private static HostPort unbracketed(String text, int usualPort) {
+        int colon = text.indexOf(':');
+        if (colon < 0 || colon != text.lastIndexOf(':')) {
+            return new HostPort(text, usualPort);
+        }
+        return new HostPort(
+                colon == 0 ? HostPort.DEFAULT.host() : text.substring(0, colon), port(text.substring(colon + 1)));
+    }
+
+    private static HostPort bracketed(String text, int usualPort) {
+        int end = text.indexOf(']');
+        if (end < 0) {
+            throw new IllegalArgumentException(
+                    "The address " + KeyText.escaped(text) + " opens a bracket and does not close it.");
+        }
+        String rest = text.substring(end + 1);
+        if (!rest.isEmpty() && !rest.startsWith(":")) {
+            throw new IllegalArgumentException(
+                    "After the bracket of " + KeyText.escaped(text) + " comes a colon and a port.");
+        }
+        return new HostPort(text.substring(1, end), rest.isEmpty() ? usualPort : port(rest.substring(1)));
+    }
+
+    /** The number of a port alone; {@link HostPort} checks its range. */
+    public static int port(String text) {
+        if (text.isEmpty()) {
+            throw new IllegalArgumentException("The port is missing after the colon.");
+        }
+        try {
+            return Integer.parseInt(TypedText.plain(text));
+        } catch (NumberFormatException notANumber) {
+            throw new IllegalArgumentException(
+                    "A port is a number from 0 to 65535, not \"" + KeyText.escaped(text) + "\".", notANumber);
+        }
+    }
+
+    private static void checkHost(String host) {
+        if (host.contains(" ")) {
+            throw new IllegalArgumentException(
+                    "A host name has no space; write HOST:PORT, with commas between several.");
+        }
+        if (!(host.contains(":") ? isLiteral(host) : NAME.matcher(host).matches())) {
+            throw new IllegalArgumentException("\"" + KeyText.escaped(host)
+                    + "\" is neither a host name nor an IP address; write HOST:PORT or [IPV6]:PORT.");
+        }
+    }
+
+    /** A zone such as %eth0 may be one of another machine, and is not checked. */
+    private static boolean isLiteral(String host) {
+        try {
+            var _ = InetAddress.ofLiteral(host.replaceFirst("%.+", ""));
+            return true;
+        } catch (IllegalArgumentException _) {
+            return false;
+        }
+    }
+}
