@@ -11,6 +11,7 @@ import io.ticketing.server.loop.FrontEndFigures;
 import io.ticketing.server.loop.LockService;
 import io.ticketing.server.loop.RowCounts;
 import io.ticketing.server.metrics.MetricsPort;
+import io.ticketing.server.net.FileHandles;
 import io.ticketing.server.net.ServerTls;
 import io.ticketing.server.observer.ObserverPort;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.LoggerFactory;
 
 /**
  * A server, alone or a node of a cluster: its listeners, one loop behind all of them, and the observer port. Thread-safe.
@@ -69,7 +71,9 @@ public final class TicketingServer implements AutoCloseable {
             ExpiryWatch expiry =
                     new ExpiryWatch(() -> tls.map(ServerTls::chain).orElse(List.of()), authorities, clocks);
             tls.ifPresent(open -> open.watch(expiry::logDue));
-            return new ServerStart(config, tls, expiry, clocks, random).run();
+            FileHandles handles = FileHandles.ofThisProcess();
+            handles.shortageFor(config.limits()).ifPresent(LoggerFactory.getLogger(TicketingServer.class)::warn);
+            return new ServerStart(config.withLimits(handles.fit(config.limits())), tls, expiry, clocks, random).run();
         } catch (IOException unusable) {
             return new StartOutcome.Failed(String.valueOf(unusable.getMessage()));
         }

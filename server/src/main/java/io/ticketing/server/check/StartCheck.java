@@ -1,6 +1,7 @@
 package io.ticketing.server.check;
 
 import io.ticketing.server.config.ServerConfig;
+import io.ticketing.server.net.FileHandles;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,8 +22,17 @@ public final class StartCheck {
         List<Checked> all = new ArrayList<>(tokens());
         all.addAll(new CertificateCheck(config, wall).check());
         all.addAll(new PortsCheck(config).check());
+        all.add(fileHandles());
         config.cluster().ifPresent(cluster -> all.addAll(new NodeCheck(cluster).check()));
         return all;
+    }
+
+    private Checked fileHandles() {
+        return FileHandles.ofThisProcess()
+                .shortageFor(config.limits())
+                .map(shortage -> Checked.warning("open files", shortage))
+                .orElseGet(() -> Checked.fine(
+                        "open files", "enough for " + config.limits().connections() + " connections"));
     }
 
     private List<Checked> tokens() {

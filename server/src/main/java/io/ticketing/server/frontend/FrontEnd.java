@@ -53,7 +53,7 @@ public final class FrontEnd extends ChannelInitializer<Channel> {
         context.log()
                 .line(
                         "{}: connection closed, the limit of {} connections is reached; raise limits.connections to"
-                                + " admit more",
+                                + " admit more, and \"ulimit -n\" with it",
                         Ports.remoteOf(channel),
                         context.limits().connections());
         channel.close();

@@ -1,0 +1,22 @@
+package io.ticketing.server.net;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.server.config.LockLimits;
+import org.junit.jupiter.api.Test;
+
+class FileHandlesTest {
+    @Test
+    void clientsGetWhatIsLeftAfterTheReserveAndTheOperatorIsTold() {
+        assertThat(new FileHandles(1_024, 100).fit(LockLimits.DEFAULT).connections())
+                .isEqualTo(540);
+        assertThat(new FileHandles(300, 100).shortageFor(LockLimits.DEFAULT).orElseThrow())
+                .contains("300 open files, so 50 clients", "ulimit -n");
+    }
+
+    @Test
+    void enoughHandlesChangeNothing() {
+        assertThat(new FileHandles(Long.MAX_VALUE, 0).fit(LockLimits.DEFAULT)).isEqualTo(LockLimits.DEFAULT);
+        assertThat(new FileHandles(65_536, 100).shortageFor(LockLimits.DEFAULT)).isEmpty();
+    }
+}
