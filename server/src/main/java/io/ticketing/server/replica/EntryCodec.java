@@ -67,13 +67,17 @@ public final class EntryCodec {
     /**
      * The entry of these bytes.
      *
-     * @throws IOException if they are none: of a later release, or damaged
+     * @throws NewerFormat if they are of a later release
+     * @throws IOException if they are damaged
      */
     public static LogEntry decode(byte[] bytes) throws IOException {
         DataInputStream in = Bytes.reader(bytes);
         int version = in.readUnsignedByte();
+        if (version > VERSION) {
+            throw new NewerFormat("The log entry", version, VERSION);
+        }
         if (version != VERSION) {
-            throw new IOException("The log entry has format " + version + "; this release reads " + VERSION + ".");
+            throw new IOException("There is no log entry of format " + version + ".");
         }
         int kind = in.readUnsignedByte();
         LogEntry entry =

@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongConsumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The holders as the log tells them. Every node that has applied the same entries has the same replica, but for the
- * instants of the grants, which are those of the node's own monotonic clock when it applied them: so a lease never ends
+ * instants of the grants, which are those of the node's own monotonic clock when it applied them, or earlier ones
+ * that it has learnt of ({@link GrantTimes}): so a lease never ends
  * early by anyone's clock, and no clocks are compared. There are no queues: those are the leader's alone.
  *
  * <p>Thread-safe: one thread applies, others read between two entries.
@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class Replica implements LockState {
     private final Map<Key, Held> holders = new HashMap<>();
     private Standing standing = Standing.NEW;
+    private GrantTimes grantTimes = GrantTimes.NONE;
     private int grants;
     private long checksum;
 
@@ -47,7 +48,14 @@ public final class Replica implements LockState {
      * @param checksum equal on all nodes at the same applied index
      * @param holders each once, however many keys it has
      */
-    public record Copy(Standing standing, long checksum, List<Held> holders) {}
+    public record Copy(Standing standing, long checksum, List<Held> holders) {
+        /** What a new history begins with at this log index; {@code highestToken} is no lower than any holder's. */
+        public static Copy of(long index, long highestToken, List<Held> holders) {
+            long checksum =
+                    holders.stream().mapToLong(Checksums::of).reduce(Checksums.mixed(highestToken), (a, b) -> a ^ b);
+            return new Copy(new Standing(index, 0, 0, -1, highestToken), checksum, holders);
+        }
+    }
 
     /** A place in the log and what a replica there must be: marks of equal index have equal checksums on all nodes. */
     public record Mark(long appliedIndex, long checksum) {}
@@ -122,7 +130,7 @@ public final class Replica implements LockState {
     }
 
     /**
-     * Becomes what a snapshot tells; every lease starts anew.
+     * Becomes what a snapshot tells.
      *
      * @throws IllegalStateException if that does not add up to the checksum that it tells
      */
@@ -148,6 +156,16 @@ public final class Replica implements LockState {
                 standing.highestToken());
     }
 
+    /** Learns when grants were made, also of those that it has yet to apply. */
+    public synchronized void learn(GrantTimes known, long nowNanos) {
+        grantTimes = grantTimes.with(known, nowNanos);
+    }
+
+    /** All that it has learnt. */
+    public synchronized GrantTimes grantTimes() {
+        return grantTimes;
+    }
+
     /** How far it is. */
     public synchronized Standing standing() {
         return standing;
@@ -158,7 +176,7 @@ public final class Replica implements LockState {
         List<Held> each = new ArrayList<>();
         holders.forEach((key, held) -> {
             if (held.keys().first().equals(key)) {
-                each.add(held);
+                each.add(grantTimes.dated(held));
             }
         });
         return new Copy(standing, checksum(), each);
@@ -196,11 +214,9 @@ public final class Replica implements LockState {
 
     @Override
     public synchronized Optional<KeyView> view(Key key) {
-        return Optional.ofNullable(viewOf(key, holders.get(key)));
-    }
-
-    private static @Nullable KeyView viewOf(Key key, @Nullable Held held) {
-        return held == null ? null : new KeyView(key, holderOf(held), 0, 0, held.grantedNanos(), MatrixRow.A1);
+        return Optional.ofNullable(holders.get(key))
+                .map(grantTimes::dated)
+                .map(held -> new KeyView(key, holderOf(held), 0, 0, held.grantedNanos(), MatrixRow.A1));
     }
 
     private static HolderView holderOf(Held held) {

@@ -9,6 +9,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.CRC32C;
@@ -18,6 +19,7 @@ import java.util.zip.CheckedOutputStream;
 /** Snapshots of a replica as bytes, with a checksum at the end. */
 public final class SnapshotCodec {
     private static final long MAGIC = 0x5443_4B53_4E41_5031L; // TCKSNAP1
+    private static final int VERSION = 1;
     private static final int MAX_HOLDERS_PLANNED = 1 << 16;
 
     private SnapshotCodec() {}
@@ -55,13 +57,18 @@ public final class SnapshotCodec {
     /**
      * Reads a snapshot.
      *
-     * @param nowNanos when every lease in it starts anew
+     * @param nowNanos taken for the instant of every grant, which a snapshot does not tell
+     * @throws NewerFormat if it is of a later release
      * @throws IOException if it is cut, damaged, or no snapshot at all
      */
     public static Replica.Copy read(InputStream source, long nowNanos) throws IOException {
         CheckedInputStream checked = new CheckedInputStream(new BufferedInputStream(source), new CRC32C());
         DataInputStream in = new DataInputStream(checked);
-        if (in.readLong() != MAGIC) {
+        long magic = in.readLong();
+        if (magic > MAGIC && magic >>> Byte.SIZE == MAGIC >>> Byte.SIZE && isWhole(magic, in.readAllBytes())) {
+            throw new NewerFormat("The snapshot", VERSION + (int) (magic - MAGIC), VERSION);
+        }
+        if (magic != MAGIC) {
             throw new IOException("This is no snapshot of a Ticketing server.");
         }
         Replica.Standing standing =
@@ -77,6 +84,18 @@ public final class SnapshotCodec {
             throw new IOException("The snapshot is damaged: its checksum is wrong.");
         }
         return new Replica.Copy(standing, checksum, holders);
+    }
+
+    /** Every format ends in the checksum of all before it. That tells a newer one from a damaged byte of the version. */
+    private static boolean isWhole(long magic, byte[] rest) {
+        int end = rest.length - Long.BYTES;
+        if (end < 0) {
+            return false;
+        }
+        CRC32C checksum = new CRC32C();
+        checksum.update(ByteBuffer.allocate(Long.BYTES).putLong(magic).flip());
+        checksum.update(rest, 0, end);
+        return checksum.getValue() == ByteBuffer.wrap(rest).getLong(end);
     }
 
     private static Held readHeld(DataInputStream in, long nowNanos) throws IOException {

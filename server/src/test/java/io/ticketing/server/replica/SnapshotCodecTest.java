@@ -10,8 +10,10 @@ import io.ticketing.server.lock.Held;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 
 class SnapshotCodecTest {
@@ -93,5 +95,22 @@ class SnapshotCodecTest {
         assertThatThrownBy(() -> read("something else".getBytes(UTF_8)))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("no snapshot");
+    }
+
+    @Test
+    void aNewerFormatIsToldFromADamagedVersion() throws IOException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        SnapshotCodec.write(new Replica().copy(), out);
+        byte[] bytes = out.toByteArray();
+        bytes[7] = '2';
+        assertThatThrownBy(() -> SnapshotCodec.read(new ByteArrayInputStream(bytes), 0))
+                .isExactlyInstanceOf(IOException.class);
+
+        CRC32C checksum = new CRC32C();
+        checksum.update(bytes, 0, bytes.length - Long.BYTES);
+        ByteBuffer.wrap(bytes).putLong(bytes.length - Long.BYTES, checksum.getValue());
+        assertThatThrownBy(() -> SnapshotCodec.read(new ByteArrayInputStream(bytes), 0))
+                .isInstanceOf(NewerFormat.class)
+                .hasMessageContaining("format 2, of a newer release");
     }
 }

@@ -1,0 +1,13 @@
+package io.ticketing.server.replica;
+
+import java.io.IOException;
+
+/** An entry or a snapshot is sound, and of a release that came after this one. */
+public final class NewerFormat extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    NewerFormat(String what, int found, int known) {
+        super(what + " has format " + found + ", of a newer release; this release reads " + known
+                + ". Nothing is damaged: start this node with the newer release.");
+    }
+}

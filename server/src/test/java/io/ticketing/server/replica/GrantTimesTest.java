@@ -1,0 +1,60 @@
+package io.ticketing.server.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeySet;
+import io.ticketing.server.lock.Held;
+import java.nio.ByteBuffer;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class GrantTimesTest {
+    private static final long SECOND = 1_000_000_000L;
+
+    private static long grantedNanos(GrantTimes times, long token, long appliedNanos) {
+        return times.dated(held(token, appliedNanos)).grantedNanos();
+    }
+
+    private static Held held(long token, long nanos) {
+        return new Held(KeySet.of(Key.of("k")), 1, token, nanos, SECOND);
+    }
+
+    @Test
+    void afterAnHourOfGrantsNoneSeemsOlderThanItIsOrMuchYoungerAndFewMarksTellIt() {
+        long step = SECOND / 4;
+        int tokens = 4 * 3_600;
+        GrantTimes times = GrantTimes.NONE;
+        for (int token = 1; token <= tokens; token++) {
+            times = times.with(GrantTimes.upTo(token, token * step), token * step);
+        }
+        long now = tokens * step;
+
+        for (int token = 1; token <= tokens; token++) {
+            long truth = token * step;
+            assertThat(grantedNanos(times, token, now) - truth)
+                    .isBetween(0L, Math.max(SECOND / 2, (now - truth) / 100));
+        }
+        assertThat(times.toAges(now).length).isLessThan(16_000);
+    }
+
+    @Test
+    void agesFromAnotherClockCountForTheirTokensAndNoLaterOnes() {
+        byte[] ages = GrantTimes.upTo(7, 1_000 * SECOND).toAges(1_040 * SECOND);
+        GrantTimes here =
+                GrantTimes.upTo(7, SECOND).with(GrantTimes.ofAges(ByteBuffer.wrap(ages), 2 * SECOND), 2 * SECOND);
+
+        assertThat(grantedNanos(here, 7, SECOND)).isEqualTo(-38 * SECOND);
+        assertThat(grantedNanos(here, 8, SECOND)).isEqualTo(SECOND);
+        assertThat(grantedNanos(here, -1, SECOND))
+                .as("the highest unsigned token")
+                .isEqualTo(SECOND);
+    }
+
+    @Test
+    void holdersWhoseTimesAreOutOfOrderDoNotAgeEachOther() {
+        GrantTimes times = GrantTimes.of(List.of(held(2, SECOND), held(1, 5 * SECOND)), 9 * SECOND);
+
+        assertThat(grantedNanos(times, 1, 9 * SECOND)).isEqualTo(5 * SECOND);
+    }
+}
