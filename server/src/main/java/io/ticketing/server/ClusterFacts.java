@@ -5,6 +5,7 @@ import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Role;
 import io.ticketing.server.cluster.ClusterLoop;
 import io.ticketing.server.observer.NodeFacts;
+import io.ticketing.server.raft.RaftNode;
 import io.ticketing.server.raft.RaftStatus;
 import io.ticketing.server.replica.Replica;
 import java.util.Optional;
@@ -12,20 +13,20 @@ import java.util.function.Supplier;
 
 /**
  * What a node says of itself. It calls itself leader only while it decides: a node that was elected and has not taken over
- * yet is a candidate still.
+ * yet is a candidate still. One that does not vote yet names no leader: the cluster cannot count on it.
  */
 final class ClusterFacts implements NodeFacts {
     private static final long NANOS_PER_MILLI = 1_000_000L;
 
     private final ClusterLoop loop;
     private final Replica replica;
-    private final Supplier<Optional<RaftStatus>> status;
+    private final Supplier<Optional<RaftNode>> log;
 
-    /** @param status empty until the log is open */
-    ClusterFacts(ClusterLoop loop, Replica replica, Supplier<Optional<RaftStatus>> status) {
+    /** @param log empty until the log is open */
+    ClusterFacts(ClusterLoop loop, Replica replica, Supplier<Optional<RaftNode>> log) {
         this.loop = loop;
         this.replica = replica;
-        this.status = status;
+        this.log = log;
     }
 
     @Override
@@ -35,10 +36,14 @@ final class ClusterFacts implements NodeFacts {
                 .setLeaderClaimMillis((loop.nowNanos() - loop.leaderSinceNanos()) / NANOS_PER_MILLI)
                 .setAppliedIndex(mark.appliedIndex())
                 .setStateChecksum(mark.checksum());
-        status.get().ifPresentOrElse(now -> describe(now, figures), () -> figures.setRole(Role.ROLE_STOPPED));
+        log.get().ifPresentOrElse(node -> describe(node, figures), () -> figures.setRole(Role.ROLE_STOPPED));
     }
 
-    private void describe(RaftStatus now, NodeFigures.Builder figures) {
+    private void describe(RaftNode node, NodeFigures.Builder figures) {
+        RaftStatus now = node.status();
+        if (!node.votes()) {
+            figures.setLeaderSlot(-1);
+        }
         figures.setRole(roleOf(now)).setTerm(now.term()).setCommitIndex(now.commitIndex());
         for (RaftStatus.Follower follower : now.followers()) {
             figures.addFollowers(FollowerLag.newBuilder()

@@ -7,6 +7,7 @@ import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.cluster.ClusterLoop;
 import io.ticketing.server.cluster.DecisionLog;
+import io.ticketing.server.cluster.TokenFloor;
 import io.ticketing.server.config.ClusterConfig;
 import io.ticketing.server.config.ClusterNode;
 import io.ticketing.server.config.Listener;
@@ -19,10 +20,10 @@ import io.ticketing.server.metrics.LogFacts;
 import io.ticketing.server.observer.NodeFacts;
 import io.ticketing.server.practice.Practice;
 import io.ticketing.server.raft.DataDirectory;
+import io.ticketing.server.raft.DiskUnavailable;
 import io.ticketing.server.raft.RaftEvents;
 import io.ticketing.server.raft.RaftNode;
 import io.ticketing.server.raft.RaftStart;
-import io.ticketing.server.raft.RaftStatus;
 import io.ticketing.server.replica.LogEntry;
 import io.ticketing.server.replica.Replica;
 import io.ticketing.server.wire03.ServerWire03;
@@ -42,7 +43,6 @@ import org.slf4j.LoggerFactory;
 /** A node of a cluster: brings its loop and its end of the replicated log together. */
 final class ClusterMode implements ServingMode {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterMode.class);
-    private static final long HAND_OVER_MILLIS = 3_000;
 
     private final ClusterConfig cluster;
     private final Clocks clocks;
@@ -57,8 +57,9 @@ final class ClusterMode implements ServingMode {
     ClusterMode(ClusterConfig cluster, LockLimits limits, LoopThread thread, Clocks clocks) {
         this.cluster = cluster;
         this.clocks = clocks;
-        this.loop = new ClusterLoop(limits, cluster.slot(), replica, this::propose, thread, clocks.nanoTime());
-        this.facts = new ClusterFacts(loop, replica, this::status);
+        TokenFloor floor = cluster.consecutiveTokens() ? TokenFloor.NONE : TokenFloor.byTimeOfDay(clocks);
+        this.loop = new ClusterLoop(limits, floor, cluster.slot(), replica, this::propose, thread, clocks.nanoTime());
+        this.facts = new ClusterFacts(loop, replica, () -> Optional.ofNullable(raft));
     }
 
     private void propose(LogEntry entry, Consumer<DecisionLog.Failure> failed) {
@@ -68,10 +69,6 @@ final class ClusterMode implements ServingMode {
         } else {
             log.propose(entry, failed);
         }
-    }
-
-    private Optional<RaftStatus> status() {
-        return Optional.ofNullable(raft).map(RaftNode::status);
     }
 
     @Override
@@ -87,8 +84,8 @@ final class ClusterMode implements ServingMode {
     @Override
     public Optional<LogFacts> log() {
         return Optional.ofNullable(raft)
-                .map(RaftNode::onDisk)
-                .map(kept -> new LogFacts(kept.entries(), kept.snapshotMillis()));
+                .filter(RaftNode::isOpen)
+                .map(node -> new LogFacts(node.onDisk(), node.health(), node.findings()));
     }
 
     @Override
@@ -126,6 +123,11 @@ final class ClusterMode implements ServingMode {
             practise();
             raft = RaftStart.of(cluster, replica, new Events(), clocks.nanoTime());
             return Optional.empty();
+        } catch (DiskUnavailable passing) {
+            // As a node that had to stop, which service managers start again; they give up on one that is set up
+            // wrongly.
+            broken.complete(String.valueOf(passing.getMessage()));
+            return Optional.empty();
         } catch (IOException failed) {
             return Optional.of(String.valueOf(failed.getMessage()));
         }
@@ -141,7 +143,7 @@ final class ClusterMode implements ServingMode {
     @Override
     public void takeLeave() {
         RaftNode log = raft;
-        if (log != null && log.handOver(HAND_OVER_MILLIS).join()) {
+        if (log != null && log.handOver().join()) {
             LOG.info("leadership was handed over");
         }
     }

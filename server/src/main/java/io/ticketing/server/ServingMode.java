@@ -18,7 +18,7 @@ interface ServingMode {
     /** Called on the loop. */
     NodeFacts facts();
 
-    /** What the log has on its disk; empty without one, and until it is open. From any thread; may read the disk. */
+    /** How the log does; empty without one, and unless it is open. From any thread; may read the disk. */
     Optional<LogFacts> log();
 
     /** The wire of a listener. */

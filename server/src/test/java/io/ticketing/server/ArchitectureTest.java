@@ -9,6 +9,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.ticketing.server.cluster.TokenFloor;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.loop.Clocks;
 
@@ -43,7 +44,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule NOBODY_READS_THE_TIME_OF_DAY = noClasses()
             .that()
-            .doNotBelongToAnyOf(Clocks.class)
+            .doNotBelongToAnyOf(Clocks.class, TokenFloor.class)
             .and()
             .resideOutsideOfPackages(
                     "..server.observer..", "..server.metrics..", "..server.check..", "..server.expiry..")

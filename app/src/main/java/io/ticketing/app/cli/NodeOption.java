@@ -54,13 +54,20 @@ final class NodeOption {
                     + " this node.")
     private boolean join;
 
-    /** What was read, for a node that joins where that was asked for. */
+    @Option(
+            names = "--consecutive-tokens",
+            defaultValue = "${env:TICKETING_CONSECUTIVE_TOKENS:-false}",
+            description = "Count a cluster's fencing tokens 1, 2, 3 instead of from the time of day; after a restore"
+                    + " they can repeat (default: TICKETING_CONSECUTIVE_TOKENS, true or false).")
+    private boolean consecutiveTokens;
+
+    /** What was read, with the switches that were given. */
     ServerConfig applyTo(ServerConfig config) {
-        return join
-                ? config.cluster()
-                        .map(place -> config.withCluster(place.joining()))
-                        .orElse(config)
-                : config;
+        return config.cluster()
+                .map(place -> join ? place.joining() : place)
+                .map(place -> consecutiveTokens ? place.withConsecutiveTokens() : place)
+                .map(config::withCluster)
+                .orElse(config);
     }
 
     ClusterFlags flags(Optional<String> raftTlsCa) {

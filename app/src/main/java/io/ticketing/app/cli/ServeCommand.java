@@ -13,6 +13,7 @@ import io.ticketing.server.config.ServerFlags;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -42,6 +43,9 @@ import picocli.CommandLine.Option;
         })
 final class ServeCommand extends Command {
     private static final Logger LOG = LoggerFactory.getLogger(ServeCommand.class);
+
+    /** A log that is broken, or a disk that hangs, may never close. */
+    private static final Duration LONGEST_STOP = Duration.ofSeconds(20);
 
     @Option(
             names = "--listen",
@@ -201,7 +205,15 @@ final class ServeCommand extends Command {
 
     /** The last words say why once more: what the log has to say in between may be long. */
     private void stop(TicketingServer server, ExitCode code, String lastWords) {
-        server.close();
+        try {
+            Thread.ofPlatform()
+                    .daemon()
+                    .name("ticketing-close")
+                    .start(server::close)
+                    .join(LONGEST_STOP);
+        } catch (InterruptedException hurried) {
+            Thread.currentThread().interrupt();
+        }
         words().line(lastWords);
         Runtime.getRuntime().halt(code.number());
     }

@@ -159,6 +159,8 @@ public record ClusterPlan(
                 new ArrayList<>(List.of("serve", "--self", client(slot).toString()));
         peers().forEach(list -> arguments.addAll(List.of("--peers", list)));
         arguments.addAll(List.of("--data-dir", directory.resolve("node-" + slot).toString(), "--stop-with-stdin"));
+        // People read these tokens aloud, and nobody restores such a cluster from a backup.
+        arguments.add("--consecutive-tokens");
         if (cuttable) {
             wires.forEach(
                     spoken -> arguments.addAll(List.of("--listen", spoken.label() + "=" + listener(spoken, slot))));

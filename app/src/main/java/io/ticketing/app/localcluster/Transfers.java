@@ -11,6 +11,7 @@ import io.ticketing.server.raft.Membership;
 import io.ticketing.server.raft.MembershipOutcome;
 import io.ticketing.server.raft.RaftStatus.Role;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -63,7 +64,7 @@ public final class Transfers {
     }
 
     /**
-     * Away from the node at this slot, to the next one that answers. Asks only once it is connected, and returns the instant of
+     * Away from the node at this slot, to the next one that answers. Asks only once it has found the leader, and returns the instant of
      * the question, {@link System#nanoTime()}.
      *
      * @throws IOException with a sentence for people, if it was not done
@@ -76,12 +77,12 @@ public final class Transfers {
                             members.isEmpty()
                                     ? membership.whyNobodyAnswers()
                                     : "There is no follower that answers and could lead."));
-            membership.approachLeader();
-            long atNanos = System.nanoTime();
-            if (membership.transferTo(heir) instanceof MembershipOutcome.Failed(String sentence)) {
+            List<Long> askedNanos = new ArrayList<>();
+            if (membership.transferTo(heir, () -> askedNanos.add(System.nanoTime()))
+                    instanceof MembershipOutcome.Failed(String sentence)) {
                 throw new IOException(sentence);
             }
-            return atNanos;
+            return askedNanos.getFirst();
         }
     }
 

@@ -45,6 +45,7 @@ public final class ClusterLoop implements LockService {
     private static final int UNKNOWN_SLOT = -1;
 
     private final LockLimits limits;
+    private final TokenFloor floor;
     private final int slot;
     private final Replica replica;
     private final DecisionLog log;
@@ -75,8 +76,15 @@ public final class ClusterLoop implements LockService {
      * @param nanoTime a clock that never goes back
      */
     public ClusterLoop(
-            LockLimits limits, int slot, Replica replica, DecisionLog log, LoopThread thread, LongSupplier nanoTime) {
+            LockLimits limits,
+            TokenFloor floor,
+            int slot,
+            Replica replica,
+            DecisionLog log,
+            LoopThread thread,
+            LongSupplier nanoTime) {
         this.limits = limits;
+        this.floor = floor;
         this.slot = slot;
         this.replica = replica;
         this.log = log;
@@ -286,7 +294,8 @@ public final class ClusterLoop implements LockService {
             return;
         }
         long mine = ++attempt;
-        Reign begun = new Reign(copy, limits, log, failure -> execute(() -> failed(mine, failure)), this::letOut);
+        Reign begun =
+                new Reign(copy, limits, floor, log, failure -> execute(() -> failed(mine, failure)), this::letOut);
         reign = begun;
         watchers.onStateReplaced(replica, begun.table(), nowNanos());
         leaderIs(slot);

@@ -42,11 +42,13 @@ final class Reign {
     Reign(
             Replica.Copy replica,
             LockLimits limits,
+            TokenFloor floor,
             DecisionLog log,
             Consumer<DecisionLog.Failure> failed,
             Consumer<Batch> committed) {
         this.number = replica.standing().reign();
-        this.table = new LockTable(limits, replica.standing().highestToken(), replica.holders(), this::happened);
+        this.table = new LockTable(
+                limits, floor.above(replica.standing().highestToken()), replica.holders(), this::happened);
         this.log = log;
         this.failed = failed;
         this.committed = committed;

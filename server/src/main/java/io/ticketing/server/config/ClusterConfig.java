@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param logsVia where this node reaches the others' logs if not where they listen, in slot order with one entry for each node, its
  *     own without a meaning; or empty
  * @param joins whether it waits, at its first start, to be taken in by a cluster that is running without it
+ * @param consecutiveTokens whether as a new leader it counts on from the last fencing token, instead of from the time of day
  */
 public record ClusterConfig(
         int slot,
@@ -26,7 +27,8 @@ public record ClusterConfig(
         ClusterTiming timing,
         Optional<PeerTls> peerTls,
         List<HostPort> logsVia,
-        boolean joins) {
+        boolean joins,
+        boolean consecutiveTokens) {
     /**
      * Copies the lists.
      *
@@ -54,22 +56,30 @@ public record ClusterConfig(
             Path dataDirectory,
             IdentityFingerprint fingerprint,
             ClusterTiming timing) {
-        this(slot, nodes, dataDirectory, fingerprint, timing, Optional.empty(), List.of(), false);
+        this(slot, nodes, dataDirectory, fingerprint, timing, Optional.empty(), List.of(), false, false);
     }
 
     /** The same, waiting to be taken in. */
     public ClusterConfig joining() {
-        return new ClusterConfig(slot, nodes, dataDirectory, fingerprint, timing, peerTls, logsVia, true);
+        return new ClusterConfig(
+                slot, nodes, dataDirectory, fingerprint, timing, peerTls, logsVia, true, consecutiveTokens);
+    }
+
+    /** The same, counting its fencing tokens without gaps. */
+    public ClusterConfig withConsecutiveTokens() {
+        return new ClusterConfig(slot, nodes, dataDirectory, fingerprint, timing, peerTls, logsVia, joins, true);
     }
 
     /** The same with this between the nodes' logs. */
     public ClusterConfig withPeerTls(Optional<PeerTls> tls) {
-        return new ClusterConfig(slot, nodes, dataDirectory, fingerprint, timing, tls, logsVia, joins);
+        return new ClusterConfig(
+                slot, nodes, dataDirectory, fingerprint, timing, tls, logsVia, joins, consecutiveTokens);
     }
 
     /** The same, reaching the others' logs here. */
     public ClusterConfig withLogsVia(List<HostPort> addresses) {
-        return new ClusterConfig(slot, nodes, dataDirectory, fingerprint, timing, peerTls, addresses, joins);
+        return new ClusterConfig(
+                slot, nodes, dataDirectory, fingerprint, timing, peerTls, addresses, joins, consecutiveTokens);
     }
 
     /** Where this node reaches the log of the node at this slot. */

@@ -39,6 +39,7 @@ record StatedCluster(Membership membership, ClusterConfig config) {
                 config.timing(),
                 config.peerTls(),
                 config.logsVia(),
-                config.joins());
+                config.joins(),
+                config.consecutiveTokens());
     }
 }

@@ -3,6 +3,7 @@ package io.ticketing.server.metrics;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Role;
 import io.ticketing.server.expiry.CertificateNotice;
+import io.ticketing.server.raft.Finding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -46,6 +47,18 @@ final class Checkup {
         List<String> warnings = new ArrayList<>();
         notices.forEach(notice -> (notice.stopsConnections() ? reasons : warnings).add(notice.sentence()));
         return new Health(reasons, warnings);
+    }
+
+    static Health node(List<Finding> findings) {
+        return new Health(
+                findings.stream()
+                        .filter(Finding::isUnready)
+                        .map(Finding::sentence)
+                        .toList(),
+                findings.stream()
+                        .filter(finding -> !finding.isUnready())
+                        .map(Finding::sentence)
+                        .toList());
     }
 
     private static void judge(NodeFigures now, Optional<NodeFigures> before, List<String> reasons) {

@@ -8,6 +8,8 @@ import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Role;
+import io.ticketing.server.raft.NodeHealth;
+import io.ticketing.server.raft.StoredLog;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -23,7 +25,10 @@ final class ClusterMetrics {
     static Stream<MetricSnapshot> of(NodeFigures place, Optional<LogFacts> log, long wallMillis) {
         return place.getRole() == Role.ROLE_SINGLE
                 ? Stream.empty()
-                : Stream.concat(of(place), log.stream().flatMap(facts -> of(facts, wallMillis)));
+                : Stream.concat(
+                        of(place),
+                        log.stream()
+                                .flatMap(facts -> Stream.concat(of(facts.stored(), wallMillis), of(facts.health()))));
     }
 
     private static Stream<MetricSnapshot> of(NodeFigures place) {
@@ -55,7 +60,29 @@ final class ClusterMetrics {
                 .toList();
     }
 
-    private static Stream<MetricSnapshot> of(LogFacts log, long wallMillis) {
+    private static Stream<MetricSnapshot> of(NodeHealth health) {
+        List<GaugeDataPointSnapshot> contacts = health.status().followers().stream()
+                .map(follower ->
+                        level(Labels.of("slot", String.valueOf(follower.slot())), follower.sinceContactMillis() / 1e3))
+                .toList();
+        return Stream.of(
+                gauge("ticketing_cluster_members", "Nodes that belong to the cluster.", health.members()),
+                gauge("ticketing_cluster_voters", "Members that answer this node and vote.", health.voters()),
+                gauge(
+                        "ticketing_cluster_follower_last_contact_seconds",
+                        "At the leader: since a follower answered.",
+                        contacts),
+                gauge(
+                        "ticketing_cluster_flush_seconds",
+                        "What a flush takes on this node's disk.",
+                        health.disk().flushNanos() / 1e9),
+                gauge(
+                        "ticketing_cluster_disk_free_bytes",
+                        "Room on this node's disk.",
+                        (double) health.disk().freeBytes()));
+    }
+
+    private static Stream<MetricSnapshot> of(StoredLog log, long wallMillis) {
         Stream<MetricSnapshot> entries =
                 Stream.of(gauge("ticketing_cluster_log_entries", "Entries that the log keeps.", log.entries()));
         return log.snapshotMillis().isEmpty()

@@ -1,11 +1,9 @@
 package io.ticketing.server.metrics;
 
-import java.util.OptionalLong;
+import io.ticketing.server.raft.Finding;
+import io.ticketing.server.raft.NodeHealth;
+import io.ticketing.server.raft.StoredLog;
+import java.util.List;
 
-/**
- * What a node's log looks like on its disk.
- *
- * @param entries that are kept
- * @param snapshotMillis when the newest snapshot was written, since 1970; empty without one
- */
-public record LogFacts(long entries, OptionalLong snapshotMillis) {}
+/** How a node's end of the replicated log does. */
+public record LogFacts(StoredLog stored, NodeHealth health, List<Finding> findings) {}

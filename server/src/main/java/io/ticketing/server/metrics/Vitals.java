@@ -64,6 +64,7 @@ final class Vitals {
 
     Health ready() {
         return Checkup.ready(phase, live(), sampler.before(), sampler.newest())
+                .and(Checkup.node(log.get().map(LogFacts::findings).orElse(List.of())))
                 .and(Checkup.certificates(expiry.notices()));
     }
 

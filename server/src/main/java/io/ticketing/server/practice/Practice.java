@@ -2,6 +2,7 @@ package io.ticketing.server.practice;
 
 import io.ticketing.server.cluster.ClusterLoop;
 import io.ticketing.server.cluster.DecisionLog;
+import io.ticketing.server.cluster.TokenFloor;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.frontend.ServerWire;
 import io.ticketing.server.replica.EntryCodec;
@@ -23,7 +24,7 @@ public final class Practice {
     private final PracticeThread thread = new PracticeThread();
     private final Replica replica = new Replica();
     private final ClusterLoop loop =
-            new ClusterLoop(LockLimits.DEFAULT, SELF, replica, this::commit, thread, thread::nanoTime);
+            new ClusterLoop(LockLimits.DEFAULT, TokenFloor.NONE, SELF, replica, this::commit, thread, thread::nanoTime);
     private long index;
 
     /** Practises with clients of this wire; takes some tenths of a second on the calling thread, or less where Java has a cache. */

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -66,6 +65,7 @@ public final class DataDirectory implements AutoCloseable {
         try {
             checkLock(directory);
             checkOwner(directory, ownerOf(cluster));
+            NodeEnd.checkNotRemoved(NodeFiles.of(cluster));
             return Optional.empty();
         } catch (IOException refused) {
             return Optional.of(String.valueOf(refused.getMessage()));
@@ -112,7 +112,7 @@ public final class DataDirectory implements AutoCloseable {
     private static void claim(Path directory, String owner) throws IOException {
         Path file = directory.resolve(OWNER);
         if (isUnclaimed(file)) {
-            WholeWrite.write(file, out -> out.write(owner.getBytes(StandardCharsets.UTF_8)));
+            WholeWrite.write(file, owner);
         }
         checkOwner(directory, owner);
     }

@@ -2,16 +2,15 @@ package io.ticketing.server.raft;
 
 import io.ticketing.server.replica.EntryCodec;
 import io.ticketing.server.replica.LogEntry;
+import io.ticketing.server.replica.NewerFormat;
 import io.ticketing.server.replica.Replica;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
-import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -41,7 +40,6 @@ final class LockStateMachine extends BaseStateMachine {
     private final LongSupplier nanoTime;
     private final Snapshots snapshots;
     private final SnapshotSchedule schedule = new SnapshotSchedule();
-    private volatile boolean isMember = true;
 
     LockStateMachine(Replica replica, RaftEvents events, Leadership leadership, LongSupplier nanoTime) {
         this.replica = replica;
@@ -108,7 +106,7 @@ final class LockStateMachine extends BaseStateMachine {
                     proto.getStateMachineLogEntry().getLogData().toByteArray());
         } catch (IOException unreadable) {
             events.broken("Entry " + proto.getIndex() + " of the log cannot be read: " + unreadable.getMessage()
-                    + " Start this node with the release that wrote it, or replace the node.");
+                    + (unreadable instanceof NewerFormat ? "" : " Empty its data directory and start it again."));
             throw new UncheckedIOException(unreadable);
         }
     }
@@ -122,8 +120,11 @@ final class LockStateMachine extends BaseStateMachine {
     @Override
     public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto configuration) {
         super.notifyConfigurationChanged(term, index, configuration);
-        isMember = Stream.concat(configuration.getPeersList().stream(), configuration.getOldPeersList().stream())
-                .anyMatch(peer -> peer.getId().equals(getId().toByteString()));
+        snapshots.membersAre(LogEntryProto.newBuilder()
+                .setTerm(term)
+                .setIndex(index)
+                .setConfigurationEntry(configuration)
+                .build());
     }
 
     @Override
@@ -165,13 +166,5 @@ final class LockStateMachine extends BaseStateMachine {
     public void notifyLogFailed(Throwable cause, LogEntryProto entry) {
         events.broken("The log cannot be written: " + OpeningFailure.rootOf(cause)
                 + ". See that its disk has room and is sound, then start this node again.");
-    }
-
-    @Override
-    public void notifyServerShutdown(RoleInfoProto role, boolean allServer) {
-        events.broken(
-                isMember
-                        ? "The replicated log of this node has stopped; the lines before say why."
-                        : "This node was taken out of its cluster. Its data directory is of no use any more.");
     }
 }

@@ -1,14 +1,18 @@
 package io.ticketing.server.raft;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogFormat;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,6 +56,17 @@ record LogFile(Path path, long first, OptionalLong last) {
         int begun = SegmentedRaftLogFormat.matchHeader(bytes, 0, Math.min(header, bytes.length));
         Frames frames = new Frames(bytes);
         return begun == header ? check(frames, bytes.length, header) : empty(frames, begun);
+    }
+
+    /** Its entries, once it has passed {@link #check}. */
+    List<LogEntryProto> entries() throws IOException {
+        byte[] bytes = Files.readAllBytes(path);
+        Frames frames = new Frames(bytes);
+        List<LogEntryProto> entries = new ArrayList<>();
+        for (int at = SegmentedRaftLogFormat.getHeaderLength(); !frames.isUnwrittenFrom(at); at = frames.endOf(at)) {
+            entries.add(LogEntryProto.parseDelimitedFrom(new ByteArrayInputStream(bytes, at, bytes.length - at)));
+        }
+        return entries;
     }
 
     /** The header of a file that was just begun may not be there either. */

@@ -8,5 +8,6 @@ import java.util.Optional;
  *
  * @param raft where its log listens
  * @param role empty if it did not answer
+ * @param votes whether it answered and has a say, which one that started without data has not at first
  */
-public record Member(int slot, String raft, Optional<Role> role) {}
+public record Member(int slot, String raft, Optional<Role> role, boolean votes) {}

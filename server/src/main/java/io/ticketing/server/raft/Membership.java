@@ -2,67 +2,55 @@ package io.ticketing.server.raft;
 
 import io.ticketing.protocol.HostPort;
 import io.ticketing.server.config.ClusterConfig;
-import io.ticketing.server.raft.RaftStatus.Role;
+import io.ticketing.server.raft.rpc.PeerMap;
+import io.ticketing.server.raft.rpc.PeerSecurity;
 import io.ticketing.server.raft.rpc.SocketRpcType;
 import io.ticketing.server.raft.rpc.SocketSettings;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.client.RaftClient;
-import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
-import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
-import org.apache.ratis.protocol.GroupInfoReply;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftPeer;
-import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
+import org.apache.ratis.protocol.exceptions.ReconfigurationTimeoutException;
 import org.apache.ratis.retry.RetryPolicies;
-import org.apache.ratis.retry.RetryPolicy;
-import org.apache.ratis.util.TimeDuration;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Changes who belongs to a cluster and who leads it, from outside, through the nodes' logs. Every call waits for its result,
- * for some seconds at most. Used by one thread.
+ * Changes who belongs to a cluster and who leads it, from outside, through the nodes' logs. A change is checked before it is asked for,
+ * and done when the leader shows it. Every call waits for its result: some seconds, or while a new node catches up. Used by one thread.
  */
 public final class Membership implements AutoCloseable {
     private static final long TRANSFER_MILLIS = 3_000;
-    private static final TimeDuration PAUSE = TimeDuration.valueOf(250, TimeUnit.MILLISECONDS);
-    /** For what only a leader can do: long enough for an election. */
-    private static final RetryPolicy PATIENT = RetryPolicies.retryUpToMaximumCountWithFixedSleep(20, PAUSE);
-    /** For what a node can say of itself, if it is there. */
-    private static final RetryPolicy BRIEF = RetryPolicies.retryUpToMaximumCountWithFixedSleep(4, PAUSE);
+    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
-    private final RaftGroup group;
-    private final Parameters parameters;
-    private final RaftClient client;
-    private final RaftClient looking;
+    /** Long enough for an election, or for another change to end. */
+    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private static final String NO_LEADER =
+            "No node leads, so nothing can be changed. Start the nodes that \"members list\""
+                    + " misses; if a majority is lost for good, see \"members recover --help\".";
+
+    private final ClusterConfig cluster;
+    private final PeerSecurity security;
     private final Refusals refusals;
-    /** To the leader, so that what only a leader does is not asked of another node first and again a pause later. */
-    private @Nullable RaftClient straight;
+    private final PeerMap peers;
 
-    private Membership(RaftGroup group, Parameters parameters, Refusals refusals) {
-        this.group = group;
-        this.parameters = parameters;
-        this.client = clientOf(group, parameters).build();
-        this.looking = clientOf(group, parameters).setRetryPolicy(BRIEF).build();
+    private Membership(ClusterConfig cluster, PeerSecurity security, Refusals refusals) {
+        this.cluster = cluster;
+        this.security = security;
         this.refusals = refusals;
-    }
-
-    private static RaftClient.Builder clientOf(RaftGroup group, Parameters parameters) {
-        RaftProperties properties = new RaftProperties();
-        RaftConfigKeys.Rpc.setType(properties, SocketRpcType.INSTANCE);
-        return RaftClient.newBuilder()
-                .setRaftGroup(group)
-                .setProperties(properties)
-                .setParameters(parameters)
-                .setRetryPolicy(PATIENT);
+        this.peers = Peers.mapOf(cluster, security);
     }
 
     /**
@@ -72,119 +60,28 @@ public final class Membership implements AutoCloseable {
      */
     public static Membership of(ClusterConfig cluster) throws IOException {
         Refusals refusals = new Refusals(System::nanoTime);
-        RaftGroup group = Peers.groupOf(cluster);
-        return new Membership(
-                group, SocketSettings.ofClient(RaftTls.of(cluster, refusals)).parameters(), refusals);
+        return new Membership(cluster, RaftTls.of(cluster, refusals), refusals);
+    }
+
+    Survey survey() {
+        return surveyorOf(peers).discover(Peers.slotsOf(cluster), _ -> true);
+    }
+
+    private Surveyor surveyorOf(PeerMap nodes) {
+        return new Surveyor(nodes, Peers.groupIdOf(cluster), System::nanoTime);
     }
 
     /** The members as the nodes that answer have them, by slot; empty when none answers. */
     public List<Member> list() {
-        List<RaftPeer> peers = currentPeers();
-        return peers.stream()
-                .map(peer -> new Member(Peers.slotOf(peer.getId()), peer.getAddress(), roleOf(peer.getId())))
-                .sorted(Comparator.comparingInt(Member::slot))
-                .toList();
-    }
-
-    private List<RaftPeer> currentPeers() {
-        return group.getPeers().stream()
-                .flatMap(peer -> info(peer.getId()).stream())
-                .max(Comparator.comparing(Membership::leads)
-                        .thenComparing(
-                                info -> info.getLogInfoProto().getCommitted().getIndex()))
-                .map(info -> List.copyOf(info.getGroup().getPeers()))
-                .orElse(List.of());
-    }
-
-    private static boolean leads(GroupInfoReply info) {
-        return info.getRoleInfoProto().getRole() == RaftPeerRole.LEADER;
-    }
-
-    private Optional<GroupInfoReply> info(RaftPeerId node) {
-        try {
-            return Optional.of(looking.getGroupManagementApi(node).info(group.getGroupId()));
-        } catch (IOException | RuntimeException noAnswer) {
-            return Optional.empty();
-        }
-    }
-
-    private Optional<Role> roleOf(RaftPeerId node) {
-        return info(node).map(info -> switch (info.getRoleInfoProto().getRole()) {
-            case LEADER -> Role.LEADER;
-            case CANDIDATE -> Role.CANDIDATE;
-            default -> Role.FOLLOWER;
-        });
-    }
-
-    /** Hands leadership to the node at this slot, which has to be up to date. */
-    public MembershipOutcome transferTo(int slot) {
-        approachLeader();
-        RaftClient asked = straight == null ? client : straight;
-        return ask(() -> asked.admin().transferLeadership(Peers.idOf(slot), TRANSFER_MILLIS));
-    }
-
-    /** Connects to the node that leads, if one does, so that a transfer is asked of it at once. */
-    public void approachLeader() {
-        if (straight == null) {
-            group.getPeers().stream()
-                    .map(RaftPeer::getId)
-                    .filter(node -> info(node).filter(Membership::leads).isPresent())
-                    .findFirst()
-                    .ifPresent(this::approach);
-        }
-    }
-
-    private void approach(RaftPeerId leader) {
-        RaftClient made = clientOf(group, parameters).setLeaderId(leader).build();
-        straight = made;
-        try {
-            made.getGroupManagementApi(leader).info(group.getGroupId());
-        } catch (IOException | RuntimeException noAnswer) {
-            // Then the question itself will say so.
-        }
-    }
-
-    /** Takes the node at this slot out for good; it stops by itself. The others must be able to go on without it. */
-    public MembershipOutcome remove(int slot) {
-        List<RaftPeer> before = currentPeers();
-        List<RaftPeer> after = before.stream()
-                .filter(peer -> Peers.slotOf(peer.getId()) != slot)
-                .toList();
-        if (before.isEmpty()) {
-            return nobodyAnswers();
-        }
-        return after.size() == before.size()
-                ? new MembershipOutcome.Failed("There is no node at slot " + slot + " to take out.")
-                : change(before, after);
-    }
-
-    /** Takes in a node that runs already, at a slot that is free and with an empty data directory. */
-    public MembershipOutcome add(int slot, HostPort raft) {
-        List<RaftPeer> before = currentPeers();
-        if (before.isEmpty()) {
-            return nobodyAnswers();
-        }
-        if (before.stream().anyMatch(peer -> Peers.slotOf(peer.getId()) == slot)) {
-            return new MembershipOutcome.Failed(
-                    "There is a node at slot " + slot + " already; take it out first with \"members remove\".");
-        }
-        List<RaftPeer> after = new ArrayList<>(before);
-        after.add(Peers.peer(slot, raft));
-        return change(before, after);
-    }
-
-    /** Somebody else's change in between makes it fail rather than being undone by it. */
-    private MembershipOutcome change(List<RaftPeer> before, List<RaftPeer> after) {
-        return ask(() -> client.admin()
-                .setConfiguration(SetConfigurationRequest.Arguments.newBuilder()
-                        .setServersInCurrentConf(before)
-                        .setServersInNewConf(after)
-                        .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
-                        .build()));
-    }
-
-    private MembershipOutcome nobodyAnswers() {
-        return new MembershipOutcome.Failed(whyNobodyAnswers());
+        Survey survey = survey();
+        List<Member> members = new ArrayList<>();
+        survey.members()
+                .forEach((slot, peer) -> members.add(new Member(
+                        slot,
+                        peer.getAddress(),
+                        survey.node(slot).map(NodeState::role),
+                        survey.votersAmong(Set.of(slot)) > 0)));
+        return members;
     }
 
     /** What to say when {@link #list} is empty. */
@@ -194,32 +91,124 @@ public final class Membership implements AutoCloseable {
                         + " the nodes have --raft-tls-ca that this command has it too, with a certificate.");
     }
 
-    private interface Question {
-        RaftClientReply ask() throws IOException;
+    /** Hands leadership to the node at this slot. */
+    public MembershipOutcome transferTo(int slot) {
+        return transferTo(slot, () -> {});
     }
 
-    private static MembershipOutcome ask(Question question) {
-        try {
-            RaftClientReply reply = question.ask();
-            return reply.isSuccess() ? new MembershipOutcome.Done() : failed(reply.getException());
-        } catch (IOException failure) {
-            return failed(failure);
+    /** The same for who measures it: {@code asking} runs just before each time that the leader is asked. */
+    public MembershipOutcome transferTo(int slot, Runnable asking) {
+        return change(survey -> MemberChecks.ofTransfer(slot, survey), leader -> leader.slot() == slot, (client, _) -> {
+            asking.run();
+            return client.admin().transferLeadership(Peers.idOf(slot), TRANSFER_MILLIS);
+        });
+    }
+
+    /** Takes the node at this slot out for good; it stops by itself. The others must be able to go on without it. */
+    public MembershipOutcome remove(int slot) {
+        return change(
+                survey -> MemberChecks.ofRemoval(slot, survey),
+                leader -> !leader.members().containsKey(slot),
+                (client, before) ->
+                        setMembers(client, before, before.stream().filter(peer -> Peers.slotOf(peer.getId()) != slot)));
+    }
+
+    /** Takes in a node that runs already, at a slot that is free and with an empty data directory. */
+    public MembershipOutcome add(int slot, HostPort raft) {
+        RaftPeer added = Peers.peer(slot, raft);
+        return change(
+                survey -> MemberChecks.ofAddition(slot, raft, whoIsAt(added), survey),
+                leader -> leader.members().containsKey(slot),
+                (client, before) -> setMembers(client, before, Stream.concat(before.stream(), Stream.of(added))));
+    }
+
+    private Optional<NodeState> whoIsAt(RaftPeer peer) {
+        try (PeerMap one = new PeerMap(List.of(peer), true, security)) {
+            return surveyorOf(one).askAtAddressOf(Peers.slotOf(peer.getId()));
+        } catch (IOException notClosed) {
+            return Optional.empty();
         }
     }
 
-    private static MembershipOutcome failed(Exception failure) {
-        return new MembershipOutcome.Failed("The cluster did not do it within some seconds; it may still come. See what"
-                + " is so with \"members list\". (" + failure.getClass().getSimpleName() + ")");
+    /** Somebody else's change in between makes it fail rather than being undone by it. */
+    private static RaftClientReply setMembers(RaftClient client, List<RaftPeer> before, Stream<RaftPeer> after)
+            throws IOException {
+        return client.admin()
+                .setConfiguration(SetConfigurationRequest.Arguments.newBuilder()
+                        .setServersInCurrentConf(before)
+                        .setServersInNewConf(after.toList())
+                        .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
+                        .build());
+    }
+
+    private interface Request {
+        RaftClientReply send(RaftClient toLeader, List<RaftPeer> members) throws IOException;
+    }
+
+    /** A reply may be lost with the leader; then the next one shows whether it was done, or is asked again. */
+    private MembershipOutcome change(
+            Function<Survey, Optional<String>> refusal, Predicate<NodeState> isDone, Request request) {
+        long endNanos = System.nanoTime() + PATIENCE_NANOS;
+        boolean wasAsked = false;
+        do {
+            Survey survey = survey();
+            Optional<NodeState> leader = survey.leader().filter(NodeState::isSettled);
+            if (survey.nodes().isEmpty() && !wasAsked) {
+                return new MembershipOutcome.Failed(whyNobodyAnswers());
+            }
+            if (leader.isPresent()) {
+                if (wasAsked && isDone.test(leader.get())) {
+                    return new MembershipOutcome.Done();
+                }
+                Optional<MembershipOutcome> outcome = refusal.apply(survey)
+                        .<MembershipOutcome>map(MembershipOutcome.Failed::new)
+                        .or(() -> ask(leader.get(), request));
+                if (outcome.isPresent()) {
+                    return outcome.get();
+                }
+                wasAsked = true;
+            }
+            LockSupport.parkNanos(PAUSE_NANOS);
+        } while (System.nanoTime() - endNanos < 0 && !Thread.currentThread().isInterrupted());
+        return new MembershipOutcome.Failed(
+                wasAsked
+                        ? "The cluster did not do it in time; it may still come. See what is so with \"members list\"."
+                        : NO_LEADER);
+    }
+
+    /** Empty if it is not known what became of it. */
+    private Optional<MembershipOutcome> ask(NodeState leader, Request request) {
+        try (RaftClient client = clientOf(leader.slot())) {
+            return request.send(client, List.copyOf(leader.members().values())).isSuccess()
+                    ? Optional.of(new MembershipOutcome.Done())
+                    : Optional.empty();
+        } catch (IOException failure) {
+            // Nodes tell failures by their names, not as objects.
+            return OpeningFailure.rootOf(failure).contains(ReconfigurationTimeoutException.class.getName())
+                    ? Optional.of(new MembershipOutcome.Failed(
+                            "The leader and the new node do not reach each other, so nothing was changed. Check the"
+                                    + " network between the nodes' logs, and the new node's --peers and certificate."))
+                    : Optional.empty();
+        }
+    }
+
+    private RaftClient clientOf(int slot) {
+        RaftProperties properties = new RaftProperties();
+        RaftConfigKeys.Rpc.setType(properties, SocketRpcType.INSTANCE);
+        RaftPeer node = Peers.peer(slot, peers.addressOf(Peers.idOf(slot)).orElseThrow());
+        return RaftClient.newBuilder()
+                .setRaftGroup(RaftGroup.valueOf(Peers.groupIdOf(cluster), node))
+                .setLeaderId(node.getId())
+                .setProperties(properties)
+                .setParameters(new SocketSettings.OfClient(security).parameters())
+                .setRetryPolicy(RetryPolicies.noRetry())
+                .build();
     }
 
     @Override
     public void close() {
         try {
-            if (straight != null) {
-                straight.close();
-            }
-            client.close();
-            looking.close();
+            peers.close();
         } catch (IOException ending) {
             // Nothing is kept here that could be lost.
         }

@@ -32,13 +32,42 @@ final class Metadata {
         if (!isThere()) {
             throw new DamagedData(votes, "is missing, which tells whom this node voted for");
         }
-        String text = Files.readString(votes, StandardCharsets.ISO_8859_1);
-        if (!TERM.matcher(text).find() || !VOTE.matcher(text).find()) {
+        if (!tellsVote()) {
             throw new DamagedData(votes, "is damaged: it does not tell whom this node voted for");
         }
-        if (Files.exists(members) && !tellsMembers(Files.readAllBytes(members))) {
+        if (hasLostMembers()) {
             throw new DamagedData(members, "is damaged: it does not tell the nodes of the cluster");
         }
+    }
+
+    private boolean tellsVote() throws IOException {
+        String text = Files.readString(votes, StandardCharsets.ISO_8859_1);
+        return TERM.matcher(text).find() && VOTE.matcher(text).find();
+    }
+
+    /** Whether the file of the vote is there and tells none, as after a write to a full disk. */
+    boolean hasLostVote() throws IOException {
+        return isThere() && !tellsVote();
+    }
+
+    /** The same of the file of the members. */
+    boolean hasLostMembers() throws IOException {
+        return Files.exists(members) && !tellsMembers(Files.readAllBytes(members));
+    }
+
+    /** From now on the node is in this term, and has no vote left in it. */
+    void writeTerm(long term) throws IOException {
+        WholeWrite.write(votes, "term=" + term + "\nvotedFor=nobody\n");
+    }
+
+    /** Sees to it that the file of the members has this entry of the log. */
+    void writeMembers(LogEntryProto configuration) throws IOException {
+        WholeWrite.write(members, configuration::writeTo);
+    }
+
+    /** For when the log tells them; Ratis writes the file again as it applies that. */
+    void deleteMembers() throws IOException {
+        Files.delete(members);
     }
 
     private static boolean tellsMembers(byte[] bytes) {

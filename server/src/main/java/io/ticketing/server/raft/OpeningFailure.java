@@ -1,6 +1,7 @@
 package io.ticketing.server.raft;
 
 import io.ticketing.server.config.ClusterConfig;
+import io.ticketing.server.replica.NewerFormat;
 import io.ticketing.tls.Causes;
 import java.io.IOException;
 import java.net.BindException;
@@ -21,6 +22,11 @@ final class OpeningFailure {
                     + taken.get().getMessage()
                     + "); is this node running already? Otherwise name another port with --raft, on all nodes alike.";
         }
+        Optional<NewerFormat> newer = Causes.find(NewerFormat.class, failure);
+        if (newer.isPresent()) {
+            return "Cannot open the log in " + RaftSettings.directoryOf(cluster) + ". "
+                    + newer.get().getMessage();
+        }
         Optional<DamagedData> damaged = Causes.find(DamagedData.class, failure);
         if (damaged.isPresent()) {
             return damaged.get().getMessage() + ". This node has to be replaced: " + replacing(cluster);
@@ -32,7 +38,8 @@ final class OpeningFailure {
     private static String replacing(ClusterConfig cluster) {
         int slot = cluster.slot();
         return "\"ticketing members remove " + slot + "\", then start it with another --data-dir and --join, then"
-                + " \"ticketing members add " + slot + " " + cluster.self().raft() + "\".";
+                + " \"ticketing members add " + slot + " " + cluster.self().raft()
+                + "\". If no majority is left for that, see \"ticketing members recover --help\".";
     }
 
     /** What the first cause of all says. */

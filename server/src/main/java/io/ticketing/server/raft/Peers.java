@@ -2,7 +2,14 @@ package io.ticketing.server.raft;
 
 import io.ticketing.protocol.HostPort;
 import io.ticketing.server.config.ClusterConfig;
+import io.ticketing.server.raft.rpc.PeerMap;
+import io.ticketing.server.raft.rpc.PeerSecurity;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.apache.ratis.protocol.RaftGroup;
@@ -29,7 +36,7 @@ final class Peers {
         return id == null ? -1 : Integer.parseInt(id.toString().substring(PREFIX.length()));
     }
 
-    /** With the addresses that this node uses: Ratis reaches a node by the first one that it was told, which are these. */
+    /** With the addresses that this node was given. */
     static RaftGroup groupOf(ClusterConfig cluster) {
         List<RaftPeer> peers = IntStream.range(0, cluster.nodes().size())
                 .mapToObj(slot -> peer(slot, cluster.logFromHere(slot)))
@@ -49,7 +56,25 @@ final class Peers {
                 .build();
     }
 
-    private static RaftGroupId groupIdOf(ClusterConfig cluster) {
+    static Map<Integer, RaftPeer> bySlot(Collection<RaftPeer> peers) {
+        Map<Integer, RaftPeer> bySlot = new TreeMap<>();
+        peers.forEach(peer -> bySlot.put(slotOf(peer.getId()), peer));
+        return Collections.unmodifiableMap(bySlot);
+    }
+
+    static int majorityOf(int members) {
+        return members / 2 + 1;
+    }
+
+    static RaftGroupId groupIdOf(ClusterConfig cluster) {
         return RaftGroupId.valueOf(UUID.nameUUIDFromBytes(cluster.fingerprint().bytes()));
+    }
+
+    static Set<Integer> slotsOf(ClusterConfig cluster) {
+        return bySlot(groupOf(cluster).getPeers()).keySet();
+    }
+
+    static PeerMap mapOf(ClusterConfig cluster, PeerSecurity security) {
+        return new PeerMap(groupOf(cluster).getPeers(), !cluster.logsVia().isEmpty(), security);
     }
 }

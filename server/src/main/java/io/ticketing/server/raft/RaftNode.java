@@ -5,12 +5,8 @@ import io.ticketing.server.config.ClusterConfig;
 import io.ticketing.server.replica.EntryCodec;
 import io.ticketing.server.replica.LogEntry;
 import java.io.IOException;
-import java.util.Comparator;
-import java.util.OptionalInt;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.apache.ratis.protocol.ClientId;
@@ -34,8 +30,7 @@ import org.slf4j.LoggerFactory;
 public final class RaftNode implements DecisionLog, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
 
-    /** That nobody leads is never told by Ratis, and that it leads once only: so somebody looks. */
-    private static final long LOOK_EVERY_MILLIS = 50;
+    private static final long HAND_OVER_MILLIS = 3_000;
 
     private final ClusterConfig cluster;
     private final RaftGroup group;
@@ -43,27 +38,25 @@ public final class RaftNode implements DecisionLog, AutoCloseable {
     private final RaftServer.Division division;
     private final RaftClientAsynchronousProtocol submitter;
     private final StatusReader status;
-    private final Leadership leadership;
+    private final NodeParts parts;
+    private final Supervision supervision;
     private final ClientId self = ClientId.randomId();
     private final AtomicLong lastCall = new AtomicLong();
-    private final ScheduledExecutorService lookout = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("ticketing-raft-lookout").factory());
 
-    /** Of a server that has started, whose changes of leader are told to {@code leadership} from here on. */
-    RaftNode(ClusterConfig cluster, RaftGroup group, RaftServer server, Leadership leadership) throws IOException {
+    /** Of a server that has started; it takes part in its cluster from here on. */
+    RaftNode(ClusterConfig cluster, RaftGroup group, RaftServer server, NodeParts parts) throws IOException {
         this.cluster = cluster;
         this.group = group;
         this.server = server;
         this.division = server.getDivision(group.getGroupId());
         this.submitter = division instanceof RaftClientAsynchronousProtocol direct ? direct : server;
         this.status = new StatusReader(division);
-        this.leadership = leadership;
-        var _ = lookout.scheduleWithFixedDelay(this::look, 0, LOOK_EVERY_MILLIS, TimeUnit.MILLISECONDS);
-    }
-
-    private void look() {
-        leadership.ready(status.isReadyLeader());
-        leadership.leaderIs(status.leaderSlot());
+        this.parts = parts;
+        this.supervision = new Supervision(cluster, status, parts, slot -> {
+            var _ = handOverTo(slot);
+        });
+        parts.participation().begin(status);
+        supervision.start();
     }
 
     @Override
@@ -97,9 +90,29 @@ public final class RaftNode implements DecisionLog, AutoCloseable {
                 .build();
     }
 
+    /** Whether the log works, and answers questions. */
+    public boolean isOpen() {
+        return status.isAlive();
+    }
+
     /** What the log keeps on the disk. */
     public StoredLog onDisk() {
         return status.onDisk();
+    }
+
+    /** Whether it has a say: one that started without data has none until the others have let it in. */
+    public boolean votes() {
+        return parts.participation().votes();
+    }
+
+    /** How it does; waits for nothing. */
+    public NodeHealth health() {
+        return supervision.health();
+    }
+
+    /** What is wrong with it or its cluster; waits for nothing. */
+    public List<Finding> findings() {
+        return supervision.findings(health());
     }
 
     /** How this node stands now. */
@@ -109,24 +122,16 @@ public final class RaftNode implements DecisionLog, AutoCloseable {
 
     /**
      * Hands leadership to the follower that is furthest, if this node leads and there is one. Completes with whether it
-     * did, no later than the time allowed.
+     * did, within some seconds.
      */
-    public CompletableFuture<Boolean> handOver(long timeoutMillis) {
-        OptionalInt heir = heir();
-        return heir.isPresent() ? handOverTo(heir.getAsInt(), timeoutMillis) : CompletableFuture.completedFuture(false);
+    public CompletableFuture<Boolean> handOver() {
+        return Successor.of(
+                        status.read(), parts.peers().latest(), cluster.timing().electionTimeoutMaxMillis())
+                .map(this::handOverTo)
+                .orElseGet(() -> CompletableFuture.completedFuture(false));
     }
 
-    private OptionalInt heir() {
-        long recentMillis = cluster.timing().electionTimeoutMaxMillis();
-        return status.read().followers().stream()
-                .filter(follower -> follower.sinceContactMillis() <= recentMillis)
-                .max(Comparator.comparingLong(RaftStatus.Follower::matchIndex))
-                .stream()
-                .mapToInt(RaftStatus.Follower::slot)
-                .findFirst();
-    }
-
-    private CompletableFuture<Boolean> handOverTo(int slot, long timeoutMillis) {
+    private CompletableFuture<Boolean> handOverTo(int slot) {
         try {
             return server.transferLeadershipAsync(new TransferLeadershipRequest(
                             self,
@@ -134,7 +139,7 @@ public final class RaftNode implements DecisionLog, AutoCloseable {
                             group.getGroupId(),
                             lastCall.incrementAndGet(),
                             Peers.idOf(slot),
-                            timeoutMillis))
+                            HAND_OVER_MILLIS))
                     .handle((reply, broken) -> broken == null && reply.isSuccess());
         } catch (IOException notTaken) {
             return CompletableFuture.completedFuture(false);
@@ -143,11 +148,12 @@ public final class RaftNode implements DecisionLog, AutoCloseable {
 
     @Override
     public void close() {
-        lookout.shutdownNow();
+        supervision.stop();
         try {
             server.close();
         } catch (IOException failed) {
             LOG.warn("The replicated log did not close cleanly: {}", failed.getMessage());
         }
+        supervision.close();
     }
 }

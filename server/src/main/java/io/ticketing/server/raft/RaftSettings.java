@@ -26,6 +26,9 @@ final class RaftSettings {
     private static final TimeDuration NEVER = TimeDuration.valueOf(365, TimeUnit.DAYS);
     private static final TimeDuration RETRIES_KNOWN_FOR = TimeDuration.valueOf(5, TimeUnit.SECONDS);
 
+    /** After this the leader gives up adding a node. */
+    private static final TimeDuration NEW_MEMBER_SILENT_FOR = TimeDuration.valueOf(10, TimeUnit.SECONDS);
+
     private RaftSettings() {}
 
     static RaftProperties of(ClusterConfig cluster) {
@@ -60,6 +63,7 @@ final class RaftSettings {
                 properties, millis(2 * timing.electionTimeoutMaxMillis()));
         // A machine that slept, or a paused process, is late and not broken.
         RaftServerConfigKeys.setCloseThreshold(properties, NEVER);
+        RaftServerConfigKeys.setStagingTimeout(properties, NEW_MEMBER_SILENT_FOR);
         RaftServerConfigKeys.RetryCache.setExpiryTime(properties, RETRIES_KNOWN_FOR);
     }
 

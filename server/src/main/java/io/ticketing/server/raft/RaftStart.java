@@ -2,16 +2,17 @@ package io.ticketing.server.raft;
 
 import io.ticketing.protocol.HostPort;
 import io.ticketing.server.config.ClusterConfig;
+import io.ticketing.server.raft.rpc.PeerRules;
+import io.ticketing.server.raft.rpc.PeerSecurity;
 import io.ticketing.server.raft.rpc.SocketSettings;
 import io.ticketing.server.replica.Replica;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.util.function.LongSupplier;
-import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage.StartupOption;
-import org.apache.ratis.statemachine.StateMachine;
 
 /** Puts a node's end of the replicated log together, from what is on its disk. */
 public final class RaftStart {
@@ -23,54 +24,92 @@ public final class RaftStart {
      *
      * @param replica empty; kept up to date from here on
      * @param nanoTime the node's monotonic clock
+     * @throws DiskUnavailable if nothing can be written just now
      * @throws IOException with a sentence for people: the log cannot be read, or its port not be taken
      */
     public static RaftNode of(ClusterConfig cluster, Replica replica, RaftEvents events, LongSupplier nanoTime)
             throws IOException {
-        RaftGroup group = Peers.groupOf(cluster);
-        Leadership leadership = new Leadership(events, cluster.slot());
-        StoredData stored = new StoredData(RaftSettings.directoryOf(cluster)
-                .resolve(group.getGroupId().getUuid().toString()));
+        NodeFiles files = NodeFiles.of(cluster);
+        NodeEnd.checkNotRemoved(files);
+        Files.createDirectories(files.directory());
+        Disk disk = new Disk(files, files.directory().toFile()::getUsableSpace, nanoTime);
+        checkRoom(cluster, disk);
         try {
-            stored.check();
-            RaftServer server = serverOf(
-                    cluster,
-                    group,
-                    new LockStateMachine(replica, events, leadership, nanoTime),
-                    socketsOf(cluster, new Refusals(nanoTime)).parameters(),
-                    stored.isThere() ? StartupOption.RECOVER : StartupOption.FORMAT);
-            return opened(cluster, group, server, leadership);
+            return open(cluster, disk, replica, events, nanoTime);
         } catch (IOException | RuntimeException failure) {
+            checkRoom(cluster, disk);
             throw OpeningFailure.of(cluster, failure);
         }
     }
 
-    private static SocketSettings socketsOf(ClusterConfig cluster, Refusals refusals) throws IOException {
+    private static void checkRoom(ClusterConfig cluster, Disk disk) throws DiskUnavailable {
+        try {
+            disk.checkRoom();
+        } catch (IOException failed) {
+            throw new DiskUnavailable(cluster.dataDirectory(), failed);
+        }
+    }
+
+    private static RaftNode open(
+            ClusterConfig cluster, Disk disk, Replica replica, RaftEvents events, LongSupplier nanoTime)
+            throws IOException {
+        NodeFiles files = NodeFiles.of(cluster);
+        StoredData stored = new StoredData(files);
+        prepare(files, stored);
+        GrantAgesFile grantAges = new GrantAgesFile(files.grantAges(), nanoTime, Uptime::now);
+        replica.learn(grantAges.read(), nanoTime.getAsLong());
+
+        RaftGroup group = Peers.groupOf(cluster);
+        Participation participation = new Participation(files, disk, replica, nanoTime);
+        SocketSettings.OfNode sockets = socketsOf(cluster, participation, new Refusals(nanoTime));
+        NodeEnd end = new NodeEnd(files, events);
+        Surveyor surveyor = new Surveyor(sockets.peers(), group.getGroupId(), nanoTime);
+        boolean mayFound = !cluster.joins() && !stored.hasHistory();
+        PeerWatch peers = new PeerWatch(cluster, surveyor, participation, replica, end, mayFound, nanoTime);
+        Leadership leadership = new Leadership(events, cluster.slot());
+        RaftServer server = RaftServer.newBuilder()
+                .setServerId(Peers.idOf(cluster.slot()))
+                .setGroup(cluster.joins() ? Peers.withoutPeers(group) : group)
+                .setStateMachine(new LockStateMachine(replica, events, leadership, nanoTime))
+                .setProperties(RaftSettings.of(cluster))
+                .setParameters(sockets.parameters())
+                .setThreadGroup(end.threads())
+                // Which formats a directory that has no log, and leaves our own files in it.
+                .setOption(StartupOption.RECOVER)
+                .build();
+        return opened(
+                cluster,
+                group,
+                server,
+                new NodeParts(replica, leadership, participation, peers, disk, grantAges, end, nanoTime));
+    }
+
+    /** A first start is marked before Ratis writes anything, so that no restart makes a voter of a node that knows nothing. */
+    private static void prepare(NodeFiles files, StoredData stored) throws IOException {
+        stored.check();
+        if (!stored.isThere()) {
+            Files.deleteIfExists(files.grantAges());
+            WholeWrite.write(files.notAdmitted(), "");
+        }
+    }
+
+    private static SocketSettings.OfNode socketsOf(ClusterConfig cluster, PeerRules rules, Refusals refusals)
+            throws IOException {
         HostPort own = cluster.self().raft();
-        return new SocketSettings(
+        PeerSecurity security = RaftTls.of(cluster, refusals);
+        return new SocketSettings.OfNode(
                 new InetSocketAddress(own.host(), own.port()),
-                RaftTls.of(cluster, refusals),
+                security,
+                Peers.mapOf(cluster, security),
+                rules,
                 (peer, why) -> refusals.add(RefusedPeer.sentence(peer, why)));
     }
 
-    private static RaftServer serverOf(
-            ClusterConfig cluster, RaftGroup group, StateMachine stateMachine, Parameters sockets, StartupOption option)
-            throws IOException {
-        return RaftServer.newBuilder()
-                .setServerId(Peers.idOf(cluster.slot()))
-                .setGroup(cluster.joins() ? Peers.withoutPeers(group) : group)
-                .setStateMachine(stateMachine)
-                .setProperties(RaftSettings.of(cluster))
-                .setParameters(sockets)
-                .setOption(option)
-                .build();
-    }
-
-    private static RaftNode opened(ClusterConfig cluster, RaftGroup group, RaftServer server, Leadership leadership)
+    private static RaftNode opened(ClusterConfig cluster, RaftGroup group, RaftServer server, NodeParts parts)
             throws IOException {
         try {
             server.start();
-            return new RaftNode(cluster, group, server, leadership);
+            return new RaftNode(cluster, group, server, parts);
         } catch (IOException | RuntimeException failure) {
             server.close();
             throw failure;

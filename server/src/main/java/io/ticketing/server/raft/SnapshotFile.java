@@ -1,5 +1,6 @@
 package io.ticketing.server.raft;
 
+import io.ticketing.server.replica.NewerFormat;
 import io.ticketing.server.replica.Replica;
 import io.ticketing.server.replica.SnapshotCodec;
 import java.io.EOFException;
@@ -29,12 +30,14 @@ record SnapshotFile(Path path, long index) {
     /**
      * What is in it.
      *
-     * @param nowNanos when every lease in it starts anew
+     * @param nowNanos taken for the instant of every grant
      * @throws DamagedData if it is not what was written
      */
     Replica.Copy read(long nowNanos) throws IOException {
         try (InputStream in = Files.newInputStream(path)) {
             return SnapshotCodec.read(in, nowNanos);
+        } catch (NewerFormat newer) {
+            throw newer;
         } catch (EOFException cut) {
             throw new DamagedData(path, "is damaged: it ends too early");
         } catch (IOException | RuntimeException unreadable) {

@@ -9,6 +9,7 @@ import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.ratis.io.MD5Hash;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.server.storage.RaftStorage;
@@ -28,6 +29,8 @@ final class Snapshots {
 
     private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
     private final LongSupplier nanoTime;
+    private @Nullable Metadata metadata;
+    private volatile @Nullable LogEntryProto members;
     private OptionalLong failedNanos = OptionalLong.empty();
 
     Snapshots(LongSupplier nanoTime) {
@@ -39,7 +42,13 @@ final class Snapshots {
 
     void open(RaftStorage raftStorage) throws IOException {
         storage.init(raftStorage);
+        metadata = new Metadata(raftStorage.getStorageDir().getCurrentDir().toPath());
         WholeWrite.tidy(storage.getSnapshotFile(0, 0).toPath().resolveSibling("."));
+    }
+
+    /** This entry, which tells the members, was applied. */
+    void membersAre(LogEntryProto configuration) {
+        members = configuration;
     }
 
     StateMachineStorage storage() {
@@ -86,6 +95,11 @@ final class Snapshots {
     }
 
     private void write(TermIndex at, Replica.Copy copy, Path file) throws IOException {
+        LogEntryProto configuration = members;
+        if (metadata != null && configuration != null) {
+            // Ratis passes over a failure to write this, and after the snapshot the log may not tell it any more.
+            metadata.writeMembers(configuration);
+        }
         WholeWrite.write(file, out -> SnapshotCodec.write(copy, out));
         MD5Hash digest = MD5FileUtil.computeMd5ForFile(file.toFile());
         MD5FileUtil.saveMD5File(file.toFile(), digest);

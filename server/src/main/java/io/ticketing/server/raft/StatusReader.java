@@ -2,13 +2,17 @@ package io.ticketing.server.raft;
 
 import io.ticketing.server.raft.RaftStatus.Follower;
 import io.ticketing.server.raft.RaftStatus.Role;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
+import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
@@ -16,6 +20,7 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.util.LifeCycle;
 
 /** Asks a division how it stands: local calls that wait for nothing. */
 final class StatusReader {
@@ -32,7 +37,7 @@ final class StatusReader {
                 role,
                 info.getCurrentTerm(),
                 leaderSlot(),
-                Math.max(0, division.getRaftLog().getLastCommittedIndex()),
+                Math.max(0, commitIndex()),
                 Math.max(0, info.getLastAppliedIndex()),
                 role == Role.LEADER ? followers() : List.of());
     }
@@ -54,9 +59,50 @@ final class StatusReader {
         return millis == 0 ? OptionalLong.empty() : OptionalLong.of(millis);
     }
 
+    /** The members as this node knows them, by slot. */
+    Map<Integer, RaftPeer> members() {
+        return Peers.bySlot(division.getRaftConf().getAllPeers());
+    }
+
+    boolean hasHistory() {
+        return division.getRaftLog().getNextIndex() > 0;
+    }
+
+    /** The log is on the disk up to here. */
+    long flushIndex() {
+        return division.getRaftLog().getFlushIndex();
+    }
+
+    long term() {
+        return division.getInfo().getCurrentTerm();
+    }
+
+    /** The term as it is on the disk. */
+    long storedTerm() {
+        try {
+            return division.getRaftStorage().getMetadataFile().getMetadata().getTerm();
+        } catch (IOException impossibleOnceOpen) {
+            throw new UncheckedIOException(impossibleOnceOpen);
+        }
+    }
+
+    /** -1 before the first entry. */
+    long commitIndex() {
+        return division.getRaftLog().getLastCommittedIndex();
+    }
+
+    /** Whether it stands for election when it hears no leader, which one that waits to be added does not. */
+    boolean takesPartInElections() {
+        return division.getInfo().getLifeCycleState() == LifeCycle.State.RUNNING;
+    }
+
     int leaderSlot() {
         DivisionInfo info = division.getInfo();
         return Peers.slotOf(info.isAlive() ? info.getLeaderId() : null);
+    }
+
+    boolean isAlive() {
+        return division.getInfo().isAlive();
     }
 
     boolean isReadyLeader() {
@@ -65,10 +111,11 @@ final class StatusReader {
     }
 
     private static Role roleOf(DivisionInfo info) {
-        if (!info.isAlive()) {
-            return Role.STOPPED;
-        }
-        return switch (info.getCurrentRole()) {
+        return info.isAlive() ? roleOf(info.getCurrentRole()) : Role.STOPPED;
+    }
+
+    static Role roleOf(RaftPeerRole role) {
+        return switch (role) {
             case LEADER -> Role.LEADER;
             case CANDIDATE -> Role.CANDIDATE;
             default -> Role.FOLLOWER;

@@ -1,27 +1,34 @@
 package io.ticketing.server.raft;
 
+import io.ticketing.server.replica.EntryCodec;
+import io.ticketing.server.replica.Replica;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * What a node finds on its disk when it starts. Ratis makes a fresh start of some kinds of damage without a word; a node must
  * not: it could vote a second time, or lead without what it had promised.
  */
 final class StoredData {
-    private final Path current;
-    private final Path snapshots;
+    private static final Logger LOG = LoggerFactory.getLogger(StoredData.class);
+
+    private final NodeFiles files;
     private final Metadata metadata;
 
-    /** @param directory the log's own, of one group */
-    StoredData(Path directory) {
-        this.current = directory.resolve("current");
-        this.snapshots = directory.resolve("sm");
-        this.metadata = new Metadata(current);
+    StoredData(NodeFiles files) {
+        this.files = files;
+        this.metadata = new Metadata(files.log());
     }
 
     /** Whether this node was there before. */
@@ -35,17 +42,79 @@ final class StoredData {
      * @throws DamagedData if the node must not start with it
      */
     void check() throws IOException {
-        List<LogFile> files = logFiles();
-        Optional<SnapshotFile> snapshot = newestSnapshot();
-        if (isThere() || !files.isEmpty() || snapshot.isPresent()) {
+        if (isThere() || hasHistory()) {
+            checkLog();
+            mendMetadata();
             metadata.check();
         }
+    }
+
+    /** Whether there is a log or a snapshot, sound or not. */
+    boolean hasHistory() throws IOException {
+        return !logFiles().isEmpty() || newestSnapshot().isPresent();
+    }
+
+    private void mendMetadata() throws IOException {
+        OptionalLong ceiling = TermCeiling.in(files.termCeiling());
+        if (metadata.hasLostVote() && ceiling.isPresent()) {
+            metadata.writeTerm(ceiling.getAsLong());
+            LOG.warn(
+                    "The file of this node's term and vote was not written whole, as on a full disk. The node goes on"
+                            + " from term {}, above any that it has voted in.",
+                    ceiling.getAsLong());
+        }
+        if (metadata.hasLostMembers()
+                && entriesAfterSnapshot().stream().anyMatch(LogEntryProto::hasConfigurationEntry)) {
+            metadata.deleteMembers();
+        }
+    }
+
+    /**
+     * Applies snapshot and log to an empty replica, also the last entries, of which this node may not know whether they were committed.
+     *
+     * @return the highest term in them
+     * @throws DamagedData if they are not what was written
+     */
+    long replay(Replica replica, long nowNanos) throws IOException {
+        checkLog();
+        long term = 0;
+        Optional<SnapshotFile> snapshot = newestSnapshot();
+        if (snapshot.isPresent()) {
+            replica.load(snapshot.get().read(nowNanos));
+            term = SimpleStateMachineStorage.getTermIndexFromSnapshotFile(
+                            snapshot.get().path().toFile())
+                    .getTerm();
+        }
+        for (LogEntryProto entry : entriesAfterSnapshot()) {
+            term = entry.getTerm();
+            if (entry.hasStateMachineLogEntry()) {
+                replica.apply(
+                        EntryCodec.decode(
+                                entry.getStateMachineLogEntry().getLogData().toByteArray()),
+                        entry.getIndex(),
+                        nowNanos);
+            }
+        }
+        return term;
+    }
+
+    private List<LogEntryProto> entriesAfterSnapshot() throws IOException {
+        long covered = newestSnapshot().map(SnapshotFile::index).orElse(-1L);
+        List<LogEntryProto> entries = new ArrayList<>();
+        for (LogFile file : logFiles()) {
+            file.entries().stream().filter(entry -> entry.getIndex() > covered).forEach(entries::add);
+        }
+        return entries;
+    }
+
+    private void checkLog() throws IOException {
+        Optional<SnapshotFile> snapshot = newestSnapshot();
         long covered = -1;
         if (snapshot.isPresent()) {
             snapshot.get().check();
             covered = snapshot.get().index();
         }
-        for (LogFile file : files) {
+        for (LogFile file : logFiles()) {
             covered = Math.max(covered, checked(file, covered));
         }
     }
@@ -60,14 +129,14 @@ final class StoredData {
     }
 
     private List<LogFile> logFiles() throws IOException {
-        return filesIn(current).stream()
+        return filesIn(files.log()).stream()
                 .flatMap(path -> LogFile.of(path).stream())
                 .sorted(Comparator.comparingLong(LogFile::first))
                 .toList();
     }
 
     private Optional<SnapshotFile> newestSnapshot() throws IOException {
-        return filesIn(snapshots).stream()
+        return filesIn(files.snapshots()).stream()
                 .flatMap(path -> SnapshotFile.of(path).stream())
                 .max(Comparator.comparingLong(SnapshotFile::index));
     }

@@ -30,7 +30,13 @@ final class Bench implements ReplySink {
     final Replica replica = new Replica();
     final ArrayDeque<Proposed> proposed = new ArrayDeque<>();
     final ClusterLoop loop = new ClusterLoop(
-            LIMITS, SLOT, replica, (entry, failed) -> proposed.add(new Proposed(entry, failed)), thread, thread);
+            LIMITS,
+            TokenFloor.NONE,
+            SLOT,
+            replica,
+            (entry, failed) -> proposed.add(new Proposed(entry, failed)),
+            thread,
+            thread);
     final List<String> told = new ArrayList<>();
     final ConnectionInfo client = loop.connect(new HostPort("127.0.0.1", 1), WireVersion.V0_4, this);
 

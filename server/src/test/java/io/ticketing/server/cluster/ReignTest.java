@@ -22,7 +22,13 @@ class ReignTest {
     private Reign begun() {
         Replica replica = new Replica();
         replica.apply(new LogEntry.Takeover(0), 6, 0);
-        return new Reign(replica.copy(), LockLimits.DEFAULT, (entry, _) -> proposed.add(entry), _ -> {}, letOut::add);
+        return new Reign(
+                replica.copy(),
+                LockLimits.DEFAULT,
+                TokenFloor.NONE,
+                (entry, _) -> proposed.add(entry),
+                _ -> {},
+                letOut::add);
     }
 
     private void acquire(String key, long wait) {

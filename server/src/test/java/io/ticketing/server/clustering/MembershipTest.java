@@ -3,19 +3,15 @@ package io.ticketing.server.clustering;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.ticketing.client.AcquireOutcome;
-import io.ticketing.client.AcquireRequest;
-import io.ticketing.client.TicketingClient;
-import io.ticketing.protocol.Key;
-import io.ticketing.protocol.KeySet;
-import io.ticketing.protocol.WireVersion;
+import io.ticketing.server.StartOutcome;
+import io.ticketing.server.TicketingServer;
+import io.ticketing.server.config.ServerConfig;
 import io.ticketing.server.raft.Member;
 import io.ticketing.server.raft.Membership;
 import io.ticketing.server.raft.MembershipOutcome;
 import io.ticketing.server.raft.RaftStatus.Role;
 import java.nio.file.Path;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -62,14 +58,12 @@ final class MembershipTest {
 
     @Test
     void aNodeIsReplacedByOneThatKnowsNothingAndLearnsAll() {
-        int replaced = (cluster.awaitLeader() + 1) % TestCluster.SIZE;
-        acquire("before");
-        CompletableFuture<String> end = cluster.server(replaced).broken().toCompletableFuture();
+        int replaced = follower();
+        cluster.acquire("before");
 
         assertThat(membership.remove(replaced)).isEqualTo(DONE);
-        assertThat(end.join()).isNotEmpty();
-        cluster.stop(replaced);
-        acquire("between");
+        assertThat(cluster.awaitEnd(replaced)).startsWith("This node was taken out of its cluster.");
+        cluster.acquire("between");
         cluster.startSuccessor(replaced);
         assertThat(membership.add(replaced, cluster.raftAddress(replaced))).isEqualTo(DONE);
 
@@ -94,10 +88,68 @@ final class MembershipTest {
         assertThat(membership.remove(1)).isInstanceOf(MembershipOutcome.Failed.class);
     }
 
-    private void acquire(String key) {
-        try (TicketingClient client = cluster.client(WireVersion.V0_4)) {
-            AcquireRequest request = new AcquireRequest(KeySet.of(Key.of(key)), 10, 200, 1);
-            assertThat(Optional.of(client.acquire(request).join())).containsInstanceOf(AcquireOutcome.Granted.class);
+    @Test
+    void aLeaderThatIsTakenOutEndsSaysSoAndDoesNotStartAgain() {
+        int leader = cluster.awaitLeader();
+
+        assertThat(membership.remove(leader)).isEqualTo(DONE);
+
+        String why = cluster.awaitEnd(leader);
+        assertThat(why).startsWith("This node was taken out of its cluster.");
+        assertThat(TicketingServer.start(cluster.configOf(leader))).isEqualTo(new StartOutcome.Failed(why));
+        cluster.awaitPage(cluster.awaitLeader(), "/health/ready", "fewer than 3 members");
+    }
+
+    @Test
+    void aDeadNodeIsReplacedAtANewAddressWhileTheOthersRunAndTyposChangeNothing() {
+        int dead = follower();
+        int alive = (dead + 1) % TestCluster.SIZE;
+        long token = cluster.acquire("before");
+        ServerConfig old = cluster.onFreePorts(dead);
+        cluster.stop(dead);
+        assertRefused(membership.remove(alive), "the cluster would stop");
+        assertRefused(membership.transferTo(dead), "does not answer");
+        assertThat(membership.remove(dead)).isEqualTo(DONE);
+        cluster.moveLog(dead);
+        cluster.startSuccessor(dead);
+
+        assertRefused(membership.add(dead, FreePorts.next()), "No node of this cluster answers at");
+        assertRefused(membership.add(3, cluster.raftAddress(alive)), "has slot " + alive + ", not 3");
+        assertRefused(membership.add(7, cluster.raftAddress(dead)), "A slot is 0 to 4");
+        assertRefused(membership.remove(4), "no node at slot 4");
+        assertThat(membership.list()).hasSize(2);
+        assertThat(membership.add(dead, cluster.raftAddress(dead))).isEqualTo(DONE);
+
+        cluster.awaitVoters();
+        assertThat(membership.transferTo(dead)).isEqualTo(DONE);
+        assertThat(cluster.holder(dead, "before").orElseThrow().fencingToken()).isEqualTo(token);
+        assertThat(membership.transferTo(alive)).isEqualTo(DONE);
+        try (TicketingServer revived = ((StartOutcome.Started) TicketingServer.start(old)).server()) {
+            assertThat(revived.broken())
+                    .succeedsWithin(TestCluster.PATIENCE)
+                    .asString()
+                    .startsWith("This node was replaced by the one at " + cluster.raftAddress(dead));
         }
+    }
+
+    @Test
+    void portsThatWereChangedOnAllNodesCount() {
+        long before = cluster.acquire("before");
+        cluster.stopAll();
+        IntStream.range(0, TestCluster.SIZE).forEach(cluster::moveLog);
+        cluster.startAll();
+
+        assertThat(cluster.acquire("after")).isGreaterThan(before);
+        cluster.awaitVoters();
+    }
+
+    private int follower() {
+        return (cluster.awaitLeader() + 1) % TestCluster.SIZE;
+    }
+
+    private static void assertRefused(MembershipOutcome outcome, String words) {
+        assertThat(outcome)
+                .isInstanceOfSatisfying(MembershipOutcome.Failed.class, failed -> assertThat(failed.sentence())
+                        .contains(words));
     }
 }

@@ -4,12 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.netty.pkitesting.CertificateBuilder;
-import io.ticketing.client.AcquireOutcome;
-import io.ticketing.client.AcquireRequest;
-import io.ticketing.client.TicketingClient;
-import io.ticketing.protocol.Key;
-import io.ticketing.protocol.KeySet;
-import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.config.PeerTls;
 import io.ticketing.server.config.TlsFiles;
 import io.ticketing.server.endtoend.LogLines;
@@ -56,7 +50,7 @@ final class PeerTlsTest {
     void nodesWithCertificatesOfTheirAuthorityGrantAndAgree() throws Exception {
         try (TestCluster cluster = TestCluster.start(directory, List.of(good, good, good))) {
             int leader = cluster.awaitLeader();
-            acquire(cluster, "stock");
+            cluster.acquire("stock");
             cluster.awaitAgreement();
 
             try (Membership members = Membership.of(cluster.placeOf(0))) {
@@ -115,13 +109,15 @@ final class PeerTlsTest {
     }
 
     private void withStranger(Optional<PeerTls> strange, String words) throws Exception {
-        try (TestCluster cluster = TestCluster.start(directory, List.of(good, good, strange))) {
+        try (TestCluster cluster = TestCluster.start(directory, List.of(good, good, good))) {
+            cluster.restartWith(2, strange);
+            long applied = cluster.figures(2).getAppliedIndex();
             assertThat(cluster.awaitLeader()).isNotEqualTo(2);
-            acquire(cluster, "stock");
+            cluster.acquire("stock");
             awaitLine(words);
-            acquire(cluster, "more");
+            cluster.acquire("more");
 
-            assertThat(cluster.figures(2).getAppliedIndex()).isZero();
+            assertThat(cluster.figures(2).getAppliedIndex()).isEqualTo(applied);
             assertThat(cluster.figures(2).getLeaderSlot()).isEqualTo(-1);
             assertThat(refusals(words)).hasSizeLessThanOrEqualTo(TestCluster.SIZE);
         }
@@ -130,13 +126,8 @@ final class PeerTlsTest {
     @Test
     void whoConnectsChecksTheHostOfTheOther() throws Exception {
         PeerTls elsewhere = of(pki, "elsewhere", Pki.forHost("elsewhere.example"));
-        try (TestCluster cluster = TestCluster.start(directory, List.of(good, good, Optional.of(elsewhere)))) {
-            // The others follow a leader without connecting to it: it must not be the one that they are to check.
-            if (cluster.awaitLeader() == 2) {
-                cluster.stop(2);
-                cluster.awaitLeader();
-                cluster.start(2);
-            }
+        try (TestCluster cluster = TestCluster.start(directory, List.of(good, good, good))) {
+            cluster.restartWith(2, Optional.of(elsewhere));
             String words = "The node at " + cluster.raftAddress(2)
                     + " has a certificate for another host: it is for elsewhere.example, not for 127.0.0.1";
             awaitLine(words);
@@ -150,12 +141,5 @@ final class PeerTlsTest {
 
     private List<String> refusals(String words) {
         return log.lines().stream().filter(line -> line.contains(words)).toList();
-    }
-
-    private static void acquire(TestCluster cluster, String key) {
-        try (TicketingClient client = cluster.client(WireVersion.V0_4)) {
-            AcquireRequest request = new AcquireRequest(KeySet.of(Key.of(key)), 20, 200, 1);
-            assertThat(Optional.of(client.acquire(request).join())).containsInstanceOf(AcquireOutcome.Granted.class);
-        }
     }
 }

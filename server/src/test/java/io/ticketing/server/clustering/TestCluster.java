@@ -3,6 +3,8 @@ package io.ticketing.server.clustering;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ticketing.client.AcquireOutcome;
+import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.client.TicketingClient;
@@ -11,6 +13,8 @@ import io.ticketing.observer.proto.Role;
 import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.IdentityFingerprint;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
@@ -21,7 +25,14 @@ import io.ticketing.server.config.Listener;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.config.PeerTls;
 import io.ticketing.server.config.ServerConfig;
+import io.ticketing.server.lock.KeyView;
 import io.ticketing.server.loop.Clocks;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -32,6 +43,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -51,7 +63,7 @@ final class TestCluster implements AutoCloseable {
 
     private TestCluster(Path directory, List<Optional<PeerTls>> tls, IntFunction<Clocks> clocks) {
         this.directory = directory;
-        this.tls = tls;
+        this.tls = new ArrayList<>(tls);
         this.clocks = clocks;
         this.nodes = freeNodes();
         IntStream.range(0, SIZE).forEach(_ -> servers.add(Optional.empty()));
@@ -74,6 +86,7 @@ final class TestCluster implements AutoCloseable {
 
     private static TestCluster started(TestCluster cluster) {
         cluster.startAll();
+        cluster.awaitVoters();
         return cluster;
     }
 
@@ -147,7 +160,8 @@ final class TestCluster implements AutoCloseable {
     }
 
     private void start(int slot, ServerConfig config) {
-        StartOutcome outcome = TicketingServer.start(config, clocks.apply(slot), new SecureRandom());
+        StartOutcome outcome = TicketingServer.start(
+                config.withMetrics(new HostPort("127.0.0.1", 0)), clocks.apply(slot), new SecureRandom());
         assertThat(outcome).isInstanceOf(StartOutcome.Started.class);
         servers.set(slot, Optional.of(((StartOutcome.Started) outcome).server()));
     }
@@ -155,6 +169,69 @@ final class TestCluster implements AutoCloseable {
     void stop(int slot) {
         servers.get(slot).ifPresent(TicketingServer::close);
         servers.set(slot, Optional.empty());
+    }
+
+    /** Stops the node, and starts it with this between the logs. */
+    void restartWith(int slot, Optional<PeerTls> other) {
+        stop(slot);
+        tls.set(slot, other);
+        start(slot);
+    }
+
+    /** Stops the node and takes its data away; says where they are now. */
+    Path empty(int slot) throws IOException {
+        stop(slot);
+        return Files.move(
+                dataOf(slot), Files.createTempDirectory(directory, "taken").resolve("data"));
+    }
+
+    /** Nodes that start from now on are told another address of this one's log. */
+    void moveLog(int slot) {
+        ClusterNode node = nodes.get(slot);
+        nodes.set(slot, new ClusterNode(node.clients(), FreePorts.next(), node.observer()));
+    }
+
+    /** Waits until each running node votes and knows a leader. */
+    void awaitVoters() {
+        await().atMost(PATIENCE).until(() -> IntStream.range(0, SIZE)
+                .allMatch(slot -> servers.get(slot).isEmpty() || figures(slot).getLeaderSlot() >= 0));
+    }
+
+    /** Waits until the node says why it cannot go on, and stops it. */
+    String awaitEnd(int slot) {
+        String why = server(slot)
+                .broken()
+                .toCompletableFuture()
+                .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
+                .join();
+        stop(slot);
+        return why;
+    }
+
+    /** Waits until this page of the node's metrics port has these words. */
+    void awaitPage(int slot, String path, String... words) {
+        URI page = URI.create("http://" + server(slot).metricsAddress().orElseThrow() + path);
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            await().atMost(PATIENCE).untilAsserted(() -> assertThat(
+                            http.send(HttpRequest.newBuilder(page).build(), HttpResponse.BodyHandlers.ofString())
+                                    .body())
+                    .contains(words));
+        }
+    }
+
+    /** Takes the key for 200 s; says with which token. */
+    long acquire(String key) {
+        try (TicketingClient client = client(WireVersion.V0_4)) {
+            AcquireOutcome outcome = client.acquire(new AcquireRequest(KeySet.of(Key.of(key)), 60, 200, 1))
+                    .join();
+            assertThat(outcome).isInstanceOf(AcquireOutcome.Granted.class);
+            return ((AcquireOutcome.Granted) outcome).fencingToken();
+        }
+    }
+
+    /** Who holds the key, as this node has it. */
+    Optional<KeyView.HolderView> holder(int slot, String key) {
+        return onLoop(slot, server -> server.loop().state().view(Key.of(key)).map(KeyView::holder));
     }
 
     void stopAll() {

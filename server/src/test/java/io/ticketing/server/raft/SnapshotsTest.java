@@ -109,7 +109,7 @@ class SnapshotsTest {
         try (RaftClient client = RaftClient.newBuilder()
                 .setRaftGroup(Peers.groupOf(configOf(0)))
                 .setProperties(properties)
-                .setParameters(SocketSettings.ofClient(new PeerSecurity.None()).parameters())
+                .setParameters(new SocketSettings.OfClient(new PeerSecurity.None()).parameters())
                 .build()) {
             assertThat(client.getSnapshotManagementApi(Peers.idOf(0))
                             .create(true, PATIENCE.toMillis())

@@ -27,14 +27,14 @@ class StoredDataTest {
     void makeDirectories() throws IOException {
         Files.createDirectories(directory.resolve("current"));
         Files.createDirectories(directory.resolve("sm"));
-        stored = new StoredData(directory);
+        stored = new StoredData(new NodeFiles(directory));
     }
 
     @Test
     void nothingIsAFirstStart() throws IOException {
         stored.check();
         assertThat(stored.isThere()).isFalse();
-        new StoredData(directory.resolve("nowhere")).check();
+        new StoredData(new NodeFiles(directory.resolve("nowhere"))).check();
     }
 
     @Test

@@ -3,11 +3,22 @@ package io.ticketing.server.raft.rpc;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.client.impl.ClientProtoUtils;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.proto.netty.NettyProtos.RaftNettyExceptionReplyProto;
 import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerReplyProto;
 import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerRequestProto;
 import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
@@ -15,8 +26,10 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 /** What this node answers to its peers, and to who looks after the cluster. Thread-safe. */
 final class Answers {
     private final RaftServer server;
+    private final PeerRules rules;
 
-    Answers(RaftServer server) {
+    Answers(RaftServer server, PeerRules rules) {
+        this.rules = rules;
         this.server = server;
     }
 
@@ -49,20 +62,16 @@ final class Answers {
     private CompletableFuture<RaftNettyServerReplyProto> replyTo(RaftNettyServerRequestProto request)
             throws IOException {
         return switch (request.getRaftNettyServerRequestCase()) {
-            case APPENDENTRIESREQUEST ->
-                server.appendEntriesAsync(vouchedFor(request.getAppendEntriesRequest()))
-                        .thenApply(reply -> reply().setAppendEntriesReply(reply).build());
-            case REQUESTVOTEREQUEST ->
-                done(reply().setRequestVoteReply(server.requestVote(request.getRequestVoteRequest())));
+            case APPENDENTRIESREQUEST -> append(request.getAppendEntriesRequest());
+            case REQUESTVOTEREQUEST -> done(reply().setRequestVoteReply(vote(request.getRequestVoteRequest())));
             case INSTALLSNAPSHOTREQUEST ->
-                done(reply().setInstallSnapshotReply(server.installSnapshot(request.getInstallSnapshotRequest())));
+                done(reply().setInstallSnapshotReply(install(request.getInstallSnapshotRequest())));
             case STARTLEADERELECTIONREQUEST ->
-                done(reply().setStartLeaderElectionReply(
-                                server.startLeaderElection(request.getStartLeaderElectionRequest())));
+                done(reply().setStartLeaderElectionReply(standForElection(request.getStartLeaderElectionRequest())));
             case GROUPINFOREQUEST ->
                 server.getGroupInfoAsync(ClientProtoUtils.toGroupInfoRequest(request.getGroupInfoRequest()))
                         .thenApply(ClientProtoUtils::toGroupInfoReplyProto)
-                        .thenApply(reply -> reply().setGroupInfoReply(reply).build());
+                        .thenApply(group -> new NodeInfo(group, rules.report()).asReply());
             case SETCONFIGURATIONREQUEST ->
                 server.setConfigurationAsync(
                                 ClientProtoUtils.toSetConfigurationRequest(request.getSetConfigurationRequest()))
@@ -77,6 +86,53 @@ final class Answers {
                         .thenApply(Answers::ofClient);
             default -> throw new IOException("Nodes do not ask this of each other.");
         };
+    }
+
+    private CompletableFuture<RaftNettyServerReplyProto> append(AppendEntriesRequestProto request) throws IOException {
+        checkAddressee(request.getServerRequest());
+        rules.beforeFollowing(request.getLeaderTerm());
+        return server.appendEntriesAsync(vouchedFor(request)).thenApply(reply -> acknowledged(request, reply));
+    }
+
+    private RaftNettyServerReplyProto acknowledged(AppendEntriesRequestProto request, AppendEntriesReplyProto reply) {
+        try {
+            if (reply.getResult() == AppendResult.SUCCESS) {
+                rules.beforeAcknowledging(request);
+            }
+            return reply().setAppendEntriesReply(reply).build();
+        } catch (IOException notYet) {
+            return failed(notYet);
+        }
+    }
+
+    private RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException {
+        checkAddressee(request.getServerRequest());
+        rules.beforeVoting(request.getCandidateTerm());
+        return server.requestVote(request);
+    }
+
+    private InstallSnapshotReplyProto install(InstallSnapshotRequestProto request) throws IOException {
+        checkAddressee(request.getServerRequest());
+        rules.beforeFollowing(request.getLeaderTerm());
+        return server.installSnapshot(request);
+    }
+
+    private StartLeaderElectionReplyProto standForElection(StartLeaderElectionRequestProto request) throws IOException {
+        checkAddressee(request.getServerRequest());
+        rules.beforeVoting(request.getLeaderLastEntry().getTerm());
+        return server.startLeaderElection(request);
+    }
+
+    /** Ratis answers under any name, so that by a wrong address one node would count as two. */
+    private void checkAddressee(RaftRpcRequestProto request) throws IOException {
+        // Throws for a node of another cluster, whose terms mean nothing here.
+        RaftPeerId self = server.getDivision(
+                        RaftGroupId.valueOf(request.getRaftGroupId().getId()))
+                .getId();
+        if (!request.getReplyId().equals(self.toByteString())) {
+            throw new IOException(
+                    "This is node " + self + ", not " + request.getReplyId().toStringUtf8() + ".");
+        }
     }
 
     private static RaftNettyServerReplyProto.Builder reply() {

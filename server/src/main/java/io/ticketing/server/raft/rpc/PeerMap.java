@@ -4,37 +4,109 @@ import io.ticketing.protocol.HostPort;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Optional;
+import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerReplyProto;
+import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerRequestProto;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.GroupInfoRequest;
+import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 
-/** The other nodes, each by the first address that was told of it. Thread-safe. */
-final class PeerMap implements Closeable {
+/**
+ * The nodes and where they are reached. Of each there are two addresses, mostly the same: that of the settings, which is right after
+ * ports were changed on all nodes, and that of the log, which is right after a node was replaced. When one fails the other is tried
+ * next. Thread-safe.
+ */
+public final class PeerMap implements Closeable {
     private final PeerSecurity security;
-    private final Map<RaftPeerId, Peer> peers = new ConcurrentHashMap<>();
+    private final Map<RaftPeerId, HostPort> configured = new HashMap<>();
+    private final boolean configuredOnly;
+    private final Map<RaftPeerId, HostPort> logged = new HashMap<>();
+    private final Map<RaftPeerId, HostPort> current = new HashMap<>();
+    private final Map<HostPort, Peer> connections = new HashMap<>();
+    private boolean closed;
 
-    PeerMap(PeerSecurity security) {
+    /**
+     * Connects to nobody yet.
+     *
+     * @param configuredOnly whether the configured addresses are tunnels, which must not be passed by
+     */
+    public PeerMap(Collection<RaftPeer> configured, boolean configuredOnly, PeerSecurity security) {
         this.security = security;
+        this.configuredOnly = configuredOnly;
+        configured.forEach(peer -> this.configured.put(peer.getId(), addressOf(peer)));
+        current.putAll(this.configured);
     }
 
-    void add(Collection<RaftPeer> known) {
-        known.forEach(peer ->
-                peers.computeIfAbsent(peer.getId(), _ -> new Peer(HostPort.parse(peer.getAddress(), 0), security)));
+    private static HostPort addressOf(RaftPeer peer) {
+        return HostPort.parse(peer.getAddress(), 0);
     }
 
-    /** @throws IOException if no address of it is known */
-    Peer get(RaftPeerId id) throws IOException {
-        Peer peer = peers.get(id);
-        if (peer == null) {
-            throw new IOException("No address of node " + id + " is known.");
+    /** Takes note of addresses that the log has; one that has changed is tried first. */
+    public synchronized void add(Collection<RaftPeer> known) {
+        for (RaftPeer peer : known) {
+            if (configuredOnly && configured.containsKey(peer.getId())) {
+                continue;
+            }
+            HostPort address = addressOf(peer);
+            HostPort before = logged.put(peer.getId(), address);
+            if (before == null ? !current.containsKey(peer.getId()) : !before.equals(address)) {
+                current.put(peer.getId(), address);
+            }
         }
-        return peer;
+    }
+
+    /** Where the next request to this node goes. */
+    public synchronized Optional<HostPort> addressOf(RaftPeerId id) {
+        return Optional.ofNullable(current.get(id));
+    }
+
+    /**
+     * Asks whoever listens at this node's address for its account of itself.
+     *
+     * @throws IOException if no node of this group answers in time
+     */
+    public NodeInfo info(RaftPeerId id, RaftGroupId group, int patienceMillis) throws IOException {
+        GroupInfoRequest request = new GroupInfoRequest(ClientId.emptyClientId(), id, group, 0);
+        return NodeInfo.of(ask(id, SocketClientRpc.envelope(request), patienceMillis));
+    }
+
+    RaftNettyServerReplyProto ask(RaftPeerId id, RaftNettyServerRequestProto request, int patienceMillis)
+            throws IOException {
+        HostPort address = addressOf(id).orElseThrow(() -> new IOException("No address of node " + id + " is known."));
+        try {
+            return connectionTo(address).ask(request, patienceMillis);
+        } catch (IOException failure) {
+            if (!(failure instanceof Peer.Refused)) {
+                tryOtherThan(id, address);
+            }
+            // Wrapped, since Ratis takes a time-out for an interruption, and ends the thread that met it.
+            throw new IOException(failure.getMessage(), failure);
+        }
+    }
+
+    private synchronized Peer connectionTo(HostPort address) throws IOException {
+        if (closed) {
+            throw new IOException("This node is stopping.");
+        }
+        return connections.computeIfAbsent(address, _ -> new Peer(address, security));
+    }
+
+    /** This node was not found at this address. */
+    public synchronized void tryOtherThan(RaftPeerId id, HostPort failed) {
+        HostPort other = failed.equals(logged.get(id)) ? configured.get(id) : logged.get(id);
+        if (other != null) {
+            current.replace(id, failed, other);
+        }
     }
 
     @Override
-    public void close() throws IOException {
-        for (Peer peer : peers.values()) {
+    public synchronized void close() throws IOException {
+        closed = true;
+        for (Peer peer : connections.values()) {
             peer.close();
         }
     }

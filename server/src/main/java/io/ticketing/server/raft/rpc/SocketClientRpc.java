@@ -2,9 +2,9 @@ package io.ticketing.server.raft.rpc;
 
 import java.io.IOException;
 import java.util.Collection;
+import java.util.List;
 import org.apache.ratis.client.RaftClientRpc;
 import org.apache.ratis.client.impl.ClientProtoUtils;
-import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerReplyProto;
 import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerRequestProto;
 import org.apache.ratis.protocol.GroupInfoRequest;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -16,13 +16,15 @@ import org.apache.ratis.protocol.TransferLeadershipRequest;
 
 /** What who looks after a cluster asks of its nodes. */
 final class SocketClientRpc implements RaftClientRpc {
-    /** A change of members is answered when the new ones have caught up. */
-    private static final int PATIENCE_MILLIS = 3_000;
+    private static final int PATIENCE_MILLIS = 5_000;
+
+    /** A change of members is answered when the new one has caught up. */
+    private static final int CHANGE_PATIENCE_MILLIS = 60_000;
 
     private final PeerMap peers;
 
     SocketClientRpc(PeerSecurity security) {
-        this.peers = new PeerMap(security);
+        this.peers = new PeerMap(List.of(), false, security);
     }
 
     @Override
@@ -32,13 +34,12 @@ final class SocketClientRpc implements RaftClientRpc {
 
     @Override
     public RaftClientReply sendRequest(RaftClientRequest request) throws IOException {
-        RaftNettyServerReplyProto reply = peers.get(request.getServerId()).ask(envelope(request), PATIENCE_MILLIS);
-        return reply.hasGroupInfoReply()
-                ? ClientProtoUtils.toGroupInfoReply(reply.getGroupInfoReply())
-                : ClientProtoUtils.toRaftClientReply(reply.getRaftClientReply());
+        int patienceMillis = request instanceof SetConfigurationRequest ? CHANGE_PATIENCE_MILLIS : PATIENCE_MILLIS;
+        return ClientProtoUtils.toRaftClientReply(peers.ask(request.getServerId(), envelope(request), patienceMillis)
+                .getRaftClientReply());
     }
 
-    private static RaftNettyServerRequestProto envelope(RaftClientRequest request) {
+    static RaftNettyServerRequestProto envelope(RaftClientRequest request) {
         RaftNettyServerRequestProto.Builder envelope = RaftNettyServerRequestProto.newBuilder();
         return switch (request) {
             case GroupInfoRequest info ->

@@ -3,8 +3,11 @@ package io.ticketing.server.raft.rpc;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Collection;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
@@ -19,6 +22,8 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerRpc;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /** What a node's log asks of its peers, and where they ask it. */
@@ -34,12 +39,19 @@ final class SocketRpc implements RaftServerRpc {
     private final PeerMap peers;
     private final InetSocketAddress address;
     private final PeerDoor door;
+    private final PeerRules rules;
+    private final Map<ByteString, FollowerInfo> followers = new ConcurrentHashMap<>();
 
-    SocketRpc(RaftServer server, SocketSettings settings) throws IOException {
-        this.peers = new PeerMap(settings.security());
+    SocketRpc(RaftServer server, SocketSettings.OfNode settings) throws IOException {
+        this.peers = settings.peers();
+        this.rules = settings.rules();
         this.address = settings.address();
         this.door = new PeerDoor(
-                address, settings.security(), new Answers(server), settings.turnedAway(), LONGEST_SILENCE_MILLIS);
+                address,
+                settings.security(),
+                new Answers(server, rules),
+                settings.turnedAway(),
+                LONGEST_SILENCE_MILLIS);
     }
 
     @Override
@@ -68,7 +80,7 @@ final class SocketRpc implements RaftServerRpc {
 
     private RaftNettyServerReplyProto ask(
             ByteString peer, RaftNettyServerRequestProto.Builder request, int patienceMillis) throws IOException {
-        return peers.get(RaftPeerId.valueOf(peer)).ask(request.build(), patienceMillis);
+        return peers.ask(RaftPeerId.valueOf(peer), request.build(), patienceMillis);
     }
 
     private static RaftNettyServerRequestProto.Builder request() {
@@ -77,14 +89,38 @@ final class SocketRpc implements RaftServerRpc {
 
     @Override
     public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto entries) throws IOException {
-        return ask(entries.getServerRequest().getReplyId(), request().setAppendEntriesRequest(entries), PATIENCE_MILLIS)
+        ByteString peer = entries.getServerRequest().getReplyId();
+        AppendEntriesReplyProto reply = ask(peer, request().setAppendEntriesRequest(entries), PATIENCE_MILLIS)
                 .getAppendEntriesReply();
+        if (reply.getResult() == AppendResult.INCONSISTENCY) {
+            forgetLostEntries(peer, reply.getNextIndex());
+        }
+        return reply;
+    }
+
+    /** Ratis never sends again what a follower once had, so in a quiet cluster one that lost its data would stay empty. */
+    private void forgetLostEntries(ByteString peer, long nextIndex) {
+        FollowerInfo follower = followers.get(peer);
+        if (follower != null && nextIndex <= follower.getMatchIndex()) {
+            follower.setSnapshotIndex(RaftLog.INVALID_LOG_INDEX);
+        }
+    }
+
+    /** This node, as the leader, keeps this account of a follower from now on. */
+    void leads(FollowerInfo follower) {
+        followers.put(follower.getId().toByteString(), follower);
     }
 
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto vote) throws IOException {
-        return ask(vote.getServerRequest().getReplyId(), request().setRequestVoteRequest(vote), PATIENCE_MILLIS)
+        rules.beforeAskingForVote(vote.getCandidateTerm());
+        RequestVoteReplyProto reply = ask(
+                        vote.getServerRequest().getReplyId(), request().setRequestVoteRequest(vote), PATIENCE_MILLIS)
                 .getRequestVoteReply();
+        if (reply.getShouldShutdown()) {
+            rules.toldToLeave();
+        }
+        return reply;
     }
 
     @Override

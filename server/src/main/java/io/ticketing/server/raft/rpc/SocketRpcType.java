@@ -12,6 +12,9 @@ import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerRpc;
 import org.apache.ratis.server.ServerFactory;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.leader.LogAppender;
 
 /** Tells Ratis to use this package. It finds the class by its name, and makes it without arguments. */
 public final class SocketRpcType implements RpcType {
@@ -37,10 +40,16 @@ public final class SocketRpcType implements RpcType {
         @Override
         public RaftServerRpc newRaftServerRpc(RaftServer server) {
             try {
-                return new SocketRpc(server, settings);
+                return new SocketRpc(server, (SocketSettings.OfNode) settings);
             } catch (IOException noSocket) {
                 throw new UncheckedIOException(noSocket);
             }
+        }
+
+        @Override
+        public LogAppender newLogAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
+            ((SocketRpc) server.getRaftServer().getServerRpc()).leads(follower);
+            return ServerFactory.super.newLogAppender(server, leader, follower);
         }
 
         @Override

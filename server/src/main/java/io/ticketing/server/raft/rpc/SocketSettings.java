@@ -3,28 +3,34 @@ package io.ticketing.server.raft.rpc;
 import java.net.InetSocketAddress;
 import org.apache.ratis.conf.Parameters;
 
-/**
- * What the connections of a node, or of who looks after a cluster, need to know.
- *
- * @param address where a node listens; nobody else does
- * @param turnedAway hears whom a node turned away
- */
-public record SocketSettings(InetSocketAddress address, PeerSecurity security, TurnedAway turnedAway) {
-    private static final String NAME = "ticketing.sockets";
+/** What the connections of a node, or of who looks after a cluster, need to know. */
+public sealed interface SocketSettings {
+    /** How they are secured. */
+    PeerSecurity security();
+
+    /**
+     * Of a node.
+     *
+     * @param address where it listens
+     * @param peers closed with the node
+     * @param turnedAway hears whom it turned away
+     */
+    record OfNode(
+            InetSocketAddress address, PeerSecurity security, PeerMap peers, PeerRules rules, TurnedAway turnedAway)
+            implements SocketSettings {}
 
     /** Of somebody who only asks. */
-    public static SocketSettings ofClient(PeerSecurity security) {
-        return new SocketSettings(InetSocketAddress.createUnresolved("", 0), security, (_, _) -> {});
-    }
+    record OfClient(PeerSecurity security) implements SocketSettings {}
 
     /** As Ratis hands them on. */
-    public Parameters parameters() {
+    default Parameters parameters() {
         Parameters parameters = new Parameters();
-        parameters.put(NAME, this, SocketSettings.class);
+        parameters.put(SocketSettings.class.getName(), this, SocketSettings.class);
         return parameters;
     }
 
+    /** What {@link #parameters} put in. */
     static SocketSettings in(Parameters parameters) {
-        return parameters.getNonNull(NAME, SocketSettings.class);
+        return parameters.getNonNull(SocketSettings.class.getName(), SocketSettings.class);
     }
 }

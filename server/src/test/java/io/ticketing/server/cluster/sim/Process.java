@@ -2,6 +2,7 @@ package io.ticketing.server.cluster.sim;
 
 import io.ticketing.server.cluster.ClusterLoop;
 import io.ticketing.server.cluster.DecisionLog;
+import io.ticketing.server.cluster.TokenFloor;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.replica.EntryCodec;
 import io.ticketing.server.replica.LogEntry;
@@ -51,7 +52,7 @@ final class Process {
         this.flaw = flaw;
         this.thread = new SimThread(agenda, flaw == Flaw.CLOCKS_RACE && slot % 2 == 0);
         this.raftEvents = new Ordered(agenda);
-        this.loop = new ClusterLoop(LIMITS, slot, replica, this::propose, thread, thread);
+        this.loop = new ClusterLoop(LIMITS, TokenFloor.NONE, slot, replica, this::propose, thread, thread);
         loop.watch(new QueueOrder(LIMITS, thread));
     }
 

@@ -18,8 +18,6 @@ import org.junit.jupiter.api.Test;
 
 /** Connections that never come to a request, so that nothing is asked of the log. */
 class PeerDoorTest {
-    private static final RaftServer NOBODY = (RaftServer) Proxy.newProxyInstance(
-            RaftServer.class.getClassLoader(), new Class<?>[] {RaftServer.class}, (_, _, _) -> null);
 
     private final List<IOException> turnedAway = new CopyOnWriteArrayList<>();
     private InetSocketAddress address;
@@ -29,8 +27,16 @@ class PeerDoorTest {
     void open() throws IOException {
         address = new InetSocketAddress("127.0.0.1", FreePorts.next().port());
         door = new PeerDoor(
-                address, new PeerSecurity.None(), new Answers(NOBODY), (_, why) -> turnedAway.add(why), 100);
+                address,
+                new PeerSecurity.None(),
+                new Answers(unused(RaftServer.class), unused(PeerRules.class)),
+                (_, why) -> turnedAway.add(why),
+                100);
         door.open();
+    }
+
+    private static <T> T unused(Class<T> type) {
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (_, _, _) -> null));
     }
 
     @AfterEach

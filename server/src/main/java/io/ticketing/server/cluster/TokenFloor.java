@@ -1,0 +1,30 @@
+package io.ticketing.server.cluster;
+
+import io.ticketing.server.loop.Clocks;
+import java.time.Instant;
+
+/**
+ * What a new leader's fencing tokens lie above, besides all that its log knows of. A log that was restored from a backup, or lost,
+ * does not know the tokens that were handed out since.
+ */
+@FunctionalInterface
+public interface TokenFloor {
+    /** Tokens go on where the log ends. */
+    TokenFloor NONE = highestInLog -> highestInLog;
+
+    /** The token before the leader's first; no lower than the one given. Both are unsigned. */
+    long above(long highestInLog);
+
+    /**
+     * The microseconds since 2026 began. No cluster grants a million times a second, so they are ahead of every earlier token, and
+     * for centuries they stay below 2^53, which every JSON reader takes exactly. A clock that is behind costs this protection and
+     * nothing else.
+     */
+    static TokenFloor byTimeOfDay(Clocks clocks) {
+        Instant origin = Instant.parse("2026-01-01T00:00:00Z");
+        return highestInLog -> {
+            long micros = 1_000 * Math.max(0, clocks.wall().millis() - origin.toEpochMilli());
+            return Long.compareUnsigned(micros, highestInLog) > 0 ? micros : highestInLog;
+        };
+    }
+}

@@ -1,0 +1,40 @@
+package io.ticketing.server.raft;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes findings to the log: when one has lasted for some seconds, which those of a start or an election do not, again every ten
+ * minutes, and when it is over. Used by one thread.
+ */
+final class FindingLog {
+    private static final Logger LOG = LoggerFactory.getLogger(FindingLog.class);
+    private static final long LASTING_NANOS = TimeUnit.SECONDS.toNanos(3);
+    private static final long AGAIN_NANOS = TimeUnit.MINUTES.toNanos(10);
+
+    private final Map<String, Long> dueNanos = new HashMap<>();
+    private final Map<String, String> told = new HashMap<>();
+
+    void tell(List<Finding> findings, long nowNanos) {
+        dueNanos.keySet().retainAll(findings.stream().map(Finding::subject).toList());
+        for (String subject : List.copyOf(told.keySet())) {
+            if (!dueNanos.containsKey(subject)) {
+                told.remove(subject);
+                LOG.info("the warning about {} holds no more", subject);
+            }
+        }
+        for (Finding finding : findings) {
+            String wording = finding.sentence().replaceAll("\\d+", "");
+            boolean isDue = nowNanos - dueNanos.computeIfAbsent(finding.subject(), _ -> nowNanos + LASTING_NANOS) >= 0;
+            if (isDue || !told.getOrDefault(finding.subject(), wording).equals(wording)) {
+                dueNanos.put(finding.subject(), nowNanos + AGAIN_NANOS);
+                told.put(finding.subject(), wording);
+                LOG.warn("{}", finding.sentence());
+            }
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package io.ticketing.server.raft;
+
+import io.ticketing.server.replica.GrantTimes;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedInputStream;
+import java.util.zip.CheckedOutputStream;
+
+/**
+ * Keeps the ages of grants over a restart: a version, the machine's uptime, the ages, a checksum. A file that is old, missing or
+ * damaged makes leases end later, never earlier.
+ */
+record GrantAgesFile(Path path, LongSupplier nanoTime, Supplier<Uptime> uptime) {
+    private static final int VERSION = 1;
+
+    void write(GrantTimes times) throws IOException {
+        byte[] ages = times.toAges(nanoTime.getAsLong());
+        Uptime then = uptime.get();
+        WholeWrite.write(path, file -> {
+            CheckedOutputStream checked = new CheckedOutputStream(new BufferedOutputStream(file), new CRC32C());
+            DataOutputStream out = new DataOutputStream(checked);
+            out.writeByte(VERSION);
+            out.writeUTF(then.boot());
+            out.writeLong(then.nanos());
+            out.writeInt(ages.length);
+            out.write(ages);
+            out.writeLong(checked.getChecksum().getValue());
+            out.flush();
+        });
+    }
+
+    GrantTimes read() {
+        try (CheckedInputStream checked = new CheckedInputStream(Files.newInputStream(path), new CRC32C())) {
+            DataInputStream in = new DataInputStream(checked);
+            int version = in.readUnsignedByte();
+            long passedNanos = uptime.get().nanosSince(new Uptime(in.readUTF(), in.readLong()));
+            byte[] ages = in.readNBytes(Math.max(0, in.readInt()));
+            return version == VERSION && checked.getChecksum().getValue() == in.readLong()
+                    ? GrantTimes.ofAges(ByteBuffer.wrap(ages), nanoTime.getAsLong() - passedNanos)
+                    : GrantTimes.NONE;
+        } catch (IOException missingOrCut) {
+            return GrantTimes.NONE;
+        }
+    }
+}

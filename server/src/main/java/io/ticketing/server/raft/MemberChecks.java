@@ -1,0 +1,68 @@
+package io.ticketing.server.raft;
+
+import io.ticketing.protocol.HostPort;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Why a change of members or of the leader is refused before it is begun, each as a sentence for people. Pure. */
+final class MemberChecks {
+    private static final int HIGHEST_SLOT = 4;
+
+    private MemberChecks() {}
+
+    static Optional<String> ofTransfer(int slot, Survey cluster) {
+        if (!cluster.members().containsKey(slot)) {
+            return noSuchMember(slot, cluster);
+        }
+        return cluster.votersAmong(Set.of(slot)) == 0
+                ? Optional.of("The node at slot " + slot
+                        + " cannot lead: it does not answer, or has not caught up. See \"members list\".")
+                : Optional.empty();
+    }
+
+    static Optional<String> ofRemoval(int slot, Survey cluster) {
+        Set<Integer> left = new TreeSet<>(cluster.members().keySet());
+        if (!left.remove(slot)) {
+            return noSuchMember(slot, cluster);
+        }
+        if (left.isEmpty()) {
+            return Optional.of("The node at slot " + slot + " is the last member; stop it instead.");
+        }
+        return cluster.votersAmong(left) < Peers.majorityOf(left.size())
+                ? Optional.of("Without slot " + slot + " too few of the members " + left
+                        + " answer, and the cluster would stop."
+                        + " Start or remove those that do not answer first; see \"members list\".")
+                : Optional.empty();
+    }
+
+    private static Optional<String> noSuchMember(int slot, Survey cluster) {
+        return Optional.of("There is no node at slot " + slot + "; the members are "
+                + cluster.members().keySet() + ".");
+    }
+
+    /** @param there who answers at the address */
+    static Optional<String> ofAddition(int slot, HostPort address, Optional<NodeState> there, Survey cluster) {
+        if (slot < 0 || slot > HIGHEST_SLOT) {
+            return Optional.of("A slot is 0 to " + HIGHEST_SLOT + ", not " + slot + ".");
+        }
+        if (cluster.members().containsKey(slot)) {
+            return Optional.of(
+                    "There is a node at slot " + slot + " already; take it out first with \"members remove\".");
+        }
+        if (there.isEmpty()) {
+            return Optional.of("No node of this cluster answers at " + address
+                    + ". Start it with --join and the same fingerprint, and name the port of its log"
+                    + " (its client port + 200, unless --raft says otherwise).");
+        }
+        NodeState node = there.get();
+        if (node.slot() != slot) {
+            return Optional.of("The node at " + address + " has slot " + node.slot() + ", not " + slot
+                    + ". A node's slot is the place of its --self in its --peers, counted from 0.");
+        }
+        return node.hasHistory() && node.report().votes()
+                ? Optional.of("The node at " + address
+                        + " has data of its own. Stop it, empty its data directory, and start it with --join.")
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,92 @@
+package io.ticketing.server.raft;
+
+import io.ticketing.server.raft.RaftStatus.Follower;
+import io.ticketing.server.raft.RaftStatus.Role;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * How a node does. Immutable.
+ *
+ * @param members as it knows them
+ * @param voters those of them that answered it last and vote, itself included
+ * @param whyNoVote empty if it votes
+ * @param behindNanos since it last had all that was committed; {@link Long#MAX_VALUE} if it never had
+ */
+public record NodeHealth(
+        RaftStatus status, int members, int voters, Optional<String> whyNoVote, long behindNanos, DiskState disk) {
+    private static final long BEHIND_ENTRIES = 10_000;
+    private static final long UNUSABLE_FLUSH_MILLIS = 1_000;
+
+    /** What is wrong; a node counts as away or behind after {@code silenceMillis}. */
+    List<Finding> findings(long silenceMillis) {
+        List<Finding> found = new ArrayList<>();
+        whyNoVote.ifPresentOrElse(
+                why -> found.add(new Finding("this node's vote", true, why)), () -> ofMember(silenceMillis, found));
+        status.followers().forEach(follower -> ofFollower(follower, silenceMillis, found));
+        ofDisk(found);
+        return found;
+    }
+
+    private void ofMember(long silenceMillis, List<Finding> found) {
+        if (status.role() != Role.LEADER && TimeUnit.NANOSECONDS.toMillis(behindNanos) > silenceMillis) {
+            found.add(new Finding(
+                    "following the leader",
+                    true,
+                    "This node is not up to date with any leader. If that lasts, see \"ticketing members list\"."));
+        }
+        if (voters < members) {
+            found.add(new Finding(
+                    "the voters",
+                    false,
+                    voters + " of " + members + " members answer and vote; " + Peers.majorityOf(members)
+                            + " are needed. See \"ticketing members list\"."));
+        }
+        if (members < 3) {
+            found.add(new Finding(
+                    "the number of members",
+                    false,
+                    "With fewer than 3 members the cluster bears no loss of a node; see \"ticketing members add\"."));
+        }
+    }
+
+    private void ofFollower(Follower follower, long silenceMillis, List<Finding> found) {
+        String who = "follower at slot " + follower.slot();
+        long lag = status.commitIndex() - follower.matchIndex();
+        if (follower.sinceContactMillis() > silenceMillis) {
+            found.add(new Finding(
+                    "the " + who,
+                    false,
+                    "The " + who + " has not answered for " + follower.sinceContactMillis() / 1_000
+                            + " s; see that it runs and can be reached."));
+        } else if (lag > BEHIND_ENTRIES) {
+            found.add(new Finding(
+                    "the " + who,
+                    false,
+                    "The " + who + " is " + lag + " entries behind; if that lasts, look at its disk and its log."));
+        }
+    }
+
+    private void ofDisk(List<Finding> found) {
+        long flushMillis = TimeUnit.NANOSECONDS.toMillis(disk.flushNanos());
+        disk.failure()
+                .ifPresent(why -> found.add(new Finding(
+                        "writing to the disk",
+                        true,
+                        "This node cannot write to its disk: " + why + ". See that it has room and file handles.")));
+        if (disk.isSlow()) {
+            found.add(new Finding(
+                    "the disk's speed",
+                    flushMillis >= UNUSABLE_FLUSH_MILLIS,
+                    "This node's disk takes " + flushMillis + " ms to flush; see what else uses it."));
+        }
+        if (disk.freeBytes() < Disk.LOW_BYTES) {
+            found.add(new Finding(
+                    "room on the disk",
+                    false,
+                    "This node's disk has " + (disk.freeBytes() >> 20) + " MiB left; make room."));
+        }
+    }
+}

@@ -1,0 +1,33 @@
+package io.ticketing.server.raft;
+
+import io.ticketing.server.replica.GrantTimes;
+import java.nio.ByteBuffer;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+
+/**
+ * What a node tells of itself beyond what Ratis does. Later releases may add to the end of its bytes.
+ *
+ * @param votes see {@link Admission}
+ * @param flushNanos how long its disk takes
+ */
+record NodeReport(long term, boolean votes, long flushNanos, GrantTimes grantTimes) {
+    ByteString toBytes(long nowNanos) {
+        byte[] ages = grantTimes.toAges(nowNanos);
+        return ByteString.copyFrom(ByteBuffer.allocate(2 * Long.BYTES + 1 + Integer.BYTES + ages.length)
+                .putLong(term)
+                .put((byte) (votes ? 1 : 0))
+                .putLong(flushNanos)
+                .putInt(ages.length)
+                .put(ages)
+                .flip());
+    }
+
+    static NodeReport of(ByteString bytes, long nowNanos) {
+        ByteBuffer in = bytes.asReadOnlyByteBuffer();
+        long term = in.getLong();
+        boolean votes = in.get() != 0;
+        long flushNanos = in.getLong();
+        int length = in.getInt();
+        return new NodeReport(term, votes, flushNanos, GrantTimes.ofAges(in.slice(in.position(), length), nowNanos));
+    }
+}

@@ -1,0 +1,134 @@
+package io.ticketing.server.raft;
+
+import io.ticketing.server.config.ClusterConfig;
+import io.ticketing.server.replica.Replica;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import org.apache.ratis.protocol.RaftPeer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Asks the other nodes how they stand, and acts on it: this node gets its vote, learns the ages of grants, or ends because the cluster
+ * has gone on without it. One thread at a time asks; any reads the results.
+ */
+final class PeerWatch {
+    private static final Logger LOG = LoggerFactory.getLogger(PeerWatch.class);
+    private static final long EVERY_NANOS = 1_000_000_000L;
+
+    private final ClusterConfig cluster;
+    private final Set<Integer> configured;
+    private final Surveyor surveyor;
+    private final Participation participation;
+    private final Replica replica;
+    private final NodeEnd end;
+    private final LongSupplier nanoTime;
+    private final Admission admission;
+    private long nextNanos;
+    private volatile Survey latest = Survey.NOBODY;
+    private volatile String waitsFor;
+
+    PeerWatch(
+            ClusterConfig cluster,
+            Surveyor surveyor,
+            Participation participation,
+            Replica replica,
+            NodeEnd end,
+            boolean mayFound,
+            LongSupplier nanoTime) {
+        this.cluster = cluster;
+        this.configured = Peers.slotsOf(cluster);
+        this.surveyor = surveyor;
+        this.participation = participation;
+        this.replica = replica;
+        this.end = end;
+        this.nanoTime = nanoTime;
+        this.admission = new Admission(cluster.slot(), configured, mayFound);
+        this.waitsFor = admission.waitsFor();
+        this.nextNanos = nanoTime.getAsLong();
+    }
+
+    /** To be called often: a node without a vote asks each time, others once a second. */
+    void look(StatusReader own) {
+        if (!participation.votes()) {
+            seekAdmission(own);
+        } else if (nanoTime.getAsLong() - nextNanos >= 0) {
+            lookAsMember(own);
+            nextNanos = nanoTime.getAsLong() + EVERY_NANOS;
+        }
+    }
+
+    private void seekAdmission(StatusReader own) {
+        if (!admission.mayVote(own.commitIndex())) {
+            latest = surveyor.discover(configured, this::isOther);
+            admission.heard(latest);
+            waitsFor = admission.waitsFor();
+            participation.followFrom(admission.lowestTermToFollow());
+            learnGrantTimes(own.term());
+        }
+        if (admission.mayVote(own.commitIndex())) {
+            admit(own.hasHistory());
+        }
+    }
+
+    private void admit(boolean hasHistory) {
+        try {
+            participation.admit();
+            LOG.info(
+                    hasHistory
+                            ? "this node has caught up with the leader, and votes"
+                            : "no node has any data: this node takes part in founding the cluster");
+        } catch (IOException failed) {
+            waitsFor = "This node cannot write that it may vote: " + OpeningFailure.rootOf(failed) + ".";
+        }
+    }
+
+    private void lookAsMember(StatusReader own) {
+        long term = own.term();
+        Map<Integer, RaftPeer> members = own.members();
+        boolean hasHistory = own.hasHistory();
+        latest = surveyor.ask(members.keySet().stream().filter(this::isOther).toList());
+        learnGrantTimes(term);
+        if (hasHistory) {
+            Removal.of(cluster.slot(), term, latest)
+                    .or(() -> replaced(term, members))
+                    .ifPresent(end::removed);
+        }
+    }
+
+    /** One that a leader has just reached is the member, whatever its address is called. */
+    private Optional<String> replaced(long term, Map<Integer, RaftPeer> members) {
+        RaftPeer self = members.get(cluster.slot());
+        return self == null || !cluster.logsVia().isEmpty() || participation.behindNanos() < 5 * EVERY_NANOS
+                ? Optional.empty()
+                : Removal.ofReplaced(
+                        cluster.slot(),
+                        term,
+                        List.of(self.getAddress(), cluster.self().raft().toString()),
+                        latest);
+    }
+
+    private boolean isOther(int slot) {
+        return slot != cluster.slot();
+    }
+
+    private void learnGrantTimes(long term) {
+        latest.nodes().stream()
+                .filter(node -> term > 0 && Generations.of(node.term()) == Generations.of(term))
+                .forEach(node -> replica.learn(node.report().grantTimes(), nanoTime.getAsLong()));
+    }
+
+    /** What the others said last. */
+    Survey latest() {
+        return latest;
+    }
+
+    /** Why this node does not vote, with the next move; empty if it does. */
+    Optional<String> whyNoVote() {
+        return participation.votes() ? Optional.empty() : Optional.of(waitsFor);
+    }
+}

@@ -1,0 +1,41 @@
+package io.ticketing.server.raft;
+
+import io.ticketing.server.raft.RaftStatus.Follower;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** To whom a leader hands over. Pure. */
+final class Successor {
+    /** Where all disks are slow alike, leadership stays. */
+    private static final int FASTER_BY = 4;
+
+    private Successor() {}
+
+    /** Of a leader that stops: the follower that is furthest, of those that answered within {@code recentMillis}. */
+    static Optional<Integer> of(RaftStatus leader, Survey others, long recentMillis) {
+        return furthest(leader, recentMillis, slot -> others.node(slot)
+                        .map(node -> node.report().votes())
+                        .orElse(true))
+                .or(() -> furthest(leader, recentMillis, _ -> true));
+    }
+
+    /** Of a leader whose disk is slow: the same, of those whose disk is clearly faster. */
+    static Optional<Integer> ofSlow(RaftStatus leader, DiskState disk, Survey others, long recentMillis) {
+        return furthest(
+                leader,
+                recentMillis,
+                slot -> disk.isSlow()
+                        && others.node(slot)
+                                .map(NodeState::report)
+                                .filter(report -> report.votes() && report.flushNanos() * FASTER_BY < disk.flushNanos())
+                                .isPresent());
+    }
+
+    private static Optional<Integer> furthest(RaftStatus leader, long recentMillis, Predicate<Integer> isFit) {
+        return leader.followers().stream()
+                .filter(follower -> follower.sinceContactMillis() <= recentMillis && isFit.test(follower.slot()))
+                .max(Comparator.comparingLong(Follower::matchIndex))
+                .map(Follower::slot);
+    }
+}

@@ -1,0 +1,163 @@
+package io.ticketing.server.raft;
+
+import io.ticketing.server.config.ClusterConfig;
+import io.ticketing.server.replica.GrantTimes;
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What a node does by the clock. Of its three threads the disk and the other nodes may each keep one waiting; a job that fails
+ * ends the node. Thread-safe.
+ */
+final class Supervision implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Supervision.class);
+
+    /** That nobody leads is never told by Ratis, and that it leads once only: so somebody looks. */
+    private static final long LOOK_MILLIS = 50;
+
+    private static final long DISK_MILLIS = 1_000;
+    private static final long HEALTH_MILLIS = 250;
+    private static final long STUCK_MILLIS = 10_000;
+    private static final long SILENCE_MILLIS = 3_000;
+    private static final long HAND_OVER_AGAIN_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final int THREADS = 3;
+
+    private final int slot;
+    private final long electionMillis;
+    private final StatusReader status;
+    private final NodeParts parts;
+    private final IntConsumer handOverTo;
+    private final Watchdog watchdog;
+    private final FindingLog log = new FindingLog();
+    private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(
+            THREADS,
+            Thread.ofPlatform().daemon().name("ticketing-raft-supervision-", 0).factory());
+    private long handOverNanos;
+
+    Supervision(ClusterConfig cluster, StatusReader status, NodeParts parts, IntConsumer handOverTo) {
+        this.slot = cluster.slot();
+        this.electionMillis = cluster.timing().electionTimeoutMaxMillis();
+        this.status = status;
+        this.parts = parts;
+        this.handOverTo = handOverTo;
+        this.watchdog = new Watchdog(Math.max(STUCK_MILLIS, 10 * electionMillis) / LOOK_MILLIS);
+        this.handOverNanos = parts.nanoTime().getAsLong();
+    }
+
+    void start() {
+        every(LOOK_MILLIS, this::lookAtLog);
+        every(LOOK_MILLIS, () -> parts.peers().look(status));
+        every(DISK_MILLIS, this::tendDisk);
+        every(HEALTH_MILLIS, this::tendHealth);
+        every(HEALTH_MILLIS, this::markGrants);
+    }
+
+    private void every(long millis, Runnable job) {
+        var _ = threads.scheduleWithFixedDelay(() -> run(job), 0, millis, TimeUnit.MILLISECONDS);
+    }
+
+    private void run(Runnable job) {
+        try {
+            job.run();
+        } catch (RuntimeException | Error failure) {
+            // A log that has closed refuses questions; lookAtLog says why it has.
+            if (status.isAlive()) {
+                parts.end().died(Thread.currentThread(), failure);
+            }
+        }
+    }
+
+    private void lookAtLog() {
+        boolean leads = status.isReadyLeader();
+        parts.leadership().ready(leads);
+        parts.leadership().leaderIs(status.leaderSlot());
+        Participation own = parts.participation();
+        if (leads) {
+            own.caughtUp();
+        }
+        if (status.isAlive()) {
+            boolean needsLeader = status.takesPartInElections() && status.leaderSlot() != slot;
+            watchdog.look(needsLeader, own.messages(), status.term() <= status.storedTerm())
+                    .ifPresent(parts.end()::failed);
+        } else if (own.wasToldToLeave() || (own.votes() && !status.members().containsKey(slot))) {
+            parts.end().removed(Removal.TAKEN_OUT);
+        } else {
+            parts.end().failed("The replicated log of this node has stopped." + NodeEnd.AFTER_FAILURE);
+        }
+    }
+
+    private void tendDisk() {
+        parts.disk().measure();
+        saveGrantAges();
+    }
+
+    private void saveGrantAges() {
+        markGrants();
+        try {
+            if (parts.replica().holderCount() > 0) {
+                parts.grantAges().write(parts.replica().grantTimes());
+            }
+        } catch (IOException failed) {
+            LOG.debug("The ages of grants were not written: {}", failed.toString());
+        }
+    }
+
+    /** The token is read first: the instant must not be before its grant. */
+    private void markGrants() {
+        long highestToken = parts.replica().highestToken();
+        long nowNanos = parts.nanoTime().getAsLong();
+        parts.replica().learn(GrantTimes.upTo(highestToken, nowNanos), nowNanos);
+    }
+
+    private void tendHealth() {
+        long nowNanos = parts.nanoTime().getAsLong();
+        NodeHealth health = health();
+        log.tell(findings(health), nowNanos);
+        if (nowNanos - handOverNanos >= 0) {
+            Successor.ofSlow(health.status(), health.disk(), parts.peers().latest(), electionMillis)
+                    .ifPresent(successor -> {
+                        LOG.warn(
+                                "This node's disk takes {} ms to flush; it hands leadership to the node at slot {}.",
+                                TimeUnit.NANOSECONDS.toMillis(health.disk().flushNanos()),
+                                successor);
+                        handOverNanos = nowNanos + HAND_OVER_AGAIN_NANOS;
+                        handOverTo.accept(successor);
+                    });
+        }
+    }
+
+    NodeHealth health() {
+        Set<Integer> members = status.members().keySet();
+        int self = parts.participation().votes() && members.contains(slot) ? 1 : 0;
+        return new NodeHealth(
+                status.read(),
+                members.size(),
+                self + (int) parts.peers().latest().votersAmong(members),
+                parts.peers().whyNoVote(),
+                parts.participation().behindNanos(),
+                parts.disk().state());
+    }
+
+    List<Finding> findings(NodeHealth health) {
+        return health.findings(Math.max(SILENCE_MILLIS, 2 * electionMillis));
+    }
+
+    /** Begins no more jobs. */
+    void stop() {
+        threads.shutdown();
+    }
+
+    /** Waits for those under way, so that nothing is written into the data directory afterwards. */
+    @Override
+    public void close() {
+        threads.close();
+        saveGrantAges();
+    }
+}

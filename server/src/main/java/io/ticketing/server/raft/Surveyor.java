@@ -1,0 +1,80 @@
+package io.ticketing.server.raft;
+
+import io.ticketing.protocol.HostPort;
+import io.ticketing.server.raft.rpc.NodeInfo;
+import io.ticketing.server.raft.rpc.PeerMap;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.apache.ratis.protocol.RaftGroupId;
+
+/** Asks nodes how they stand, all at once. Thread-safe. */
+final class Surveyor {
+    private static final int PATIENCE_MILLIS = 3_000;
+
+    private final PeerMap peers;
+    private final RaftGroupId group;
+    private final LongSupplier nanoTime;
+
+    Surveyor(PeerMap peers, RaftGroupId group, LongSupplier nanoTime) {
+        this.peers = peers;
+        this.group = group;
+        this.nanoTime = nanoTime;
+    }
+
+    /** Waits for the slowest, some seconds at most. */
+    Survey ask(Collection<Integer> slots) {
+        List<CompletableFuture<Optional<NodeState>>> answers = slots.stream()
+                .map(slot -> CompletableFuture.supplyAsync(() -> ask(slot), Thread::startVirtualThread))
+                .toList();
+        return new Survey(
+                answers.stream().flatMap(answer -> answer.join().stream()).toList());
+    }
+
+    /** The same, and then the members that those tell of and that are somewhere else. */
+    Survey discover(Collection<Integer> slots, Predicate<Integer> isWanted) {
+        Map<Integer, Optional<HostPort>> tried = new HashMap<>();
+        slots.stream().filter(isWanted).forEach(slot -> tried.put(slot, peers.addressOf(Peers.idOf(slot))));
+        Survey first = ask(tried.keySet());
+        peers.add(first.members().values());
+        List<Integer> elsewhere = new ArrayList<>();
+        first.members().forEach((slot, member) -> {
+            Optional<HostPort> failed = tried.getOrDefault(slot, Optional.empty());
+            if (isWanted.test(slot) && first.node(slot).isEmpty()) {
+                failed.ifPresent(address -> peers.tryOtherThan(member.getId(), address));
+                if (!peers.addressOf(member.getId()).equals(failed)) {
+                    elsewhere.add(slot);
+                }
+            }
+        });
+        return new Survey(Stream.concat(first.nodes().stream(), ask(elsewhere).nodes().stream())
+                .toList());
+    }
+
+    private Optional<NodeState> ask(int slot) {
+        Optional<HostPort> address = peers.addressOf(Peers.idOf(slot));
+        Optional<NodeState> answer = askAtAddressOf(slot).filter(node -> node.slot() == slot);
+        if (answer.isEmpty()) {
+            address.ifPresent(wrong -> peers.tryOtherThan(Peers.idOf(slot), wrong));
+        }
+        return answer;
+    }
+
+    /** Whichever node of this cluster is there. */
+    Optional<NodeState> askAtAddressOf(int slot) {
+        try {
+            NodeInfo info = peers.info(Peers.idOf(slot), group, PATIENCE_MILLIS);
+            return Optional.of(NodeState.of(info, nanoTime.getAsLong()));
+        } catch (IOException noAnswer) {
+            return Optional.empty();
+        }
+    }
+}

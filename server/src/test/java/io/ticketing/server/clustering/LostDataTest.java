@@ -1,0 +1,161 @@
+package io.ticketing.server.clustering;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.ticketing.server.raft.Membership;
+import io.ticketing.server.raft.MembershipOutcome;
+import io.ticketing.server.raft.NewHistory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Nodes that come back with no data or with old data, while a lock is held. */
+final class LostDataTest {
+    private static final String READY = "/health/ready";
+
+    @TempDir
+    private Path directory;
+
+    private TestCluster cluster;
+    private long token;
+
+    @BeforeEach
+    void holdALock() {
+        cluster = TestCluster.start(directory);
+        token = cluster.acquire("held");
+        cluster.awaitAgreement();
+    }
+
+    @AfterEach
+    void stopThem() {
+        cluster.close();
+    }
+
+    @Test
+    void oneEmptiedNodeOfAQuietClusterLearnsAllAndVotesAgain() throws IOException {
+        int emptied = (cluster.awaitLeader() + 1) % TestCluster.SIZE;
+        cluster.empty(emptied);
+        cluster.awaitPage(
+                cluster.awaitLeader(), READY, "follower at slot " + emptied + " has not answered", "2 of 3 members");
+        cluster.start(emptied);
+
+        cluster.awaitPage(emptied, READY, "\"up\"");
+        assertHeldAt(emptied);
+        cluster.awaitPage(
+                cluster.awaitLeader(),
+                "/metrics",
+                "ticketing_cluster_voters 3",
+                "ticketing_cluster_flush_seconds ",
+                "ticketing_cluster_follower_last_contact_seconds{slot=");
+        cluster.stop((emptied + 1) % TestCluster.SIZE);
+        assertThat(cluster.acquire("other")).isGreaterThan(token);
+    }
+
+    @Test
+    void twoEmptiedNodesWaitUntilTheThirdIsRecoveredWithItsLocks() throws IOException {
+        Path oldData = cluster.empty(0);
+        cluster.empty(1);
+        cluster.startAll();
+        for (int slot : List.of(0, 1)) {
+            cluster.awaitPage(slot, READY, "\"down\"", "the cluster has a history", "members recover");
+        }
+        cluster.awaitPage(2, READY, "not up to date with any leader", "1 of 3 members");
+        assertThat(List.of(cluster.figures(0).getTerm(), cluster.figures(1).getTerm()))
+                .containsOnly(0L);
+
+        cluster.stop(2);
+        try (NewHistory history = NewHistory.recovering(cluster.placeOf(2))) {
+            history.write(history.known().holders(), 1L << 60);
+        }
+        cluster.start(2);
+        assertThat(cluster.acquire("other")).isEqualTo((1L << 60) + 1);
+        add(0);
+        add(1);
+        cluster.awaitAgreement();
+        assertHeldAt(0);
+
+        cluster.empty(0);
+        Files.move(oldData, cluster.dataOf(0));
+        cluster.start(0);
+        assertThat(cluster.awaitEnd(0)).contains("a history that was given up");
+    }
+
+    @Test
+    void noNewHistoryIsBegunBesideOneThatRuns() throws IOException {
+        assertThatThrownBy(() -> NewHistory.recovering(cluster.placeOf(0))).hasMessageContaining("in use");
+        cluster.stop(0);
+        cluster.awaitLeader();
+        assertThatThrownBy(() -> NewHistory.recovering(cluster.placeOf(0))).hasMessageContaining("has a leader");
+        assertThatThrownBy(() -> NewHistory.founding(cluster.placeOf(0))).hasMessageContaining("has data of a cluster");
+        cluster.empty(0);
+        assertThatThrownBy(() -> NewHistory.recovering(cluster.placeOf(0))).hasMessageContaining("no data to recover");
+    }
+
+    @Test
+    void emptyNodesFoundNothingWhileOneIsAwayUnlessTheyAreToldTo() throws IOException {
+        cluster.stopAll();
+        cluster.empty(0);
+        cluster.empty(1);
+        cluster.start(0);
+        cluster.start(1);
+        cluster.awaitPage(1, READY, "has not heard from the nodes at slots [2]");
+
+        cluster.stop(0);
+        try (NewHistory history = NewHistory.founding(cluster.placeOf(0))) {
+            history.write(List.of(), 0);
+        }
+        cluster.start(0);
+        add(1);
+
+        assertThat(cluster.acquire("held")).isGreaterThan(token);
+    }
+
+    @Test
+    void tokensRiseWhenAllDataAreLostAndAgainWhenABackupIsPutBack() throws IOException {
+        List<Path> backups = List.of(cluster.empty(0), cluster.empty(1), cluster.empty(2));
+        cluster.startAll();
+        long unknownToBackup = cluster.acquire("later");
+        cluster.stopAll();
+        for (int slot = 0; slot < TestCluster.SIZE; slot++) {
+            cluster.empty(slot);
+            Files.move(backups.get(slot), cluster.dataOf(slot));
+        }
+        cluster.startAll();
+
+        assertThat(unknownToBackup).isGreaterThan(token).isLessThan(cluster.acquire("later"));
+        assertHeldAt(cluster.awaitLeader());
+    }
+
+    @Test
+    void nodesWhoseVotesAFullDiskHasEmptiedGoOnInALaterTerm() throws IOException {
+        long term = cluster.figures(cluster.awaitLeader()).getTerm();
+        cluster.stopAll();
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.filter(file -> file.endsWith("raft-meta")).toList()) {
+                Files.write(file, new byte[0]);
+            }
+        }
+        cluster.startAll();
+
+        int leader = cluster.awaitLeader();
+        assertHeldAt(leader);
+        assertThat(cluster.figures(leader).getTerm()).isGreaterThan(term);
+    }
+
+    private void add(int slot) throws IOException {
+        try (Membership members = Membership.of(cluster.placeOf(0))) {
+            assertThat(members.add(slot, cluster.raftAddress(slot))).isEqualTo(new MembershipOutcome.Done());
+        }
+    }
+
+    private void assertHeldAt(int slot) {
+        assertThat(cluster.holder(slot, "held").orElseThrow().fencingToken()).isEqualTo(token);
+    }
+}

@@ -1,0 +1,46 @@
+package io.ticketing.server.raft;
+
+import static io.ticketing.server.raft.Surveys.empty;
+import static io.ticketing.server.raft.Surveys.follower;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.server.raft.RaftStatus.Follower;
+import io.ticketing.server.raft.RaftStatus.Role;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class SuccessorTest {
+    private static final long SECOND = 1_000_000_000L;
+    private static final RaftStatus LEADER =
+            new RaftStatus(Role.LEADER, 1, 0, 9, 9, List.of(new Follower(1, 9, 0), new Follower(2, 8, 0)));
+
+    private static Optional<Integer> after(FlushTimes times, long nowNanos, NodeState... others) {
+        return Successor.ofSlow(
+                LEADER,
+                new DiskState(times.flushNanos(nowNanos), times.isSlow(nowNanos), 0, Optional.empty()),
+                Surveys.of(others),
+                600);
+    }
+
+    @Test
+    void aLeaderWhoseDiskHangsHandsOverToOneWhoseDiskIsFast() {
+        assertThat(after(FlushTimes.NONE.begun(0), 3 * SECOND, follower(1, 1, SECOND), follower(2, 1, 1_000)))
+                .contains(2);
+    }
+
+    @Test
+    void leadershipStaysWhereNoVoterIsFaster() {
+        assertThat(after(FlushTimes.NONE.begun(0), 3 * SECOND, follower(1, 1, 2 * SECOND), empty(2)))
+                .isEmpty();
+    }
+
+    @Test
+    void oneSlowFlushMovesNothingAndSeveralDo() {
+        FlushTimes second = FlushTimes.NONE.begun(0).ended(SECOND).begun(2 * SECOND);
+
+        assertThat(after(second.ended(2 * SECOND + 1_000), 3 * SECOND, follower(1, 1)))
+                .isEmpty();
+        assertThat(after(second.ended(3 * SECOND), 3 * SECOND, follower(1, 1))).contains(1);
+    }
+}

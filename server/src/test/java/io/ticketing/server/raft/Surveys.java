@@ -1,0 +1,43 @@
+package io.ticketing.server.raft;
+
+import io.ticketing.protocol.HostPort;
+import io.ticketing.server.raft.RaftStatus.Role;
+import io.ticketing.server.replica.GrantTimes;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.apache.ratis.protocol.RaftPeer;
+
+/** Answers of nodes, made up. */
+final class Surveys {
+    static final long LAST_INDEX = 40;
+
+    private Surveys() {}
+
+    static Survey of(NodeState... nodes) {
+        return new Survey(List.of(nodes));
+    }
+
+    static NodeState empty(int slot) {
+        return node(slot, Role.FOLLOWER, -1, 3, new NodeReport(0, false, 0, GrantTimes.NONE));
+    }
+
+    static NodeState leader(int slot, long term, int members) {
+        return node(slot, Role.LEADER, LAST_INDEX, members, new NodeReport(term, true, 0, GrantTimes.NONE));
+    }
+
+    static NodeState follower(int slot, long term) {
+        return follower(slot, term, 0);
+    }
+
+    static NodeState follower(int slot, long term, long flushNanos) {
+        return node(slot, Role.FOLLOWER, LAST_INDEX, 3, new NodeReport(term, true, flushNanos, GrantTimes.NONE));
+    }
+
+    private static NodeState node(int slot, Role role, long lastIndex, int members, NodeReport report) {
+        List<RaftPeer> peers = IntStream.range(0, members)
+                .mapToObj(each -> Peers.peer(each, new HostPort("127.0.0.1", 1 + each)))
+                .toList();
+        return new NodeState(slot, role, lastIndex, Peers.bySlot(peers), true, Set.of(), report);
+    }
+}
