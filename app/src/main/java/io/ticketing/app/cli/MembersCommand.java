@@ -4,6 +4,7 @@ import io.ticketing.protocol.HostPort;
 import io.ticketing.server.config.ClusterConfig;
 import io.ticketing.server.config.ClusterConfigReader;
 import io.ticketing.server.config.ClusterFlags;
+import io.ticketing.server.config.TlsFlags;
 import io.ticketing.server.raft.Member;
 import io.ticketing.server.raft.Membership;
 import io.ticketing.server.raft.MembershipOutcome;
@@ -23,6 +24,7 @@ import picocli.CommandLine.Parameters;
 /** {@code ticketing members}: who belongs to a cluster, and who leads it. */
 @CommandLine.Command(
         name = "members",
+        subcommands = {MembersFoundCommand.class, MembersRecoverCommand.class},
         description =
                 "Look after the nodes of a cluster: list them, hand leadership over, take a node out, take one in.",
         footerHeading = "%nExamples:%n",
@@ -52,7 +54,8 @@ final class MembersCommand extends Command {
 
     @Override
     ExitCode run() {
-        return fail(ExitCode.USAGE, "Say what to do: list, transfer, remove or add; --help has examples.");
+        return fail(
+                ExitCode.USAGE, "Say what to do: list, transfer, remove, add, found or recover; --help has examples.");
     }
 
     @CommandLine.Command(name = "list", description = "Show the nodes with their part, as the cluster itself has them.")
@@ -66,7 +69,9 @@ final class MembersCommand extends Command {
     }
 
     private static String roleOf(Member member) {
-        return member.role().map(role -> role.name().toLowerCase(Locale.ROOT)).orElse("does not answer");
+        return member.role()
+                .map(role -> role.name().toLowerCase(Locale.ROOT) + (member.votes() ? "" : " without a vote"))
+                .orElse("does not answer");
     }
 
     @CommandLine.Command(name = "transfer", description = "Hand leadership to the node at SLOT, or to any follower.")
@@ -81,7 +86,7 @@ final class MembersCommand extends Command {
 
     private static Optional<Integer> anyFollower(Membership membership) {
         return membership.list().stream()
-                .filter(member -> member.role().equals(Optional.of(Role.FOLLOWER)))
+                .filter(member -> member.votes() && member.role().equals(Optional.of(Role.FOLLOWER)))
                 .map(Member::slot)
                 .findFirst();
     }
@@ -102,10 +107,25 @@ final class MembersCommand extends Command {
                 tell(membership.add(slot, address), "The node at slot " + slot + " belongs to the cluster now."));
     }
 
+    ClusterFlags flags(Optional<String> self, Optional<String> dataDirectory) {
+        return new ClusterFlags(
+                self,
+                peers,
+                Optional.ofNullable(raft),
+                certificate.raftTlsCa(),
+                dataDirectory,
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    TlsFlags tls() {
+        return certificate.tls();
+    }
+
     private int with(Function<Membership, ExitCode> task) {
-        ClusterFlags flags = ClusterFlags.ofPeers(peers, Optional.ofNullable(raft), certificate.raftTlsCa());
+        ClusterFlags flags = flags(Optional.empty(), Optional.empty());
         ExitCode code =
-                switch (ClusterConfigReader.read(System.getenv(), flags, certificate.tls())) {
+                switch (ClusterConfigReader.read(System.getenv(), flags, tls())) {
                     case ClusterConfigReader.Outcome.Invalid invalid -> {
                         invalid.problems().forEach(problem -> errors().line("ticketing: " + problem));
                         yield ExitCode.USAGE;

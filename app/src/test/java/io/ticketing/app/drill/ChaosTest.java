@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -24,22 +25,22 @@ import org.junit.jupiter.api.io.TempDir;
 final class ChaosTest {
     private static final int NODES = 3;
     private static final List<NodeFault> FAULTS = List.of(NodeFault.values());
-    private static final long LONGEST_FAULT_MILLIS = 6_000;
+    private static final long LONGEST_FAULT_MILLIS = 8_000;
     private static final long LONGEST_CALM_MILLIS = 3_000;
     private static final long JUDGED_EVERY_NANOS = TimeUnit.MINUTES.toNanos(1);
-    /** In which a majority that is well has a leader, and nodes tell of it, which they do once a second. */
-    private static final Duration LEADERLESS = Duration.ofSeconds(5 + 1);
+    /** In which a majority that is well has a leader, which tells of that once a second. */
+    private static final Duration LEADERLESS = Duration.ofSeconds(5);
 
     private final long seed = Long.getLong("ticketing.chaos.seed", 1);
     private final Random random = new Random(seed);
 
-    @TempDir
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
 
     @Test
     void noKeyIsHeldTwiceAndAMajorityThatIsWellHasALeader() throws Exception {
         long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(Long.getLong("ticketing.chaos.minutes", 1));
-        System.out.println("Chaos of seed " + seed + ".");
+        System.out.println("Chaos of seed " + seed + ", logs in " + directory + ".");
         try (Ordeal ordeal = Ordeal.beginWithCuts(directory, 1)) {
             long judgedNanos = System.nanoTime();
             while (System.nanoTime() < end) {
@@ -98,12 +99,14 @@ final class ChaosTest {
                 fault.getValue().undo(ordeal, fault.getKey());
             }
         }
+        long undoneNanos = System.nanoTime();
         ordeal.mend();
-        if (faults.size() == 1) {
-            assertThat(longestWithoutLeader(fromNanos, System.nanoTime(), ordeal.leaderWords()))
-                    .as("without a leader, though two of three nodes were well")
-                    .isLessThan(LEADERLESS);
-        }
+        long wellNanos = faults.size() == 1 ? fromNanos : Math.max(undoneNanos, ordeal.lastStartNanos());
+        Duration leaderless = longestWithoutLeader(wellNanos, System.nanoTime(), ordeal.leaderWords());
+        System.out.println("  no word of a leader for " + leaderless.toMillis() + " ms at most");
+        assertThat(leaderless)
+                .as("without a leader, though a majority was well")
+                .isLessThan(LEADERLESS);
     }
 
     private static Duration longestWithoutLeader(long fromNanos, long toNanos, List<LeaderWord> words) {
@@ -111,7 +114,7 @@ final class ChaosTest {
         long last = fromNanos;
         for (LeaderWord word : words) {
             longest = Math.max(longest, word.atNanos() - last);
-            last = word.atNanos();
+            last = Math.max(last, word.atNanos());
         }
         return Duration.ofNanos(Math.max(longest, toNanos - last));
     }

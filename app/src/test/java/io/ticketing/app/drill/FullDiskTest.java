@@ -3,9 +3,11 @@ package io.ticketing.app.drill;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -35,6 +37,28 @@ final class FullDiskTest {
             ordeal.awaitGrants();
             ordeal.node(full).start();
             ordeal.awaitWhole();
+            ordeal.awaitGrants();
+            ordeal.judge();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"DISK_FULL", "NO_HANDLES"})
+    void aClusterThatHadToElectWhileNoNodeCouldWriteServesAgain(NodeFault fault) throws Exception {
+        try (Ordeal ordeal = Ordeal.begin(directory, 1)) {
+            int leader = ordeal.leader();
+            ordeal.node(leader).pause();
+            for (int slot = 0; slot < 3; slot++) {
+                fault.begin(ordeal, slot);
+            }
+            // The length of the trouble: several election time-outs.
+            TimeUnit.SECONDS.sleep(3);
+            ordeal.node(leader).resume();
+            for (int slot = 0; slot < 3; slot++) {
+                fault.undo(ordeal, slot);
+            }
+
+            ordeal.mend();
             ordeal.awaitGrants();
             ordeal.judge();
         }

@@ -57,6 +57,7 @@ final class Ordeal implements AutoCloseable {
     private final Map<Integer, End> ends = new ConcurrentHashMap<>();
     private final Queue<LeaderWord> leaderWords = new ConcurrentLinkedQueue<>();
     private volatile int leader = -1;
+    private volatile long lastStartNanos;
 
     /** How a node's process ended. */
     record End(int exitCode, List<String> lastLines) {}
@@ -152,6 +153,11 @@ final class Ordeal implements AutoCloseable {
             taken.add(word);
         }
         return taken;
+    }
+
+    /** When a node's process last began to serve, {@link System#nanoTime()}. */
+    long lastStartNanos() {
+        return lastStartNanos;
     }
 
     long processId(int slot) {
@@ -256,6 +262,7 @@ final class Ordeal implements AutoCloseable {
         @Override
         public void serves(int slot, long pid) {
             processIds.put(slot, pid);
+            lastStartNanos = System.nanoTime();
         }
 
         @Override

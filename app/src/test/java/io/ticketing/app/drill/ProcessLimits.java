@@ -5,9 +5,6 @@ import static org.junit.jupiter.api.Assumptions.abort;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.stream.Stream;
 
 /**
  * What the operating system lets a process have, changed while it runs. Needs {@code prlimit}, which Linux has, and no rights; where it is
@@ -28,9 +25,7 @@ final class ProcessLimits {
 
     /** It gets no more file handles than it has. */
     static void takeFreeHandles(long processId) throws IOException, InterruptedException {
-        try (Stream<Path> open = Files.list(Path.of("/proc", Long.toString(processId), "fd"))) {
-            set(processId, "--nofile=" + open.count() + ":");
-        }
+        set(processId, "--nofile=3:");
     }
 
     /** It gets as many as it may ask for. */

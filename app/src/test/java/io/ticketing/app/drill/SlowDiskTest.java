@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -47,6 +48,20 @@ final class SlowDiskTest {
                     .allSatisfy(grant -> assertThat(grant.returnNanos() - grant.callNanos())
                             .as("no majority has a faster disk")
                             .isGreaterThan(TimeUnit.MILLISECONDS.toNanos(FOLLOWERS_MILLIS)));
+        }
+    }
+
+    @Test
+    void aLeaderWhoseDiskAloneIsSlowHandsOver() throws Exception {
+        try (Ordeal ordeal = Ordeal.begin(directory, 1)) {
+            int leader = ordeal.leader();
+            slow(ordeal, leader, 2 * LEADER_MILLIS);
+
+            ordeal.awaitOtherLeaderThan(leader);
+            ordeal.awaitGrants();
+            slow(ordeal, leader, 0);
+            ordeal.awaitWhole();
+            ordeal.judge();
         }
     }
 

@@ -76,10 +76,8 @@ final class ClusterMetrics {
                         "ticketing_cluster_flush_seconds",
                         "What a flush takes on this node's disk.",
                         health.disk().flushNanos() / 1e9),
-                gauge(
-                        "ticketing_cluster_disk_free_bytes",
-                        "Room on this node's disk.",
-                        (double) health.disk().freeBytes()));
+                gauge("ticketing_cluster_disk_free_bytes", "Room on this node's disk.", (double)
+                        health.disk().freeBytes()));
     }
 
     private static Stream<MetricSnapshot> of(StoredLog log, long wallMillis) {

@@ -1,0 +1,33 @@
+package io.ticketing.app.cli;
+
+import io.ticketing.server.config.ClusterConfig;
+import io.ticketing.server.raft.NewHistory;
+import io.ticketing.server.replica.Replica;
+import java.io.IOException;
+import picocli.CommandLine;
+
+/** {@code ticketing members recover}. */
+@CommandLine.Command(
+        name = "recover",
+        description =
+                "Give up a majority that is lost for good, and go on from the data of this node, which is stopped:"
+                        + " its own, or a backup. Says what is kept and what is lost, and asks.",
+        footerHeading = "%nExamples:%n",
+        footer = "  ticketing members recover --config server.yaml")
+final class MembersRecoverCommand extends NewHistoryCommand {
+    @Override
+    ExitCode run(ClusterConfig node) throws IOException {
+        try (NewHistory history = NewHistory.recovering(node)) {
+            Replica.Copy known = history.known();
+            words().line("Kept: the log up to term " + history.lastTerm() + ", entry "
+                    + known.standing().appliedIndex() + "; holders: "
+                    + known.holders().size() + "; highest fencing token: "
+                    + Long.toUnsignedString(known.standing().highestToken()) + ".");
+            return isConfirmed(
+                            "every grant and release after that entry. Such a key would be granted again while its holder"
+                                    + " works, so start this node no sooner than the longest lease after the cluster stopped.")
+                    ? begin(node, history, known.holders())
+                    : declined();
+        }
+    }
+}
