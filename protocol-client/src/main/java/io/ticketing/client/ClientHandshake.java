@@ -237,7 +237,7 @@ final class ClientHandshake extends ChannelInboundHandlerAdapter {
         SessionEnd reason = end == null
                 ? new SessionEnd.Lost(peer
                         + " closed the connection before its handshake. It may have as many connections as it admits,"
-                        + " or be no Ticketing server.")
+                        + " want TLS, or be no Ticketing server.")
                 : end;
         events.ended(reason, List.of());
     }

@@ -40,6 +40,7 @@ final class Session03 extends SimpleChannelInboundHandler<Reply> implements Sess
     private @Nullable SessionEnd end;
     private final Departure departure;
     private boolean hasServed;
+    private boolean hasSkipped;
 
     Session03(Channel channel, SessionEvents events) {
         this.channel = channel;
@@ -131,9 +132,19 @@ final class Session03 extends SimpleChannelInboundHandler<Reply> implements Sess
             case Moved moved -> endWith(new SessionEnd.Redirected(moved.leader(), hasServed));
             case LeaderChanged changed -> events.leaderIs(changed.leader());
             case ErrorReply error -> error(error);
-            case Skipped skipped ->
-                LOG.warn("{}: skipped a reply {} that is no frame.", channel.remoteAddress(), skipped);
+            case Skipped skipped -> skipped(skipped);
             case KeepAlive _ -> {}
+        }
+    }
+
+    /** Told once: a newer server may send such replies all the time. */
+    private void skipped(Skipped skipped) {
+        if (!hasSkipped) {
+            hasSkipped = true;
+            LOG.warn(
+                    "{}: replies that this client cannot read are skipped, the first being {}.",
+                    channel.remoteAddress(),
+                    skipped);
         }
     }
 

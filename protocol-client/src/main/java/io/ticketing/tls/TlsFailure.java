@@ -2,6 +2,7 @@ package io.ticketing.tls;
 
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
@@ -16,7 +17,9 @@ public final class TlsFailure {
      * @param peer where the server is, to be named
      */
     public static Optional<String> sentence(Object peer, Throwable failure) {
-        return Causes.find(SSLException.class, failure).map(_ -> peer + words(failure));
+        return Causes.find(SSLException.class, failure)
+                .filter(tls -> !isCut(tls))
+                .map(_ -> peer + words(failure));
     }
 
     /** Why a TLS handshake failed for good; empty if it went well, was cut off, or the event is another one. */
@@ -44,8 +47,11 @@ public final class TlsFailure {
                 : Optional.empty();
     }
 
-    private static boolean isCut(Throwable cause) {
-        return Causes.find(ClosedChannelException.class, cause).isPresent();
+    /** Closed, or the socket failed at a write, which TLS reports as a failure of its own. */
+    private static boolean isCut(Throwable failure) {
+        Throwable below = failure.getCause();
+        return Causes.find(ClosedChannelException.class, failure).isPresent()
+                || (below instanceof IOException && !(below instanceof SSLException));
     }
 
     private static String words(Throwable failure) {

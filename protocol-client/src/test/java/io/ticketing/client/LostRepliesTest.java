@@ -118,15 +118,14 @@ class LostRepliesTest {
     }
 
     @Test
-    void garbageClosesTheConnectionAndTheRequestIsTriedOnAnother() {
+    void anUnknownReplyIsSkippedAndTheNextOneIsRead() {
         var release = client.release(release("k", 3));
         stage.settle();
         Peer garbled = server.peer();
         garbled.send("?garbage\n".getBytes(java.nio.charset.StandardCharsets.US_ASCII));
 
-        assertThat(garbled.isOpen()).isFalse();
-        stage.pass(RECONNECT);
-        server.peer().reply(new Released(3, K));
+        assertThat(garbled.isOpen()).isTrue();
+        garbled.reply(new Released(3, K));
         assertThat(release).isCompletedWithValue(new ReleaseOutcome.Released());
     }
 

@@ -2,11 +2,22 @@ package io.ticketing.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import io.netty.util.ReferenceCountUtil;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.tls.ClientTls;
+import io.ticketing.tls.TlsFailure;
+import io.ticketing.tls.TlsSetup;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -43,6 +54,27 @@ class TlsHandshakeTest {
         assertThat(waitingReason()).contains(address.toString(), "hung up at the TLS handshake", "without TLS");
         stage.pass(Duration.ofMillis(200));
         assertThat(server.connections()).isEqualTo(2);
+    }
+
+    @Test
+    void aSocketThatBreaksAtAWriteOfTheHandshakeIsNoRefusal() {
+        EmbeddedChannel channel = new EmbeddedChannel(new ChannelOutboundHandlerAdapter() {
+            @Override
+            public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
+                ReferenceCountUtil.release(message);
+                promise.setFailure(new IOException("Datenübergabe unterbrochen"));
+            }
+        });
+        SslHandler tls = ((TlsSetup.Ready) TlsSetup.of(new ClientTls.Insecure()))
+                .context()
+                .newHandler(channel.alloc());
+        channel.pipeline().addLast(tls);
+        var handshake = tls.handshakeFuture();
+
+        assertThat(handshake.cause()).isInstanceOf(SSLException.class);
+        Object event = new SslHandshakeCompletionEvent(handshake.cause());
+        assertThat(TlsFailure.sentence(address, event)).isEmpty();
+        assertThat(TlsFailure.cutOff(address, event)).isPresent();
     }
 
     @Test

@@ -10,6 +10,7 @@ final class PythonClient {
     private static final Path VENV = Path.of("target", "python-client").toAbsolutePath();
 
     static final String PYTHON = VENV.resolve("bin").resolve("python").toString();
+    static final String ONCE = SCRIPTS.resolve("once.py").toString();
     static final String CONTEND = SCRIPTS.resolve("contend.py").toString();
 
     private PythonClient() {}

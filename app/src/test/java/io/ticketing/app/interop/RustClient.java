@@ -3,7 +3,7 @@ package io.ticketing.app.interop;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** A small program on the published crate 0.4.0. */
+/** A small program on the published crates 0.4.0 and 0.3.0. */
 public final class RustClient {
     private static final Path PROJECT = Path.of("..", "resources", "demo", "rust");
     private static final Path TARGET = Path.of("target", "rust-client").toAbsolutePath();

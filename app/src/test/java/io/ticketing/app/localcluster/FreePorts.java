@@ -30,7 +30,8 @@ public final class FreePorts {
         return planOn(List.of(wire), directory, change);
     }
 
-    static ClusterPlan planOn(List<WireVersion> wires, Path directory) {
+    /** The same with these wires. */
+    public static ClusterPlan planOn(List<WireVersion> wires, Path directory) {
         return planOn(wires, directory, UnaryOperator.identity());
     }
 

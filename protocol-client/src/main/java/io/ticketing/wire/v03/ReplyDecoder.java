@@ -4,7 +4,6 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.ticketing.protocol.Key;
-import io.ticketing.wire.ProtocolException;
 import io.ticketing.wire.v03.reply.Busy;
 import io.ticketing.wire.v03.reply.ErrorReply;
 import io.ticketing.wire.v03.reply.Granted;
@@ -21,7 +20,8 @@ import java.util.List;
 
 /**
  * Bytes to replies, for a client. Holds at most one unfinished frame: of a frame whose text is over 192 bytes it keeps
- * nothing but the knowledge that its end is still to come. An unknown opcode ends in a {@link ProtocolException}.
+ * nothing but the knowledge that its end is still to come. A frame of an unknown opcode is skipped to its LF, as the
+ * published clients do.
  */
 public final class ReplyDecoder extends ByteToMessageDecoder {
     private static final byte LF = '\n';
@@ -48,7 +48,8 @@ public final class ReplyDecoder extends ByteToMessageDecoder {
     private void decodeFrame(ByteBuf in, byte opcode, List<Object> out) {
         int fixedBytes = fixedBytes(opcode);
         if (fixedBytes == UNKNOWN) {
-            throw unknown(opcode, in);
+            skip(in, opcode, out);
+            return;
         }
         int textStart = in.readerIndex() + 1 + fixedBytes;
         int available = in.writerIndex() - textStart;
@@ -59,10 +60,8 @@ public final class ReplyDecoder extends ByteToMessageDecoder {
         if (textLength >= 0) {
             out.add(readFrame(in, textLength));
         } else if (available > WireLimits.MAX_REPLY_TEXT_BYTES) {
-            skipping = true;
-            skippedOpcode = opcode;
             in.readerIndex(textStart);
-            skipToLf(in, out);
+            skip(in, opcode, out);
         }
     }
 
@@ -75,10 +74,10 @@ public final class ReplyDecoder extends ByteToMessageDecoder {
         };
     }
 
-    private static ProtocolException unknown(byte opcode, ByteBuf in) {
-        in.skipBytes(in.readableBytes());
-        return new ProtocolException(String.format(
-                "The server sent a frame that begins with byte 0x%02x, which wire 0.3 does not have.", opcode));
+    private void skip(ByteBuf in, byte opcode, List<Object> out) {
+        skipping = true;
+        skippedOpcode = opcode;
+        skipToLf(in, out);
     }
 
     private static Reply readFrame(ByteBuf in, int textLength) {

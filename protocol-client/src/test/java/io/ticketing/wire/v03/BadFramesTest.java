@@ -1,14 +1,12 @@
 package io.ticketing.wire.v03;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.ticketing.protocol.Key;
 import io.ticketing.wire.Channels;
-import io.ticketing.wire.ProtocolException;
 import io.ticketing.wire.v03.reply.Busy;
 import io.ticketing.wire.v03.reply.Skipped;
 import io.ticketing.wire.v03.request.Malformed;
@@ -68,12 +66,12 @@ class BadFramesTest {
     }
 
     @Test
-    void aReplyOfAnUnknownOpcodeIsAProtocolError() {
-        EmbeddedChannel channel = new EmbeddedChannel(new ReplyDecoder());
-
-        assertThatThrownBy(() -> channel.writeInbound(Unpooled.copiedBuffer(bytes("SSH-2.0-x\r\n"))))
-                .isInstanceOf(ProtocolException.class)
-                .hasMessageContaining("0x53");
+    void aReplyOfAnUnknownOpcodeIsSkippedHoweverItIsCut() {
+        byte[] all = bytes("X\nZ" + "A".repeat(300) + "\nB\0\0\0\0\0\0\0\2k\n");
+        for (int at = 0; at <= all.length; at++) {
+            assertThat(Channels.decode(new ReplyDecoder(), Channels.cut(all, at)))
+                    .containsExactly(new Skipped((byte) 'X'), new Skipped((byte) 'Z'), new Busy(2, Key.of("k")));
+        }
     }
 
     @Property(tries = 2_000)
@@ -90,14 +88,10 @@ class BadFramesTest {
     }
 
     @Property(tries = 2_000)
-    void anyBytesEndInRepliesOrTheProtocolError(@ForAll @Size(max = 400) byte[] noise) {
-        EmbeddedChannel channel = new EmbeddedChannel(new ReplyDecoder());
-        try {
-            channel.writeInbound(Unpooled.copiedBuffer(noise));
-        } catch (ProtocolException expected) {
-            assertThat(expected).hasMessageContaining("wire 0.3");
-        }
-        channel.finishAndReleaseAll();
+    void afterAnyBytesAndEnoughLineEndsRepliesAreReadAgain(@ForAll @Size(max = 400) byte[] noise) {
+        byte[] next = bytes("\n".repeat(WireLimits.GRANTED_FIXED_BYTES + 1) + "B\0\0\0\0\0\0\0\2k\n");
+        assertThat(Channels.decode(new ReplyDecoder(), Channels.join(List.of(noise, next))))
+                .endsWith(new Busy(2, Key.of("k")));
     }
 
     private static List<Object> decoded(byte[] first, byte[] second) {

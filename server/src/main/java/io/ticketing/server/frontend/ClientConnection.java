@@ -56,14 +56,11 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
      *
      * @param correlation comes back with the reply
      * @param owner unsigned
+     * @param waitNanos 0 never queues
      */
-    public void acquire(long correlation, KeySet keys, long owner, int waitSeconds, int leaseSeconds) {
+    public void acquire(long correlation, KeySet keys, long owner, long waitNanos, int leaseSeconds) {
         Command.Acquire command = new Command.Acquire(
-                new Requester(info.number(), correlation),
-                keys,
-                owner,
-                waitSeconds * NANOS_A_SECOND,
-                leaseSeconds * NANOS_A_SECOND);
+                new Requester(info.number(), correlation), keys, owner, waitNanos, leaseSeconds * NANOS_A_SECOND);
         boolean isOver = replies.waiting() >= frontEnd.limits().pipelinedPerConnection();
         replies.expectReply();
         if (isOver) {

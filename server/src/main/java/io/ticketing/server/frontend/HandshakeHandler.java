@@ -40,11 +40,13 @@ final class HandshakeHandler extends ChannelInboundHandlerAdapter {
     @Override
     public void channelActive(ChannelHandlerContext context) {
         context.writeAndFlush(written(context, handshake::writeHello), context.voidPromise());
-        limit = context.executor()
-                .schedule(
-                        () -> refuse(context, "no handshake within " + LIMIT_SECONDS + " seconds"),
-                        LIMIT_SECONDS,
-                        TimeUnit.SECONDS);
+        limit = context.executor().schedule(() -> timeOut(context), LIMIT_SECONDS, TimeUnit.SECONDS);
+    }
+
+    /** Without a refusal: that would say "wrong token", after which a client that was only slow never comes back. */
+    private void timeOut(ChannelHandlerContext context) {
+        note(context, "no handshake within " + LIMIT_SECONDS + " seconds");
+        var _ = context.close();
     }
 
     private static ByteBuf written(ChannelHandlerContext context, Consumer<ByteBuf> writer) {

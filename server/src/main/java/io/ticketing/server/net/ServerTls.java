@@ -3,6 +3,7 @@ package io.ticketing.server.net;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslHandler;
 import io.ticketing.server.config.TlsFiles;
 import io.ticketing.tls.TlsSetup;
 import java.io.IOException;
@@ -111,9 +112,11 @@ public final class ServerTls implements AutoCloseable {
         return inUse.chain();
     }
 
-    /** Makes the channel speak TLS below all that it has. */
+    /** Makes the channel speak TLS below all that it has. The caller limits the handshake's time. */
     public void secure(Channel channel) {
-        channel.pipeline().addFirst(inUse.context().newHandler(channel.alloc()));
+        SslHandler handler = inUse.context().newHandler(channel.alloc());
+        handler.setHandshakeTimeoutMillis(0);
+        channel.pipeline().addFirst(handler, new TlsClosing(handler));
     }
 
     @Override

@@ -165,8 +165,9 @@ final class EventTranslator {
         return row == null ? Row.ROW_UNSPECIFIED : ROWS.getOrDefault(row, Row.ROW_UNSPECIFIED);
     }
 
+    /** Rounded up, to what the client asked for: a wait of wire 0.4 is a little shorter. */
     private static int seconds(long nanos) {
-        return (int) (nanos / NANOS_PER_SECOND);
+        return (int) Math.ceilDiv(nanos, NANOS_PER_SECOND);
     }
 
     private static long millis(long nanos) {

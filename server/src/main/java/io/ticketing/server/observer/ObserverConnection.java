@@ -47,14 +47,14 @@ final class ObserverConnection extends SimpleChannelInboundHandler<ObserverReque
 
     @Override
     public void channelActive(ChannelHandlerContext context) {
-        helloLimit = context.executor()
-                .schedule(
-                        () -> malformed(
-                                context,
-                                "This is the observer port of a Ticketing server; Hello did not come within "
-                                        + HELLO_SECONDS + " s."),
-                        HELLO_SECONDS,
-                        TimeUnit.SECONDS);
+        helloLimit = context.executor().schedule(() -> timeOut(context), HELLO_SECONDS, TimeUnit.SECONDS);
+    }
+
+    /** Without a refusal, after which an observer that was only slow would not come back. */
+    private void timeOut(ChannelHandlerContext context) {
+        ended = true;
+        log.line("observer {}: closed: no Hello within {} s", Ports.remoteOf(context.channel()), HELLO_SECONDS);
+        var _ = context.close();
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.ticketing.wire.v03.request.Acquire;
 import io.ticketing.wire.v03.request.Malformed;
 import io.ticketing.wire.v03.request.Release;
 import io.ticketing.wire.v03.request.Request;
+import java.util.concurrent.TimeUnit;
 
 /** Requests of one connection. Replies carry the owner or the token, which is all that clients match them by. */
 final class Requests03 implements ServerWire.Requests {
@@ -32,7 +33,7 @@ final class Requests03 implements ServerWire.Requests {
                         acquire.owner(),
                         KeySet.of(acquire.key()),
                         acquire.owner(),
-                        waitSeconds(acquire),
+                        TimeUnit.SECONDS.toNanos(waitSeconds(acquire)),
                         acquire.leaseSeconds());
             case Release release ->
                 connection.release(release.fencingToken(), KeySet.of(release.key()), release.fencingToken());

@@ -9,11 +9,18 @@ import io.ticketing.wire.v04.request.Malformed;
 import io.ticketing.wire.v04.request.Release;
 import io.ticketing.wire.v04.request.Request;
 import java.util.Locale;
+import java.util.concurrent.TimeUnit;
 
 /** Requests of one connection, whose ids rise. An id that does not ends the connection. */
 final class Requests04 implements ServerWire.Requests {
     private static final int CONNECTION_SHIFT = 32;
     private static final long ID_MASK = 0xFFFF_FFFFL;
+
+    /**
+     * A wait ends so much early. The published client counts it from before it sends, and without a reply by then closes the connection
+     * under all its other requests. Enough for two round trips of 100 ms, the first to a follower, and for a commit.
+     */
+    private static final long WAIT_MARGIN_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private final ClientConnection connection;
     private long lastRequestId;
@@ -40,7 +47,7 @@ final class Requests04 implements ServerWire.Requests {
                         acquire.requestId(),
                         acquire.keys(),
                         ownerOf(acquire.requestId()),
-                        acquire.waitSeconds(),
+                        Math.max(0, TimeUnit.SECONDS.toNanos(acquire.waitSeconds()) - WAIT_MARGIN_NANOS),
                         acquire.leaseSeconds());
             case Release release -> connection.release(release.requestId(), release.keys(), release.fencingToken());
             case Malformed malformed -> decline(malformed);

@@ -63,7 +63,8 @@ class LockContractTest extends WireContract {
         long startNanos = System.nanoTime();
         timesOut(ask(client, "k", 1));
 
-        assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isGreaterThanOrEqualTo(Duration.ofSeconds(1));
+        assertThat(Duration.ofNanos(System.nanoTime() - startNanos))
+                .isGreaterThanOrEqualTo(Duration.ofMillis(wire == Wire.V0_4 ? 750 : 1_000));
         assertThat(server.waiters()).isZero();
         releases(client, "k", token);
     }

@@ -95,7 +95,7 @@ class ObserverConnectionTest {
     }
 
     @Test
-    void whoSaysNothingIsRefusedAfterTenSeconds() {
+    void whoSaysNothingForTenSecondsIsClosedWithoutARefusal() {
         Observer observer = bench.stranger();
         observer.channel.advanceTimeBy(ObserverConnection.HELLO_SECONDS * 1_000 - 1, TimeUnit.MILLISECONDS);
         observer.channel.runScheduledPendingTasks();
@@ -104,7 +104,7 @@ class ObserverConnectionTest {
         observer.channel.advanceTimeBy(1, TimeUnit.MILLISECONDS);
         observer.channel.runScheduledPendingTasks();
 
-        assertThat(refusalOf(observer).getText()).contains("Hello");
+        assertThat(observer.read()).isEmpty();
         assertThat(observer.channel.isOpen()).isFalse();
     }
 

@@ -4,9 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.netty.bootstrap.Bootstrap;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -35,6 +41,7 @@ import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.config.ServerConfig;
 import io.ticketing.server.config.TlsFiles;
 import io.ticketing.server.endtoend.LogLines;
+import io.ticketing.server.net.ServerTls;
 import io.ticketing.tls.ClientTls;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -50,6 +57,7 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
@@ -91,6 +99,41 @@ final class TlsTest {
 
         assertGranted(wire, new ClientTls.CaFile(pki.caFile()));
         assertGranted(wire, new ClientTls.Insecure());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
+    void aClientsCloseIsAnsweredThoughItsSocketStaysOpen(String version) throws Exception {
+        TlsFiles files = pki.write("server", pki.issue(Pki.ofLoopback()));
+        try (ServerTls tls = ServerTls.open(files)) {
+            EmbeddedChannel port = new EmbeddedChannel();
+            tls.secure(port);
+            SslHandler handler = SslContextBuilder.forClient()
+                    .trustManager(pki.caFile().toFile())
+                    .protocols(version)
+                    .build()
+                    .newHandler(port.alloc(), "127.0.0.1", 1);
+            EmbeddedChannel client = new EmbeddedChannel(handler);
+            carry(client, port);
+            assertThat(handler.handshakeFuture().isSuccess()).isTrue();
+
+            var _ = handler.closeOutbound();
+            carry(client, port);
+
+            assertThat(handler.sslCloseFuture().isSuccess()).isTrue();
+            assertThat(port.isOpen()).isFalse();
+            client.finishAndReleaseAll();
+        }
+    }
+
+    /** Back and forth, until one has no more to say. */
+    private static void carry(EmbeddedChannel from, EmbeddedChannel to) {
+        Object[] said = from.outboundMessages().toArray();
+        from.outboundMessages().clear();
+        if (said.length > 0 && to.isOpen()) {
+            to.writeInbound(said);
+            carry(/* from= */ to, /* to= */ from);
+        }
     }
 
     @Test
@@ -249,6 +292,7 @@ final class TlsTest {
 
     @Test
     void aServerThatStopsEndsTlsAsItShouldBe() throws Exception {
+        CountDownLatch greeted = new CountDownLatch(1);
         serve(pki.issue(Pki.ofLoopback()));
         SslHandler tls = SslContextBuilder.forClient()
                 .trustManager(InsecureTrustManagerFactory.INSTANCE)
@@ -260,10 +304,21 @@ final class TlsTest {
             new Bootstrap()
                     .group(threads)
                     .channel(NioSocketChannel.class)
-                    .handler(tls)
+                    .handler(new ChannelInitializer<>() {
+                        @Override
+                        protected void initChannel(Channel channel) {
+                            channel.pipeline().addLast(tls, new SimpleChannelInboundHandler<ByteBuf>() {
+                                @Override
+                                protected void channelRead0(ChannelHandlerContext context, ByteBuf hello) {
+                                    greeted.countDown();
+                                }
+                            });
+                        }
+                    })
                     .connect("127.0.0.1", address(WireVersion.V0_4).port())
                     .sync();
-            tls.handshakeFuture().sync();
+            // Only then has the server finished its side of the TLS handshake.
+            assertThat(greeted.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
             server.orElseThrow().close();
             assertThat(tls.sslCloseFuture().await(PATIENCE.toMillis())).isTrue();
             assertThat(tls.sslCloseFuture().isSuccess()).isTrue();

@@ -11,30 +11,49 @@ import io.netty.util.concurrent.GlobalEventExecutor;
 import io.netty.util.concurrent.MockTicker;
 import io.netty.util.concurrent.Ticker;
 import io.ticketing.protocol.ClientToken;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.config.Listener.WaitZero;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.loop.FrontEndFigures;
 import io.ticketing.server.loop.ManualLoopThread;
 import io.ticketing.server.net.CalmLog;
+import io.ticketing.server.net.Farewell;
+import io.ticketing.server.net.ServerTls;
 import io.ticketing.server.single.LockLoop;
+import io.ticketing.server.tls.Pki;
 import io.ticketing.server.wire03.ServerWire03;
 import io.ticketing.server.wire04.Identity;
 import io.ticketing.server.wire04.ServerWire04;
 import io.ticketing.wire.v04.Handshake;
+import io.ticketing.wire.v04.ReplyDecoder;
 import io.ticketing.wire.v04.ServerHello;
+import io.ticketing.wire.v04.reply.Granted;
+import io.ticketing.wire.v04.reply.Released;
+import io.ticketing.wire.v04.reply.TimedOut;
+import io.ticketing.wire.v04.request.Acquire;
+import io.ticketing.wire.v04.request.Release;
+import io.ticketing.wire.v04.request.Request;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
-/** How long a handshake may take, in virtual time. Source: {@code docs/wire.md}, bad input. */
-class HandshakeTimeTest {
+/** How long a handshake and a wait may take, in virtual time. Source: {@code docs/wire.md}. */
+class TimeLimitsTest {
+    private static final KeySet KEY = KeySet.of(Key.of("k"));
+
     private final MockTicker ticker = Ticker.newMockTicker();
     private final ManualLoopThread thread = new ManualLoopThread();
     private final FrontEndFigures figures = new FrontEndFigures();
@@ -46,7 +65,7 @@ class HandshakeTimeTest {
             new SecureRandom(),
             figures,
             channels,
-            new CalmLog(LoggerFactory.getLogger(HandshakeTimeTest.class), ticker::nanoTime));
+            new CalmLog(LoggerFactory.getLogger(TimeLimitsTest.class), ticker::nanoTime));
 
     @AfterEach
     void close() {
@@ -55,7 +74,7 @@ class HandshakeTimeTest {
 
     @ParameterizedTest
     @EnumSource
-    void aPeerThatSaysNothingIsCutOffAfterTenSeconds(WireVersion wire) {
+    void aPeerThatSaysNothingIsClosedWithoutARefusalAfterTenSeconds(WireVersion wire) {
         EmbeddedChannel peer = connect(wire);
         byte[] hello = heard(peer);
         assertThat(hello).isNotEmpty();
@@ -64,7 +83,7 @@ class HandshakeTimeTest {
         assertThat(peer.isOpen()).isTrue();
         assertThat(heard(peer)).isEmpty();
         pass(peer, 1);
-        assertCutOff(wire, peer);
+        assertCutOff(peer);
     }
 
     @ParameterizedTest
@@ -78,7 +97,7 @@ class HandshakeTimeTest {
             assertThat(peer.isOpen()).as("after %d s", second).isTrue();
         }
         pass(peer, 1_000);
-        assertCutOff(wire, peer);
+        assertCutOff(peer);
     }
 
     @Test
@@ -95,21 +114,85 @@ class HandshakeTimeTest {
         assertThat(figures.refusedCount()).isZero();
     }
 
-    private void assertCutOff(WireVersion wire, EmbeddedChannel peer) {
-        assertThat(heard(peer))
-                .isEqualTo(
-                        switch (wire) {
-                            case V0_3 -> "Eauth_failed\n".getBytes(StandardCharsets.US_ASCII);
-                            case V0_4 -> new byte[] {0};
-                        });
+    @Test
+    void anUnfinishedTlsHandshakeIsClosedWithoutAnAlert(@TempDir Path directory) throws Exception {
+        Pki pki = new Pki(directory);
+        try (ServerTls tls = ServerTls.open(pki.write("server", pki.issue(Pki.ofLoopback())))) {
+            EmbeddedChannel peer = connect(WireVersion.V0_4, Optional.of(tls));
+            pass(peer, 10_000);
+            assertCutOff(peer);
+
+            EmbeddedChannel atAStop = connect(WireVersion.V0_4, Optional.of(tls));
+            Farewell.say(atAStop, Unpooled.EMPTY_BUFFER);
+            pass(atAStop, 1_000);
+            assertThat(heard(atAStop)).isEmpty();
+            assertThat(atAStop.isOpen()).isFalse();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 200})
+    void aWaitOnWire04EndsAQuarterOfASecondEarly(int waitSeconds) {
+        EmbeddedChannel peer = waiting04(waitSeconds);
+        thread.advanceSeconds(waitSeconds - 0.251);
+        assertThat(heard(peer)).isEmpty();
+
+        thread.advanceSeconds(0.001);
+        assertThat(replies04(peer)).containsExactly(new TimedOut(2));
+    }
+
+    @Test
+    void aKeyThatComesFreeJustBeforeThatIsGranted() {
+        assertThat(releaseAfter(749)).containsExactlyInAnyOrder(new Granted(2, 2), new Released(3));
+    }
+
+    @Test
+    void aKeyThatComesFreeAfterThatIsNotGranted() {
+        assertThat(releaseAfter(751)).containsExactly(new TimedOut(2), new Released(3));
+    }
+
+    private List<Object> releaseAfter(long millis) {
+        EmbeddedChannel peer = waiting04(1);
+        thread.advanceSeconds(millis / 1e3);
+        ask(peer, new Release(3, 1, KEY));
+        return replies04(peer);
+    }
+
+    /** Holds the key with token 1, and waits for it with request 2. */
+    private EmbeddedChannel waiting04(int waitSeconds) {
+        EmbeddedChannel peer = connect(WireVersion.V0_4);
+        say(peer, Handshake.answer(new byte[0], Handshake.singleModeFingerprint(), ServerHello.read(heard(peer))));
+        ask(peer, new Acquire(1, 0, 250, KEY));
+        heard(peer);
+        ask(peer, new Acquire(2, waitSeconds, 250, KEY));
+        return peer;
+    }
+
+    /** Past the decoder, which hands on what is not bytes. */
+    private static void ask(EmbeddedChannel peer, Request request) {
+        peer.writeInbound(request);
+    }
+
+    private static List<Object> replies04(EmbeddedChannel peer) {
+        EmbeddedChannel decoding = new EmbeddedChannel(new ReplyDecoder());
+        say(decoding, heard(peer));
+        return List.copyOf(decoding.inboundMessages());
+    }
+
+    private void assertCutOff(EmbeddedChannel peer) {
+        assertThat(heard(peer)).as("what a client would take for a refusal").isEmpty();
         assertThat(peer.isOpen()).isFalse();
         assertThat(figures.refusedCount()).isOne();
     }
 
     private EmbeddedChannel connect(WireVersion wire) {
+        return connect(wire, Optional.empty());
+    }
+
+    private EmbeddedChannel connect(WireVersion wire, Optional<ServerTls> tls) {
         return EmbeddedChannel.builder()
                 .ticker(ticker)
-                .handlers(new FrontEnd(context, wireOf(wire)))
+                .handlers(new FrontEnd(context, wireOf(wire), tls))
                 .build();
     }
 
