@@ -27,7 +27,7 @@ public record SecretFile(String path, String source) {
     sealed interface Reading {}
 
     /** One secret. */
-    record Readable(SecretText secret, boolean isOpenToAll) implements Reading {}
+    record Content(SecretText secret, boolean isOpenToAll) implements Reading {}
 
     /** No secret; the sentence never quotes the content. */
     record Unreadable(String sentence) implements Reading {}
@@ -56,7 +56,7 @@ public record SecretFile(String path, String source) {
         if (text.indexOf('\n') >= 0) {
             return new Unreadable(path + " has more than one line; leave the token alone in it.");
         }
-        return new Readable(SecretText.of(text), isOpenToAll(file));
+        return new Content(SecretText.of(text), isOpenToAll(file));
     }
 
     private static boolean isOpenToAll(Path file) throws IOException {

@@ -42,7 +42,7 @@ public sealed interface SecretLookup {
     private static SecretLookup inFile(SecretFile file) {
         return switch (file.read()) {
             case SecretFile.Unreadable(String sentence) -> new Refused(new SecretNote(file.source(), sentence));
-            case SecretFile.Readable(SecretText secret, boolean isOpenToAll) ->
+            case SecretFile.Content(SecretText secret, boolean isOpenToAll) ->
                 new Found(
                         secret,
                         isOpenToAll

@@ -1,5 +1,6 @@
 package io.ticketing.app.cli;
 
+import java.util.concurrent.CompletableFuture;
 import io.ticketing.app.intent.FateOf;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
@@ -72,14 +73,20 @@ final class AcquireCommand extends Command {
     ExitCode run() throws InterruptedException {
         long asked = owner == null ? new OwnerSource(new SecureRandom()).next() : owner;
         Audit audit = new Audit(server, errors());
-        try (NettyTicketingClient client = server.openClient()) {
+        CompletableFuture<Boolean> toldToEnd = new CompletableFuture<>();
+// From before the request on, so that no signal falls between the grant and the command.
+try (NettyTicketingClient client = server.openClient(); HeldEnd _ = HeldEnd.withoutLimit(() -> toldToEnd.complete(true))) {
             audit.acquires(key, waitSeconds, leaseSeconds, asked);
-            AcquireOutcome outcome = client.acquire(
-                            new AcquireRequest(KeySet.of(key), waitSeconds, leaseSeconds, asked))
-                    .join();
+            CompletableFuture<AcquireOutcome> reply = client.acquire(
+                            new AcquireRequest(KeySet.of(key), waitSeconds, leaseSeconds, asked));
+CompletableFuture.anyOf(reply, toldToEnd).join();
+if (!reply.isDone()) {
+return fail(ExitCode.UNKNOWN, "Told to end while waiting for the lock.");
+}
+AcquireOutcome outcome = reply.join();
             audit.ended(FateOf.acquire(outcome));
             if (outcome instanceof AcquireOutcome.Granted granted && !command.isEmpty()) {
-                return new GuardedProgram(command, errors())
+                return new GuardedProgram(command, errors(), toldToEnd)
                         .run(
                                 granted.fencingToken(),
                                 leaseSeconds,

@@ -4,7 +4,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Holds the end of the process back at Ctrl-C and SIGTERM until the work that is under way has ended, for some seconds at most.
+ * Holds the end of the process back at Ctrl-C and SIGTERM until the work that is under way has ended.
  * Closed once it has, by whoever does it.
  */
 final class HeldEnd implements AutoCloseable {
@@ -13,21 +13,34 @@ final class HeldEnd implements AutoCloseable {
     private final CountDownLatch ended = new CountDownLatch(1);
     private final Thread hook;
 
-    private HeldEnd(Runnable tell) {
-        this.hook = new Thread(() -> end(tell), "ticketing-end");
+    private HeldEnd(Runnable tell, long graceSeconds) {
+        this.hook = new Thread(() -> end(tell, graceSeconds), "ticketing-end");
     }
 
-    /** @param tell tells the work to end, on a thread of its own */
-    static HeldEnd telling(Runnable tell) {
-        HeldEnd held = new HeldEnd(tell);
+    /**
+ * For some seconds at most.
+ *
+ * @param tell tells the work to end, on a thread of its own
+ */
+static HeldEnd telling(Runnable tell) {
+return hold(tell, GRACE_SECONDS);
+}
+
+/** Likewise, however long the work takes. */
+static HeldEnd withoutLimit(Runnable tell) {
+return hold(tell, Long.MAX_VALUE);
+}
+
+private static HeldEnd hold(Runnable tell, long graceSeconds) {
+HeldEnd held = new HeldEnd(tell, graceSeconds);
         Runtime.getRuntime().addShutdownHook(held.hook);
         return held;
     }
 
-    private void end(Runnable tell) {
+    private void end(Runnable tell, long graceSeconds) {
         tell.run();
         try {
-            var _ = ended.await(GRACE_SECONDS, TimeUnit.SECONDS);
+            var _ = ended.await(graceSeconds, TimeUnit.SECONDS);
         } catch (InterruptedException ending) {
             Thread.currentThread().interrupt();
         }

@@ -1,10 +1,11 @@
 package io.ticketing.app.keyring;
 
+import io.ticketing.app.foreign.ForeignLibrary;
 import static java.lang.foreign.MemorySegment.NULL;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 
-import io.ticketing.app.keyring.ForeignLibrary.Function;
+import io.ticketing.app.foreign.ForeignLibrary.Function;
 import io.ticketing.secret.SecretText;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;

@@ -1,5 +1,6 @@
 package io.ticketing.app.keyring;
 
+import io.ticketing.app.foreign.ForeignLibrary;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 

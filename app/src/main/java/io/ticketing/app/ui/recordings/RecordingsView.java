@@ -1,5 +1,6 @@
 package io.ticketing.app.ui.recordings;
 
+import java.time.ZoneId;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.recording.RecordingStatus;
 import io.ticketing.app.ui.kit.Formats;
@@ -109,7 +110,7 @@ public final class RecordingsView extends VBox {
     }
 
     private void suggest() {
-        newFile.set(UserFolders.ofThisProcess().forSaving().resolve(NAME.format(LocalDateTime.now())));
+        newFile.set(UserFolders.ofThisProcess().forSaving().resolve(NAME.format(LocalDateTime.now(ZoneId.systemDefault()))));
     }
 
     private void recordOrStop() {

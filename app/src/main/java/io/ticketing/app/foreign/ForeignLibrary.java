@@ -1,4 +1,4 @@
-package io.ticketing.app.keyring;
+package io.ticketing.app.foreign;
 
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A library of the system, called without one of our own between. */
 @SuppressWarnings("restricted")
-final class ForeignLibrary {
+public final class ForeignLibrary {
     /** More than any secret or message has. */
     private static final long LONGEST_TEXT_BYTES = 1 << 16;
 
@@ -24,22 +24,31 @@ final class ForeignLibrary {
      *
      * @throws IllegalArgumentException if this system does not have it
      */
-    ForeignLibrary(String name) {
-        this.symbols = SymbolLookup.libraryLookup(name, Arena.global());
-    }
+    public ForeignLibrary(String name) {
+        this(SymbolLookup.libraryLookup(name, Arena.global()));
+}
+
+private ForeignLibrary(SymbolLookup symbols) {
+this.symbols = symbols;
+}
+
+/** The C library, whatever its file is called here. */
+public static ForeignLibrary standard() {
+return new ForeignLibrary(Linker.nativeLinker().defaultLookup());
+}
 
     /** A function of it, or of what it loads itself. */
-    record Function(MethodHandle handle) {
-        int number(@Nullable Object... arguments) {
+    public record Function(MethodHandle handle) {
+        public int number(@Nullable Object... arguments) {
             return (int) call(arguments);
         }
 
-        MemorySegment address(@Nullable Object... arguments) {
+        public MemorySegment address(@Nullable Object... arguments) {
             return (MemorySegment) call(arguments);
         }
 
         @SuppressWarnings({"NullAway", "IllegalCatch"})
-        Object call(@Nullable Object... arguments) {
+        public Object call(@Nullable Object... arguments) {
             try {
                 return handle.invokeWithArguments(arguments);
             } catch (RuntimeException | Error bug) {
@@ -51,38 +60,38 @@ final class ForeignLibrary {
     }
 
     /** Where a function or a variable is. */
-    MemorySegment symbol(String name) {
+    public MemorySegment symbol(String name) {
         return symbols.find(name)
                 .orElseThrow(() -> new IllegalArgumentException("The system's library has no " + name + "."));
     }
 
-    Function returningNumber(String name, MemoryLayout... arguments) {
+    public Function returningNumber(String name, MemoryLayout... arguments) {
         return function(name, FunctionDescriptor.of(ValueLayout.JAVA_INT, arguments));
     }
 
-    Function returningAddress(String name, MemoryLayout... arguments) {
+    public Function returningAddress(String name, MemoryLayout... arguments) {
         return function(name, FunctionDescriptor.of(ValueLayout.ADDRESS, arguments));
     }
 
-    Function returningNothing(String name, MemoryLayout... arguments) {
+    public Function returningNothing(String name, MemoryLayout... arguments) {
         return function(name, FunctionDescriptor.ofVoid(arguments));
     }
 
-    Function function(String name, FunctionDescriptor shape, Linker.Option... options) {
+    public Function function(String name, FunctionDescriptor shape, Linker.Option... options) {
         return new Function(Linker.nativeLinker().downcallHandle(symbol(name), shape, options));
     }
 
     /** The text that ends with NUL there. */
-    static String text(MemorySegment at) {
+    public static String text(MemorySegment at) {
         return at.reinterpret(LONGEST_TEXT_BYTES).getString(0);
     }
 
     /** The text of this many bytes there. */
-    static String text(MemorySegment at, long bytes) {
+    public static String text(MemorySegment at, long bytes) {
         return new String(at.reinterpret(bytes).toArray(ValueLayout.JAVA_BYTE), StandardCharsets.UTF_8);
     }
 
-    static boolean isNull(MemorySegment address) {
+    public static boolean isNull(MemorySegment address) {
         return address.address() == 0;
     }
 }

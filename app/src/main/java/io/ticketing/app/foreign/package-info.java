@@ -1,0 +1,5 @@
+/** Calls into the system's libraries. */
+@NullMarked
+package io.ticketing.app.foreign;
+
+import org.jspecify.annotations.NullMarked;
