@@ -1,5 +1,6 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.file.UnreadableText;
 import io.ticketing.history.History;
 import io.ticketing.history.HistoryChecker;
 import io.ticketing.history.Operation;
@@ -39,17 +40,20 @@ final class HistoryCheckCommand extends Command {
     ExitCode run() {
         try {
             return check(HistoryFile.read(file));
-        } catch (NoSuchFileException none) {
-            return fail(ExitCode.USAGE, "There is no file " + file + ".");
+        } catch (UnreadableText unreadable) {
+return fail(ExitCode.USAGE, unreadable.sentence(file.toString()));
         } catch (IOException unreadable) {
             return fail(ExitCode.USAGE, String.valueOf(unreadable.getMessage()));
         }
     }
 
-    private ExitCode check(History history) {
+    private ExitCode check(HistoryFile.Content content) {
+History history = content.history();
         HistoryChecker checker = new HistoryChecker(slackMillis * NANOS_PER_MILLI, HistoryChecker.STRICT.maxSteps());
         return switch (checker.check(history)) {
-            case Verdict.Possible possible -> possible(possible);
+            case Verdict.Possible _ when content.isCut() -> fail(ExitCode.UNCHECKED, "Not judged. " + file + " breaks off in its last line; nothing is wrong before it. Copy it again, or remove that line.");
+case Verdict.Possible _ when history.operations().isEmpty() -> fail(ExitCode.UNCHECKED, "Not judged. " + file + " holds no operation; check that it is the right file.");
+case Verdict.Possible possible -> possible(possible);
             case Verdict.GaveUp gaveUp -> fail(ExitCode.UNCHECKED, "Not judged. " + gaveUp.reason());
             case Verdict.Broken broken -> broken(broken.violations(), origin(history));
         };

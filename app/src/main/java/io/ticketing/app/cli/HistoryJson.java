@@ -1,5 +1,7 @@
 package io.ticketing.app.cli;
 
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.json.JsonReadFeature;
 import io.ticketing.history.Operation;
 import io.ticketing.history.Outcome;
 import io.ticketing.history.Request;
@@ -16,7 +18,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** An operation as a line of JSON, and back. Source: {@code docs/history-checking.md}, the file. */
 final class HistoryJson {
-    private static final ObjectMapper JSON = JsonMapper.builder().build();
+    private static final ObjectMapper JSON = JsonMapper.builder().enable(JsonReadFeature.ALLOW_TRAILING_COMMA).enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
 
     private HistoryJson() {}
 
@@ -82,11 +84,21 @@ final class HistoryJson {
                 text(node, "client"),
                 request(node),
                 number(node, "callNanos"),
-                node.has("returnNanos") ? number(node, "returnNanos") : Operation.OPEN,
+                node.hasNonNull("returnNanos") ? number(node, "returnNanos") : Operation.OPEN,
                 outcome(node));
     }
 
-    private static JsonNode parsed(String line) {
+    /** Whether it begins like an operation and is no whole JSON. */
+static boolean isUnfinished(String line) {
+try {
+var _ = JSON.readTree(line);
+return false;
+} catch (JacksonException _) {
+return line.stripLeading().startsWith("{");
+}
+}
+
+private static JsonNode parsed(String line) {
         try {
             return JSON.readTree(line);
         } catch (JacksonException problem) {
@@ -121,18 +133,27 @@ final class HistoryJson {
 
     private static KeySet keys(JsonNode node) {
         List<Key> keys = new ArrayList<>();
-        field(node, "keys").forEach(key -> keys.add(Key.of(key.asString())));
+        JsonNode listed = field(node, "keys");
+if (!listed.isArray() || !listed.valueStream().allMatch(key -> key.isString() || key.isIntegralNumber())) {
+throw new IllegalArgumentException("its \"keys\" is no list of texts");
+}
+listed.forEach(key -> keys.add(Key.of(key.asString())));
         return KeySet.sorted(keys);
     }
 
     private static long unsigned(JsonNode node, String name) {
-        return Long.parseUnsignedLong(text(node, name));
+        JsonNode field = field(node, name);
+try {
+return Long.parseUnsignedLong(field.isIntegralNumber() ? field.asString() : text(node, name));
+} catch (NumberFormatException none) {
+throw new IllegalArgumentException("its \"" + name + "\" is no unsigned number of 64 bits", none);
+}
     }
 
     private static long number(JsonNode node, String name) {
         JsonNode field = field(node, name);
-        if (!field.isIntegralNumber()) {
-            throw new IllegalArgumentException("its \"" + name + "\" is no whole number");
+        if (!field.isIntegralNumber() || !field.canConvertToLong()) {
+            throw new IllegalArgumentException("its \"" + name + "\" is no whole number of 64 bits");
         }
         return field.longValue();
     }

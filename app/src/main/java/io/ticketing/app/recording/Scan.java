@@ -1,5 +1,6 @@
 package io.ticketing.app.recording;
 
+import java.util.concurrent.TimeUnit;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -42,7 +43,7 @@ record Scan(Header header, List<Place> blocks, List<Flaw> flaws) {
             Place place = place(file, at);
             if (place == null) {
                 long next = nextSound(file, at + 1);
-                flaws.add(next == file.size() ? new Flaw.Cut(next - at) : new Flaw.Damaged(at, next - at));
+                flaws.add(next == file.size() ? new Flaw.Cut(seconds(header, blocks), next - at) : new Flaw.Damaged(at, next - at));
                 at = next;
             } else {
                 blocks.add(place);
@@ -53,7 +54,11 @@ record Scan(Header header, List<Place> blocks, List<Flaw> flaws) {
         return new Scan(header, List.copyOf(blocks), List.copyOf(flaws));
     }
 
-    private static Header header(FileChannel file, Path path) throws IOException {
+    private static long seconds(Header header, List<Place> blocks) {
+return blocks.isEmpty() ? 0 : TimeUnit.NANOSECONDS.toSeconds(blocks.getLast().lastNanos() - header.startNanos());
+}
+
+private static Header header(FileChannel file, Path path) throws IOException {
         if (file.size() < Header.BYTES) {
             throw new NoRecording(path, new NoRecording.Why.Short());
         }

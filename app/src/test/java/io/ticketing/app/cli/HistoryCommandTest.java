@@ -1,5 +1,9 @@
 package io.ticketing.app.cli;
 
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.params.provider.MethodSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.history.HistoryRecorder;
@@ -68,7 +72,7 @@ class HistoryCommandTest {
             operations.forEach(history);
         }
 
-        assertThat(HistoryFile.read(file()).operations()).isEqualTo(operations);
+        assertThat(HistoryFile.read(file()).history().operations()).isEqualTo(operations);
     }
 
     @Test
@@ -108,19 +112,58 @@ class HistoryCommandTest {
     }
 
     @Test
-    void aLastLineThatWasCutOffIsLeftOut() throws IOException {
+    void aHistoryThatBreaksOffDoesNotPass() throws IOException {
         record(new Outcome.Granted(1), new Outcome.Granted(2));
         String text = Files.readString(file());
         Files.writeString(file(), text.substring(0, text.length() - 20));
 
-        assertThat(check()).isZero();
-    }
+assertThat(check()).isEqualTo(ExitCode.UNCHECKED.number());
+assertThat(err.toString()).contains("breaks off in its last line");
+}
+
+@Test
+void anEmptyFileDoesNotPass() throws IOException {
+record();
+
+assertThat(check()).isEqualTo(ExitCode.UNCHECKED.number());
+}
+
+static Stream<Named<UnaryOperator<String>>> waysToSave() {
+return Stream.of(
+Named.of("without a last line end", String::strip),
+Named.of("by Notepad", text -> "\uFEFF" + text.replace("\n", "\r\n")),
+Named.of("cut later on", text -> text + "{\"id\":3,"),
+Named.of("tokens as numbers", text -> text.replaceAll("\"(\\d+)\"", "$1")),
+Named.of("newest first", text -> String.join("\n", text.lines().toList().reversed())));
+}
+
+@ParameterizedTest
+@MethodSource("waysToSave")
+void twoHoldersAreFoundHoweverTheFileWasSaved(UnaryOperator<String> saved) throws IOException {
+record(new Outcome.Granted(1), new Outcome.Granted(2));
+Files.writeString(file(), saved.apply(Files.readString(file())));
+
+assertThat(check()).isEqualTo(ExitCode.VIOLATED.number());
+}
+
+@Test
+void joinedFilesWithTheSameIdsDoNotHideEachOther() throws IOException {
+record(new Outcome.Granted(1));
+String first = Files.readString(file());
+record(new Outcome.Granted(2));
+Files.writeString(file(), first + Files.readString(file()));
+
+assertThat(check()).isEqualTo(ExitCode.USAGE.number());
+assertThat(err.toString()).contains("line 3 has the id of another operation");
+}
 
     @ParameterizedTest
     @ValueSource(
             strings = {
                 "{",
                 "7",
+"{\"id\":99999999999999999999}",
+"{\"id\":1,\"client\":\"c\",\"request\":\"release\",\"keys\":[{}]}",
                 "{\"id\":\"1\"}",
                 "{\"id\":1,\"client\":\"c\",\"request\":\"steal\"}",
                 "{\"id\":1,\"client\":\"c\",\"request\":\"release\",\"keys\":[],\"fencingToken\":\"1\"}",
@@ -142,6 +185,6 @@ class HistoryCommandTest {
     @Test
     void aMissingFileIsNamed() {
         assertThat(check()).isEqualTo(ExitCode.USAGE.number());
-        assertThat(err.toString()).contains("There is no file ").contains("history.jsonl");
+        assertThat(err.toString()).contains("history.jsonl does not exist");
     }
 }

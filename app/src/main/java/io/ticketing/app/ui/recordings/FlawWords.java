@@ -8,7 +8,7 @@ import io.ticketing.app.ui.kit.Texts;
 record FlawWords(Texts texts) {
     String of(Flaw flaw) {
         return switch (flaw) {
-            case Flaw.Cut cut -> texts.text("flaw.cut", Formats.count(cut.bytes()));
+            case Flaw.Cut cut -> texts.text("flaw.cut", Formats.count(cut.seconds()));
             case Flaw.Damaged damaged ->
                 texts.text("flaw.damaged", Formats.count(damaged.bytes()), Formats.count(damaged.fromByte()));
             case Flaw.ClockSet set -> texts.text("flaw.clock", Formats.count(set.seconds()));
