@@ -1,5 +1,6 @@
 package io.ticketing.app.process;
 
+import java.lang.foreign.ValueLayout;
 import io.ticketing.app.foreign.ForeignLibrary;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
