@@ -79,8 +79,7 @@ final class ServerOption {
                 .ifPresent(option -> {
                     throw wrong("Give --profile or " + option + ", not both.");
                 });
-        return settings.look()
-                .flatMap(read -> read.profiles().named(name))
+        return KnownAccess.profiles(settings, this::wrong).named(name)
                 .orElseThrow(
                         () -> wrong("The console has saved no server with the name \"" + name + "\" on this machine."));
     }
@@ -157,6 +156,7 @@ final class ServerOption {
 
     /** For requests; refuses where the console would only look. */
     ClientOptions clientOptions() {
+KnownAccess.requireMarks(this::wrong);
         Target target = target();
         checkWritable(target.care());
         return ClientOptions.to(target.client())

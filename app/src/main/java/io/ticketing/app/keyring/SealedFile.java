@@ -61,7 +61,7 @@ public final class SealedFile implements KeyRing {
     /** Opens the file, or makes one; empty, or why it stays closed. The passphrase is wiped. */
     public synchronized Optional<Trouble> open(char[] passphrase) {
         try {
-            return exists() ? openExisting(passphrase) : begin(passphrase);
+            return exists() ? openExisting(passphrase) : KeptFile.locked(path, () -> begin(passphrase));
         } catch (IOException unreadable) {
             return Optional.of(disk(unreadable));
         } finally {
@@ -69,7 +69,11 @@ public final class SealedFile implements KeyRing {
         }
     }
 
-    private Optional<Trouble> begin(char[] passphrase) {
+    private Optional<Trouble> begin(char[] passphrase) throws IOException {
+if (exists()) {
+// Another console was quicker.
+return openExisting(passphrase);
+}
         Sealing sealing = sealings.apply(fresh(Sealing.SALT_BYTES));
         Opened first = new Opened(sealing, sealing.key(passphrase));
         Optional<Trouble> stuck = write(first, Map.of());
@@ -115,6 +119,14 @@ public final class SealedFile implements KeyRing {
     }
 
     private Optional<Trouble> change(Consumer<Map<String, String>> change) {
+try {
+return KeptFile.locked(path, () -> readAndWrite(change));
+} catch (IOException failed) {
+return Optional.of(disk(failed));
+}
+}
+
+private Optional<Trouble> readAndWrite(Consumer<Map<String, String>> change) {
         Opened now = opened;
         return switch (content()) {
             case Content.Unknown(Trouble trouble) -> Optional.of(trouble);

@@ -1,5 +1,6 @@
 package io.ticketing.app.settings;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
 import io.ticketing.app.state.Care;
 
 /**
@@ -9,7 +10,7 @@ import io.ticketing.app.state.Care;
  * @param production whether people depend on it
  * @param readOnly whether the console may only look
  */
-public record Marks(Colour colour, boolean production, boolean readOnly) {
+public record Marks(Colour colour, boolean production, @JsonAlias({"read-only", "read_only"}) boolean readOnly) {
     /** None. */
     public static final Marks NONE = new Marks(Colour.NONE, false, false);
 

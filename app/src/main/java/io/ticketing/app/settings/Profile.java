@@ -31,7 +31,10 @@ public record Profile(
     /** What a file leaves out is as for a server that was only just typed. */
     @SuppressWarnings("ConstantValue")
     public Profile {
-        folder = folder == null ? "" : folder;
+        if ((name == null || name.isBlank()) && access != null) {
+name = access.client();
+}
+folder = folder == null ? "" : folder;
         marks = marks == null ? Marks.NONE : marks;
         tokens = tokens == null ? TokenPlace.NONE : tokens;
     }
@@ -99,7 +102,7 @@ public record Profile(
     /** Whether nothing that it needs was left out of the file it came from. */
     @SuppressWarnings("ConstantValue")
     boolean isWhole() {
-        return name != null && access != null && access.client() != null;
+        return access != null && access.client() != null;
     }
 
     /** What is handed on: where one's own tokens are, when it was used and how things stood is nobody else's. */

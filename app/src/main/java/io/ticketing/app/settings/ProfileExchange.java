@@ -1,5 +1,6 @@
 package io.ticketing.app.settings;
 
+import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -11,30 +12,46 @@ public final class ProfileExchange {
     private ProfileExchange() {}
 
     /** The file's content. */
-    record Bundle(int version, @Nullable Profiles profiles) {}
+    record Bundle(int version, @Nullable List<Profile> profiles) {}
 
     /** What became of reading one. */
     public sealed interface Read {
         /** These. */
         record Found(List<Profile> profiles) implements Read {}
 
-        /** Another file, or one of a newer version. */
-        record Unreadable() implements Read {}
+        /** Another file, a damaged one, or one of a newer version; the sentence says which. */
+record Unreadable(String sentence) implements Read {}
     }
 
     /** As a file has them. */
     public static byte[] write(List<Profile> profiles) {
         List<Profile> toHandOn = profiles.stream().map(Profile::toHandOn).toList();
-        return SettingsJson.write(new Bundle(Settings.VERSION, new Profiles(toHandOn)));
+        return SettingsJson.write(new Bundle(Settings.VERSION, toHandOn));
     }
 
     /** Reads them. One that trusts anybody comes in as one that does not: that is for this console's user to choose. */
     public static Read read(byte[] bytes) {
-        Profiles profiles =
-                SettingsJson.read(bytes, Bundle.class).map(Bundle::profiles).orElse(null);
-        return profiles == null
-                ? new Read.Unreadable()
-                : new Read.Found(
-                        profiles.all().stream().map(Profile::asImported).toList());
-    }
+        try {
+return new Read.Found(profiles(SettingsJson.parse(bytes)).all().stream().map(Profile::asImported).toList());
+} catch (SettingsJson.Malformed malformed) {
+return new Read.Unreadable(String.valueOf(malformed.getMessage()));
+}
+}
+
+/** All or none: one that is left out unseen may be the one with a mark. */
+private static Profiles profiles(ObjectNode file) throws SettingsJson.Malformed {
+if (Migrations.isNewer(file)) {
+throw SettingsJson.newer();
+}
+List<Profile> listed = SettingsJson.read(file, Bundle.class).profiles();
+if (listed == null) {
+throw new SettingsJson.Malformed("It holds no profiles.");
+}
+for (int i = 0; i < listed.size(); i++) {
+if (!Profiles.isWhole(listed.get(i))) {
+throw new SettingsJson.Malformed("Profile number " + (i + 1) + " has no address in access/client.");
+}
+}
+return new Profiles(listed);
+}
 }

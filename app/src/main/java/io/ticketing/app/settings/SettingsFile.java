@@ -1,5 +1,10 @@
 package io.ticketing.app.settings;
 
+import io.ticketing.file.TextFile;
+import java.nio.file.FileSystemException;
+import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 import io.ticketing.file.UserFolders;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,11 +13,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The settings as one readable file, written as {@link KeptFile} does. One that cannot be read is set aside, never
- * overwritten. On any one thread.
+ * The settings as one readable file, written as {@link KeptFile} does. Several consoles may share it. A damaged one is set
+ * aside, one of a newer version is only read, and neither is overwritten. On any thread.
  */
 public final class SettingsFile {
-    private final Path path;
+    private static final int MAX_BYTES = 16 << 20;
+
+private final Path path;
 
     /** The file at this path, which need not exist. */
     public SettingsFile(Path path) {
@@ -47,7 +54,7 @@ public final class SettingsFile {
         /** Read, or none were there yet. */
         record Read(Settings settings) implements Loaded {}
 
-        /** Not to be read; those of the backup or the first ones are used, and the file stands aside or untouched. */
+        /** Not to be used as it is; the sentence says what is used instead, and what became of the file. */
         record Unreadable(Settings settings, String sentence) implements Loaded {}
     }
 
@@ -57,26 +64,74 @@ public final class SettingsFile {
             return new Loaded.Read(Settings.FIRST);
         }
         try {
-            return read(path).<Loaded>map(Loaded.Read::new).orElseGet(() -> setAside(freeAside()));
-        } catch (IOException unreadable) {
+            ObjectNode file = parse(path);
+return Migrations.isNewer(file) ? ofNewerVersion(file) : new Loaded.Read(SettingsJson.read(file, Settings.class));
+} catch (SettingsJson.Malformed malformed) {
+return setAside(freeAside(), reason(malformed));
+} catch (IOException unreadable) {
             return new Loaded.Unreadable(
                     Settings.FIRST,
-                    "The settings in " + path + " cannot be read (" + unreadable + "). They are left as they are.");
+                    "The settings in " + path + " cannot be read (" + reason(unreadable) + "). They are left as they are.");
         }
     }
 
-    /** The settings as they stand there; empty when there are none to be read. Nothing is set aside. */
-    public Optional<Settings> look() {
-        try {
-            return Files.exists(path) ? read(path) : Optional.empty();
-        } catch (IOException unreadable) {
-            return Optional.empty();
-        }
-    }
+    /** It stays where it is: the newer console and the command line go on reading it. */
+private Loaded ofNewerVersion(ObjectNode file) {
+try {
+return new Loaded.Unreadable(Settings.FIRST.with(profiles(file)), "The settings in " + path + " are from a newer version. Their servers are used; to save changes, use that version.");
+} catch (SettingsJson.Malformed _) {
+return new Loaded.Unreadable(Settings.FIRST, "The settings in " + path + " are from a newer version. Their servers and marks are not known here; use that version.");
+}
+}
 
-    private static Optional<Settings> read(Path file) throws IOException {
-        return SettingsJson.read(Files.readAllBytes(file), Settings.class);
-    }
+/**
+ * The saved servers as they stand there, whatever else does; none without a file. Nothing is set aside.
+ *
+ * @throws IOException with a sentence, if it is not known which servers are marked
+ */
+public Profiles profiles() throws IOException {
+return Files.exists(path) ? profiles(parse(path)) : Profiles.NONE;
+}
+
+private static Profiles profiles(ObjectNode file) throws SettingsJson.Malformed {
+JsonNode listed = file.path("profiles");
+if (Migrations.isNewer(file) && !(listed.isArray() && listed.valueStream().allMatch(SettingsFile::hasMarksInPlace))) {
+throw SettingsJson.newer();
+}
+List<Profile> profiles = SettingsJson.read(file, ProfileExchange.Bundle.class).profiles();
+return profiles == null ? Profiles.NONE : new Profiles(profiles);
+}
+
+/** A mark that a newer version keeps elsewhere must not pass for none. */
+private static boolean hasMarksInPlace(JsonNode profile) {
+return profile.at("/access/client").isString() && profile.at("/marks/production").isBoolean() && profile.at("/marks/readOnly").isBoolean();
+}
+
+/** The settings as they stand there; empty when there are none that this version could write. Nothing is set aside. */
+Optional<Settings> look() {
+try {
+return Optional.of(read(path));
+} catch (IOException unreadable) {
+return Optional.empty();
+}
+}
+
+private static ObjectNode parse(Path file) throws IOException {
+return SettingsJson.parse(TextFile.bytes(file, MAX_BYTES));
+}
+
+private static Settings read(Path file) throws IOException {
+ObjectNode parsed = parse(file);
+if (Migrations.isNewer(parsed)) {
+throw SettingsJson.newer();
+}
+return SettingsJson.read(parsed, Settings.class);
+}
+
+/** The message of a file system's failure may be no more than a path. */
+private static String reason(IOException failure) {
+return failure instanceof FileSystemException ? failure.toString() : String.valueOf(failure.getMessage());
+}
 
     /** A place where nothing stands: what was set aside before stays too. */
     private Path freeAside() {
@@ -88,38 +143,40 @@ public final class SettingsFile {
                 .orElseThrow();
     }
 
-    private Loaded setAside(Path aside) {
+    private Loaded setAside(Path aside, String why) {
         try {
             Files.move(path, aside);
         } catch (IOException stuck) {
             return new Loaded.Unreadable(
                     Settings.FIRST,
-                    "The settings file " + path + " is damaged or from a newer version, and cannot be moved: " + stuck);
+                    "The settings file " + path + " is damaged, and cannot be moved: " + stuck);
         }
-        String what = "The settings file is damaged or from a newer version. It stands aside as " + aside;
-        return backup().map(settings -> new Loaded.Unreadable(settings, what + "; those of the last backup are used."))
+        String what = "The settings file is damaged. " + why + " It stands aside as " + aside;
+Optional<Settings> backup = new SettingsFile(KeptFile.backupOf(path)).look();
+// At once, so that the command line knows the marks. A failure is told at the next change.
+backup.ifPresent(this::save);
+return backup.map(settings -> new Loaded.Unreadable(settings, what + "; those of the last backup are used."))
                 .orElseGet(() -> new Loaded.Unreadable(Settings.FIRST, what + "; new ones begin."));
     }
 
-    private Optional<Settings> backup() {
-        try {
-            return read(backupPath());
-        } catch (IOException _) {
-            return Optional.empty();
-        }
-    }
+    /** Writes the file, whatever stands in it; empty, or why it was not written. The old one is still whole then. */
+public Optional<String> save(Settings settings) {
+return write(() -> settings);
+}
 
-    private Path backupPath() {
-        return KeptFile.backupOf(path);
-    }
+/** Likewise, but only what differs between these two: the rest stays as other consoles have saved it. */
+Optional<String> saveChanges(Settings before, Settings after) {
+return write(() -> Files.exists(path) ? Merge.of(before, after, read(path), Settings.class) : after);
+}
 
-    /** Writes the file; empty, or why it was not written. The old one is still whole then. */
-    public Optional<String> save(Settings settings) {
-        try {
-            KeptFile.write(path, SettingsJson.write(settings), KeptFile.Readers.AS_USUAL);
-            return Optional.empty();
-        } catch (IOException failed) {
-            return Optional.of("The settings could not be written to " + path + " (" + failed
+private Optional<String> write(KeptFile.Update<Settings> next) {
+try {
+return KeptFile.locked(path, () -> {
+KeptFile.write(path, SettingsJson.write(next.run()), KeptFile.Readers.AS_USUAL);
+return Optional.empty();
+});
+} catch (IOException failed) {
+            return Optional.of("The settings could not be written to " + path + " (" + reason(failed)
                     + "). The console goes on; what was chosen now is lost when it ends.");
         }
     }

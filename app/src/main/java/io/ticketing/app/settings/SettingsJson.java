@@ -1,5 +1,16 @@
 package io.ticketing.app.settings;
 
+import io.ticketing.file.TextFile;
+import io.ticketing.file.UnreadableText;
+import java.io.IOException;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.json.JsonReadFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.cfg.EnumFeature;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
@@ -13,7 +24,9 @@ final class SettingsJson {
     private static final ObjectMapper JSON = JsonMapper.builder()
             .enable(SerializationFeature.INDENT_OUTPUT)
             .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-            .build();
+            .enable(JsonReadFeature.ALLOW_TRAILING_COMMA, JsonReadFeature.ALLOW_JAVA_COMMENTS, JsonReadFeature.ALLOW_YAML_COMMENTS, JsonReadFeature.ALLOW_SINGLE_QUOTES, JsonReadFeature.ALLOW_UNQUOTED_PROPERTY_NAMES)
+.enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS, MapperFeature.ACCEPT_CASE_INSENSITIVE_PROPERTIES)
+.build();
 
     private SettingsJson() {}
 
@@ -21,14 +34,61 @@ final class SettingsJson {
         return JSON.writeValueAsBytes(file);
     }
 
-    /** What this version or an older one wrote; empty when it is something else, damaged, or of a newer version. */
-    static <T> Optional<T> read(byte[] bytes, Class<T> type) {
-        try {
-            return JSON.readTree(bytes) instanceof ObjectNode file && Migrations.migrate(file)
-                    ? Optional.of(JSON.treeToValue(file, type))
-                    : Optional.empty();
-        } catch (JacksonException _) {
-            return Optional.empty();
-        }
-    }
+    /** Content that cannot be used; the message is a sentence with the place. */
+static final class Malformed extends IOException {
+Malformed(String sentence) {
+super(sentence);
+}
+}
+
+/** A file as people edit it, brought to this version unless it {@linkplain Migrations#isNewer is newer}. */
+static ObjectNode parse(byte[] bytes) throws Malformed {
+if (!(syntax(bytes) instanceof ObjectNode file)) {
+throw new Malformed("It holds no JSON object.");
+}
+if (!Migrations.isNewer(file) && !Migrations.migrate(file)) {
+throw notUnderstood("version");
+}
+return file;
+}
+
+private static JsonNode syntax(byte[] bytes) throws Malformed {
+try {
+return JSON.readTree(TextFile.decode(bytes));
+} catch (UnreadableText noText) {
+throw new Malformed(noText.sentence("The file"));
+} catch (JacksonException wrong) {
+TokenStreamLocation at = Objects.requireNonNullElse(wrong.getLocation(), TokenStreamLocation.NA);
+throw new Malformed("It is no JSON at line " + Math.max(1, at.getLineNr()) + ", column " + Math.max(1, at.getColumnNr()) + ".");
+}
+}
+
+static JsonNode tree(Object value) {
+return JSON.valueToTree(value);
+}
+
+/** Of a tree that is made of {@link #tree}s of this type. */
+static <T> T value(JsonNode tree, Class<T> type) {
+return JSON.treeToValue(tree, type);
+}
+
+/** Of a parsed file. A newer one may have colours and the like that are not known here; they count as left out. */
+static <T> T read(ObjectNode file, Class<T> type) throws Malformed {
+ObjectReader reader = Migrations.isNewer(file) ? JSON.reader().with(EnumFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL) : JSON.reader();
+try {
+return reader.treeToValue(file, type);
+} catch (JacksonException wrong) {
+throw notUnderstood(wrong.getPath().stream()
+.map(step -> Objects.requireNonNullElse(step.getPropertyName(), String.valueOf(step.getIndex() + 1)))
+.collect(Collectors.joining("/")));
+}
+}
+
+private static Malformed notUnderstood(String place) {
+return new Malformed("The value of \"" + place + "\" is not understood.");
+}
+
+static Malformed newer() {
+return new Malformed("It is from a newer version.");
+}
 }

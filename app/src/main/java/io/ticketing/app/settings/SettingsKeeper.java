@@ -1,5 +1,6 @@
 package io.ticketing.app.settings;
 
+import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -10,16 +11,21 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The settings in memory, written soon after they change, on a thread of its own. Changed and read by one thread, the
- * JavaFX one in the console.
+ * JavaFX one in the console. Only changes are written, so that consoles do not undo each other.
  */
 public final class SettingsKeeper implements AutoCloseable {
     private static final long WRITE_AFTER_MILLIS = 500;
+private static final long LOOK_EVERY_MILLIS = 1_000;
 
     private final SettingsFile file;
     private final Consumer<String> problems;
     private final ScheduledExecutorService disk = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("console-settings").daemon().factory());
     private Settings settings;
+
+/** The settings as they were when all changes had been written. Like them, guarded by this. */
+private Settings written;
+
     private @Nullable ScheduledFuture<?> write;
 
     /**
@@ -30,16 +36,17 @@ public final class SettingsKeeper implements AutoCloseable {
     public SettingsKeeper(SettingsFile file, Settings settings, Consumer<String> problems) {
         this.file = file;
         this.settings = settings;
+this.written = settings;
         this.problems = problems;
     }
 
     /** The settings now. */
-    public Settings now() {
+    public synchronized Settings now() {
         return settings;
     }
 
     /** Changes them. */
-    public void change(UnaryOperator<Settings> change) {
+    public synchronized void change(UnaryOperator<Settings> change) {
         Settings next = change.apply(settings);
         if (next.equals(settings)) {
             return;
@@ -48,18 +55,62 @@ public final class SettingsKeeper implements AutoCloseable {
         if (write != null) {
             write.cancel(false);
         }
-        write = disk.schedule(() -> save(next), WRITE_AFTER_MILLIS, TimeUnit.MILLISECONDS);
+        write = disk.schedule(this::save, WRITE_AFTER_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    private void save(Settings toWrite) {
-        file.save(toWrite).ifPresent(problems);
-    }
+    private synchronized Settings written() {
+return written;
+}
+
+/** What could not be written is tried again with the next change. */
+private void save() {
+Settings before;
+Settings after;
+synchronized (this) {
+before = written;
+after = settings;
+}
+if (!after.equals(before)) {
+file.saveChanges(before, after).ifPresentOrElse(problems, () -> wrote(after));
+}
+}
+
+private synchronized void wrote(Settings all) {
+written = all;
+}
+
+/**
+ * From now on takes over the servers and thresholds that other consoles save, within a second or so. The look stays each
+ * console's own until it starts again.
+ *
+ * @param owner the thread that changes the settings
+ * @param taken told there, after something was taken over
+ */
+public void follow(Executor owner, Runnable taken) {
+var _ = disk.scheduleWithFixedDelay(() -> look(owner, taken), LOOK_EVERY_MILLIS, LOOK_EVERY_MILLIS, TimeUnit.MILLISECONDS);
+}
+
+void look(Executor owner, Runnable taken) {
+Settings known = written();
+file.look().map(theirs -> known.with(theirs.profiles()).withAlarms(theirs.alarms()))
+.filter(next -> !next.equals(known))
+.ifPresent(next -> owner.execute(() -> takeOver(known, next, taken)));
+}
+
+/** Not over a change that was made meanwhile: the next look finds both. */
+private synchronized void takeOver(Settings known, Settings next, Runnable taken) {
+if (settings.equals(known) && written.equals(known)) {
+settings = next;
+written = next;
+taken.run();
+}
+}
 
     /** Writes what is not yet written. */
     @Override
     public void close() {
         if (write != null && write.cancel(false)) {
-            disk.execute(() -> save(settings));
+            disk.execute(this::save);
         }
         disk.close();
     }

@@ -1,5 +1,7 @@
 package io.ticketing.app.cli;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.settings.Marks;
@@ -115,4 +117,31 @@ class MarkedServersTest {
         type("order:42");
         assertThat(run("force-release", "order:42")).isZero();
     }
+
+private void edit(String from, String to) throws IOException {
+Files.writeString(settings.path(), Files.readString(settings.path()).replace(from, to));
+}
+
+@ParameterizedTest
+@CsvSource({"true, 2", "false, 0"})
+void theMarksInTheSettingsOfANewerVersionCount(boolean readOnly, int exitCode) throws IOException {
+mark(false, readOnly);
+edit("\"version\" : ", "\"version\" : 9");
+edit("NONE", "SOMETHING_NEW");
+
+assertThat(run("acquire", "k")).isEqualTo(exitCode);
+assertThat(said.toString().contains("marked as read-only")).isEqualTo(readOnly);
+}
+
+@ParameterizedTest
+@CsvSource({"mayOnlyLook, newer version", "read\"Only, no JSON at line"})
+void whereMarksCannotBeReadCommandsOnlyLook(String mark, String cause) throws IOException {
+mark(false, true);
+edit("\"version\" : ", "\"version\" : 9");
+edit("readOnly", mark);
+
+assertThat(run("acquire", "k")).isEqualTo(ExitCode.USAGE.number());
+assertThat(said.toString()).contains(settings.path().toString(), cause, "Nothing was sent");
+assertThat(run("keys")).isZero();
+}
 }

@@ -1,5 +1,6 @@
 package io.ticketing.app.settings;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.settings.ProfileExchange.Read;
@@ -61,4 +62,22 @@ class ProfileExchangeTest {
                         .with(TokenPlace.KEY_RING)
                         .with(mine));
     }
+
+@ParameterizedTest
+@ValueSource(strings = {"readOnly", "readonly", "read-only"})
+void aProfileWithoutNameOrVersionIsNamedByItsAddressAndKeepsItsMarks(String mark) {
+Read read = read("{profiles: [{access: {client: 'a:1'}, marks: {colour: 'red', '" + mark + "': true}},]}");
+
+assertThat(((Read.Found) read).profiles()).singleElement().extracting(Profile::name, Profile::marks)
+.containsExactly("a:1", new Marks(Marks.Colour.RED, false, true));
+}
+
+@ParameterizedTest
+@CsvSource(delimiter = '|', value = {
+"{profiles: [{access: {client: 'a:1'}}, {name: 'b'}]} | Profile number 2 has no address in access/client.",
+"{profiles: [{access: {}, marks: {readOnly: 'ja'}}]} | The value of \"profiles/1/marks/readOnly\" is not understood.",
+"{profiles: [{} {}]} | It is no JSON at line 1, column 16."})
+void aMistakeIsToldWithItsPlace(String text, String sentence) {
+assertThat(read(text)).isEqualTo(new Read.Unreadable(sentence));
+}
 }

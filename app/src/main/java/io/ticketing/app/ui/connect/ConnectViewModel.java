@@ -156,24 +156,31 @@ public final class ConnectViewModel {
 
     /** Saves a server, and keeps the tokens that were typed for it where it says. */
     public void save(Profile profile, Tokens typed) {
-        put(profile);
-        keep(profile.tokens(), profile.client(), typed);
+        Profile saved = put(profile);
+keep(saved.tokens(), saved.client(), typed);
     }
 
     /** With another name and other addresses it is another server, whatever the form was filled from. */
-    private void put(Profile profile) {
+    private Profile put(Profile form) {
+Profile profile = profiles.get().updated(form, shown.filled());
         String earlier = profiles.get()
                 .at(shown.edited())
                 .filter(before -> before.name().equalsIgnoreCase(profile.name()))
                 .map(Profile::client)
                 .orElse("");
         change(now -> now.replacing(earlier, profile));
-        shown.saved(profile);
+        shown.saved(form);
+return profile;
     }
 
     private void change(UnaryOperator<Profiles> change) {
         settings.change(now -> now.with(change.apply(now.profiles())));
-        profiles.set(settings.now().profiles());
+        refresh();
+}
+
+/** Shows the servers that the settings have by now. */
+public void refresh() {
+profiles.set(settings.now().profiles());
     }
 
     /**
@@ -192,8 +199,8 @@ public final class ConnectViewModel {
     /** Saves a server and connects to it; typed tokens count before all others. */
     public void connect(Profile profile, Tokens typed) {
         boolean asks = profile.tokens() == TokenPlace.NONE && !typed.isNone();
-        Profile saved = asks ? profile.with(TokenPlace.ASKED) : profile;
-        put(saved.usedAt(clock.instant()));
+        Profile form = asks ? profile.with(TokenPlace.ASKED) : profile;
+Profile saved = put(form.usedAt(clock.instant()));
         saved.target().ifPresent(target -> begin(new Attempt(saved, target, typed)));
     }
 

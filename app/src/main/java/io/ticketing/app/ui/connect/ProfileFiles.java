@@ -1,5 +1,7 @@
 package io.ticketing.app.ui.connect;
 
+import io.ticketing.file.TextFile;
+import io.ticketing.file.UnreadableText;
 import io.ticketing.app.settings.Profile;
 import io.ticketing.app.settings.ProfileExchange;
 import java.io.IOException;
@@ -29,8 +31,8 @@ final class ProfileFiles {
         /** Read. */
         record Imported(List<Profile> profiles) implements Done {}
 
-        /** It holds no profiles. */
-        record NoProfiles(Path file) implements Done {}
+        /** Nothing of it can be taken in; the sentence says why, in English. */
+record NoProfiles(Path file, String sentence) implements Done {}
 
         /** The disk said no. */
         record Failed(String cause) implements Done {}
@@ -45,12 +47,14 @@ final class ProfileFiles {
 
     void read(Path from, Consumer<Done> told) {
         run(told, () -> {
-            try (InputStream in = Files.newInputStream(from)) {
-                return switch (ProfileExchange.read(in.readNBytes(ProfileExchange.MAX_BYTES))) {
+            try {
+                return switch (ProfileExchange.read(TextFile.bytes(from, ProfileExchange.MAX_BYTES))) {
                     case ProfileExchange.Read.Found(List<Profile> profiles) -> new Done.Imported(profiles);
-                    case ProfileExchange.Read.Unreadable _ -> new Done.NoProfiles(from);
-                };
-            }
+                    case ProfileExchange.Read.Unreadable(String sentence) -> new Done.NoProfiles(from, sentence);
+};
+} catch (UnreadableText unreadable) {
+return new Done.NoProfiles(from, unreadable.sentence("The file"));
+}
         });
     }
 

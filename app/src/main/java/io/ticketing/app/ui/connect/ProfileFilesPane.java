@@ -1,5 +1,6 @@
 package io.ticketing.app.ui.connect;
 
+import io.ticketing.app.ui.kit.Sentences;
 import io.ticketing.app.ui.kit.Texts;
 import java.io.File;
 import java.util.concurrent.Executor;
@@ -50,7 +51,7 @@ final class ProfileFilesPane extends VBox {
         note.setText(
                 switch (done) {
                     case ProfileFiles.Done.Exported exported -> texts.text("saved.exported", exported.to());
-                    case ProfileFiles.Done.NoProfiles none -> texts.text("saved.unreadable", none.file());
+                    case ProfileFiles.Done.NoProfiles none -> texts.text("saved.unreadable", none.file(), Sentences.said(none.sentence()));
                     case ProfileFiles.Done.Failed failed -> texts.text("saved.failed", failed.cause());
                     case ProfileFiles.Done.Imported imported -> {
                         model.take(imported.profiles());

@@ -19,7 +19,14 @@ final class ShownServer {
     /** What the form was filled with when an address was known; null while nothing was. */
     private @Nullable Profile recognized;
 
-    /** What stands in the fields for tokens. */
+    private @Nullable Profile filled;
+
+/** What the form said when it was last filled or saved; null for a new one. */
+@Nullable Profile filled() {
+return filled;
+}
+
+/** What stands in the fields for tokens. */
     TypedTokens tokens() {
         return tokens;
     }
@@ -33,6 +40,7 @@ final class ShownServer {
     void select(@Nullable Profile profile) {
         edited = profile == null ? "" : profile.client();
         lookedUp = edited;
+filled = profile;
         recognized = null;
         tokens.clear();
     }
@@ -40,6 +48,7 @@ final class ShownServer {
     /** This is what was saved. */
     void saved(Profile profile) {
         edited = profile.client();
+filled = profile;
     }
 
     /**
@@ -78,17 +87,18 @@ final class ShownServer {
     private Optional<Profile> fillWith(Profile known) {
         select(null);
         lookedUp = known.client();
+filled = known;
         recognized = FormContent.of(known);
         return Optional.of(known);
     }
 
     private Optional<Profile> clear(Profile form) {
-        Profile filled = recognized;
-        if (filled == null) {
+        Profile known = recognized;
+if (known == null) {
             return Optional.empty();
         }
         select(null);
         lookedUp = form.client();
-        return Optional.of(FormContent.without(filled, form));
+        return Optional.of(FormContent.without(known, form));
     }
 }
