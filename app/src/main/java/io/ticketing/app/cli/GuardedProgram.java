@@ -11,13 +11,8 @@ import java.util.function.Supplier;
 
 /** A program that runs while a lock is held. The lock is released when all that it started has ended, however long that takes. */
 final class GuardedProgram {
-/** Each look goes through all processes of the machine. */
-private static final long LOOK_MILLIS = 1_000;
-
-private static final long LOOK_AT_THE_END_MILLIS = 200;
-
-/** An end that takes a moment is not worth a line. */
-private static final int SILENT_LOOKS = 5;
+private static final long TICK_MILLIS = 200;
+private static final int TICKS_PER_SECOND = 5;
 
 /** By SIGHUP, SIGINT and SIGTERM. Ctrl-C may end the program before this process has heard of it. */
 private static final Set<Integer> ENDED_BY_SIGNAL = Set.of(129, 130, 143);
@@ -64,24 +59,25 @@ private CompletableFuture<Void> warnAfter(int leaseSeconds) {
 return CompletableFuture.runAsync(
 () -> err.line("ticketing: The lease of " + leaseSeconds + " s has ended while " + command.getFirst()
 + " still runs; somebody else may hold the lock now."),
-CompletableFuture.delayedExecutor(leaseSeconds, TimeUnit.SECONDS));
+CompletableFuture.delayedExecutor(leaseSeconds, TimeUnit.SECONDS, Thread::startVirtualThread));
 }
 
 private void awaitProgramOrSignal(ProcessTree tree) throws InterruptedException {
-CountDownLatch either = new CountDownLatch(1);
-var _ = CompletableFuture.anyOf(tree.program().onExit(), toldToEnd).thenRun(either::countDown);
-while (!either.await(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
+for (long tick = 1; !toldToEnd.isDone() && !tree.program().waitFor(TICK_MILLIS, TimeUnit.MILLISECONDS); tick++) {
+// No more often, since it goes through all processes of the machine.
+if (tick % TICKS_PER_SECOND == 0) {
 var _ = tree.running();
+}
 }
 }
 
 private void awaitAll(ProcessTree tree) throws InterruptedException {
-long looks = 0;
+long ticks = 0;
 for (List<ProcessHandle> left = left(tree); !left.isEmpty(); left = left(tree)) {
-if (looks++ == SILENT_LOOKS) {
+if (ticks++ == TICKS_PER_SECOND) {
 err.line("ticketing: The lock is kept until all that " + command.getFirst() + " started has ended; waiting for process " + left.getFirst().pid() + ".");
 }
-Thread.sleep(LOOK_AT_THE_END_MILLIS);
+Thread.sleep(TICK_MILLIS);
 }
 }
 
