@@ -170,7 +170,7 @@ public final class ConsoleApp extends Application {
         stage.addEventHandler(WindowEvent.WINDOW_HIDING, _ -> window.noteArrangement());
         stage.setOnHidden(_ -> ConsoleStage.closeOthers(stage));
         shown = window;
-kept.follow(FxBridge::later, Objects.requireNonNull(servers)::refresh);
+        kept.follow(FxBridge::later, Objects.requireNonNull(servers)::refresh);
         Thread.setDefaultUncaughtExceptionHandler(
                 new UncaughtErrors(nanoTime, (line, details) -> FxBridge.later(() -> window.sayError(line, details))));
         if (named().containsKey("recording")) {

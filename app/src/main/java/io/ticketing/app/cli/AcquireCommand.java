@@ -1,6 +1,5 @@
 package io.ticketing.app.cli;
 
-import java.util.concurrent.CompletableFuture;
 import io.ticketing.app.intent.FateOf;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
@@ -13,6 +12,7 @@ import io.ticketing.protocol.KeySet;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
@@ -74,16 +74,17 @@ final class AcquireCommand extends Command {
         long asked = owner == null ? new OwnerSource(new SecureRandom()).next() : owner;
         Audit audit = new Audit(server, errors());
         CompletableFuture<Boolean> toldToEnd = new CompletableFuture<>();
-// From before the request on, so that no signal falls between the grant and the command.
-try (NettyTicketingClient client = server.openClient(); HeldEnd _ = HeldEnd.withoutLimit(() -> toldToEnd.complete(true))) {
+        // From before the request on, so that no signal falls between the grant and the command.
+        try (NettyTicketingClient client = server.openClient();
+                HeldEnd _ = HeldEnd.withoutLimit(() -> toldToEnd.complete(true))) {
             audit.acquires(key, waitSeconds, leaseSeconds, asked);
-            CompletableFuture<AcquireOutcome> reply = client.acquire(
-                            new AcquireRequest(KeySet.of(key), waitSeconds, leaseSeconds, asked));
-CompletableFuture.anyOf(reply, toldToEnd).join();
-if (!reply.isDone()) {
-return fail(ExitCode.UNKNOWN, "Told to end while waiting for the lock.");
-}
-AcquireOutcome outcome = reply.join();
+            CompletableFuture<AcquireOutcome> reply =
+                    client.acquire(new AcquireRequest(KeySet.of(key), waitSeconds, leaseSeconds, asked));
+            CompletableFuture.anyOf(reply, toldToEnd).join();
+            if (!reply.isDone()) {
+                return fail(ExitCode.UNKNOWN, "Told to end while waiting for the lock.");
+            }
+            AcquireOutcome outcome = reply.join();
             audit.ended(FateOf.acquire(outcome));
             if (outcome instanceof AcquireOutcome.Granted granted && !command.isEmpty()) {
                 return new GuardedProgram(command, errors(), toldToEnd)

@@ -202,7 +202,7 @@ final class DrillCommand extends Command {
     }
 
     private Target notSpared(Target target) {
-KnownAccess.requireMarks(this::wrong);
+        KnownAccess.requireMarks(this::wrong);
         if (!target.care().equals(Care.USUAL)) {
             throw wrong(
                     target.clientText() + " is marked as production or read-only: no drill puts load on it. Take the"

@@ -1,95 +1,100 @@
 package io.ticketing.app.cli;
 
 import io.ticketing.app.process.ProcessTree;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** A program that runs while a lock is held. The lock is released when all that it started has ended, however long that takes. */
 final class GuardedProgram {
-private static final long TICK_MILLIS = 200;
-private static final int TICKS_PER_SECOND = 5;
+    private static final long TICK_MILLIS = 200;
+    private static final int TICKS_PER_SECOND = 5;
 
-/** By SIGHUP, SIGINT and SIGTERM. Ctrl-C may end the program before this process has heard of it. */
-private static final Set<Integer> ENDED_BY_SIGNAL = Set.of(129, 130, 143);
+    /** By SIGHUP, SIGINT and SIGTERM. Ctrl-C may end the program before this process has heard of it. */
+    private static final Set<Integer> ENDED_BY_SIGNAL = Set.of(129, 130, 143);
 
-private final List<String> command;
-private final Printer err;
-private final CompletableFuture<?> toldToEnd;
+    private final List<String> command;
+    private final Printer err;
+    private final CompletableFuture<?> toldToEnd;
 
-/** @param toldToEnd done when this process is told to end */
-GuardedProgram(List<String> command, Printer err, CompletableFuture<?> toldToEnd) {
-this.command = List.copyOf(command);
-this.err = err;
-this.toldToEnd = toldToEnd;
-}
+    /** @param toldToEnd done when this process is told to end */
+    GuardedProgram(List<String> command, Printer err, CompletableFuture<?> toldToEnd) {
+        this.command = List.copyOf(command);
+        this.err = err;
+        this.toldToEnd = toldToEnd;
+    }
 
-/** Runs it to its end, then releases. */
-ExitCode run(long token, int leaseSeconds, Supplier<ExitCode> release) throws InterruptedException {
-ExitCode ran = toldToEnd.isDone() ? ExitCode.OK : runToItsEnd(token, leaseSeconds);
-ExitCode after = release.get();
-if (toldToEnd.isDone() && after == ExitCode.OK) {
-err.line("ticketing: Told to end. Nothing of " + command.getFirst() + " runs, and the lock is released.");
-}
-return ran == ExitCode.OK ? after : ran;
-}
+    /** Runs it to its end, then releases. */
+    ExitCode run(long token, int leaseSeconds, Supplier<ExitCode> release) throws InterruptedException {
+        ExitCode ran = toldToEnd.isDone() ? ExitCode.OK : runToItsEnd(token, leaseSeconds);
+        ExitCode after = release.get();
+        if (toldToEnd.isDone() && after == ExitCode.OK) {
+            err.line("ticketing: Told to end. Nothing of " + command.getFirst() + " runs, and the lock is released.");
+        }
+        return ran == ExitCode.OK ? after : ran;
+    }
 
-/** The program sees the token in its environment, to hand it to what it writes to. */
-private ExitCode runToItsEnd(long token, int leaseSeconds) throws InterruptedException {
-ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
-builder.environment().put("TICKETING_FENCING_TOKEN", Long.toUnsignedString(token));
-CompletableFuture<Void> warning = warnAfter(leaseSeconds);
-try (ProcessTree tree = ProcessTree.start(builder)) {
-awaitProgramOrSignal(tree);
-awaitAll(tree);
-return outcome(tree.program().exitValue());
-} catch (IOException unknown) {
-err.line("ticketing: Cannot run " + command.getFirst() + ": " + unknown.getMessage());
-return ExitCode.USAGE;
-} finally {
-warning.cancel(false);
-}
-}
+    /** The program sees the token in its environment, to hand it to what it writes to. */
+    private ExitCode runToItsEnd(long token, int leaseSeconds) throws InterruptedException {
+        ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
+        builder.environment().put("TICKETING_FENCING_TOKEN", Long.toUnsignedString(token));
+        CompletableFuture<Void> warning = warnAfter(leaseSeconds);
+        try (ProcessTree tree = ProcessTree.start(builder)) {
+            awaitProgramOrSignal(tree);
+            awaitAll(tree);
+            return outcome(tree.program().exitValue());
+        } catch (IOException unknown) {
+            err.line("ticketing: Cannot run " + command.getFirst() + ": " + unknown.getMessage());
+            return ExitCode.USAGE;
+        } finally {
+            warning.cancel(false);
+        }
+    }
 
-private CompletableFuture<Void> warnAfter(int leaseSeconds) {
-return CompletableFuture.runAsync(
-() -> err.line("ticketing: The lease of " + leaseSeconds + " s has ended while " + command.getFirst()
-+ " still runs; somebody else may hold the lock now."),
-CompletableFuture.delayedExecutor(leaseSeconds, TimeUnit.SECONDS, Thread::startVirtualThread));
-}
+    private CompletableFuture<Void> warnAfter(int leaseSeconds) {
+        return CompletableFuture.runAsync(
+                () -> err.line("ticketing: The lease of " + leaseSeconds + " s has ended while " + command.getFirst()
+                        + " still runs; somebody else may hold the lock now."),
+                CompletableFuture.delayedExecutor(leaseSeconds, TimeUnit.SECONDS, Thread::startVirtualThread));
+    }
 
-private void awaitProgramOrSignal(ProcessTree tree) throws InterruptedException {
-for (long tick = 1; !toldToEnd.isDone() && !tree.program().waitFor(TICK_MILLIS, TimeUnit.MILLISECONDS); tick++) {
-// No more often, since it goes through all processes of the machine.
-if (tick % TICKS_PER_SECOND == 0) {
-var _ = tree.running();
-}
-}
-}
+    private void awaitProgramOrSignal(ProcessTree tree) throws InterruptedException {
+        for (long tick = 1;
+                !toldToEnd.isDone() && !tree.program().waitFor(TICK_MILLIS, TimeUnit.MILLISECONDS);
+                tick++) {
+            // No more often, since it goes through all processes of the machine.
+            if (tick % TICKS_PER_SECOND == 0) {
+                var _ = tree.running();
+            }
+        }
+    }
 
-private void awaitAll(ProcessTree tree) throws InterruptedException {
-long ticks = 0;
-for (List<ProcessHandle> left = left(tree); !left.isEmpty(); left = left(tree)) {
-if (ticks++ == TICKS_PER_SECOND) {
-err.line("ticketing: The lock is kept until all that " + command.getFirst() + " started has ended; waiting for process " + left.getFirst().pid() + ".");
-}
-Thread.sleep(TICK_MILLIS);
-}
-}
+    private void awaitAll(ProcessTree tree) throws InterruptedException {
+        long ticks = 0;
+        for (List<ProcessHandle> left = left(tree); !left.isEmpty(); left = left(tree)) {
+            if (ticks++ == TICKS_PER_SECOND) {
+                err.line("ticketing: The lock is kept until all that " + command.getFirst()
+                        + " started has ended; waiting for process "
+                        + left.getFirst().pid() + ".");
+            }
+            Thread.sleep(TICK_MILLIS);
+        }
+    }
 
-private List<ProcessHandle> left(ProcessTree tree) {
-return toldToEnd.isDone() || ENDED_BY_SIGNAL.contains(tree.program().exitValue()) ? tree.terminate() : tree.running();
-}
+    private List<ProcessHandle> left(ProcessTree tree) {
+        return toldToEnd.isDone() || ENDED_BY_SIGNAL.contains(tree.program().exitValue())
+                ? tree.terminate()
+                : tree.running();
+    }
 
-private ExitCode outcome(int code) {
-if (code == 0) {
-return ExitCode.OK;
-}
-err.line("ticketing: " + command.getFirst() + " ended with " + code + ".");
-return ExitCode.COMMAND_FAILED;
-}
+    private ExitCode outcome(int code) {
+        if (code == 0) {
+            return ExitCode.OK;
+        }
+        err.line("ticketing: " + command.getFirst() + " ended with " + code + ".");
+        return ExitCode.COMMAND_FAILED;
+    }
 }

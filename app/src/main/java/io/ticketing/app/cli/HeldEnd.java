@@ -18,21 +18,21 @@ final class HeldEnd implements AutoCloseable {
     }
 
     /**
- * For some seconds at most.
- *
- * @param tell tells the work to end, on a thread of its own
- */
-static HeldEnd telling(Runnable tell) {
-return hold(tell, GRACE_SECONDS);
-}
+     * For some seconds at most.
+     *
+     * @param tell tells the work to end, on a thread of its own
+     */
+    static HeldEnd telling(Runnable tell) {
+        return hold(tell, GRACE_SECONDS);
+    }
 
-/** Likewise, however long the work takes. */
-static HeldEnd withoutLimit(Runnable tell) {
-return hold(tell, Long.MAX_VALUE);
-}
+    /** Likewise, however long the work takes. */
+    static HeldEnd withoutLimit(Runnable tell) {
+        return hold(tell, Long.MAX_VALUE);
+    }
 
-private static HeldEnd hold(Runnable tell, long graceSeconds) {
-HeldEnd held = new HeldEnd(tell, graceSeconds);
+    private static HeldEnd hold(Runnable tell, long graceSeconds) {
+        HeldEnd held = new HeldEnd(tell, graceSeconds);
         Runtime.getRuntime().addShutdownHook(held.hook);
         return held;
     }

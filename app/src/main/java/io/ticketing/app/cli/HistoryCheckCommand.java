@@ -8,7 +8,6 @@ import io.ticketing.history.OperationText;
 import io.ticketing.history.Verdict;
 import io.ticketing.history.Violation;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine;
@@ -41,19 +40,28 @@ final class HistoryCheckCommand extends Command {
         try {
             return check(HistoryFile.read(file));
         } catch (UnreadableText unreadable) {
-return fail(ExitCode.USAGE, unreadable.sentence(file.toString()));
+            return fail(ExitCode.USAGE, unreadable.sentence(file.toString()));
         } catch (IOException unreadable) {
             return fail(ExitCode.USAGE, String.valueOf(unreadable.getMessage()));
         }
     }
 
     private ExitCode check(HistoryFile.Content content) {
-History history = content.history();
+        History history = content.history();
         HistoryChecker checker = new HistoryChecker(slackMillis * NANOS_PER_MILLI, HistoryChecker.STRICT.maxSteps());
         return switch (checker.check(history)) {
-            case Verdict.Possible _ when content.isCut() -> fail(ExitCode.UNCHECKED, "Not judged. " + file + " breaks off in its last line; nothing is wrong before it. Copy it again, or remove that line.");
-case Verdict.Possible _ when history.operations().isEmpty() -> fail(ExitCode.UNCHECKED, "Not judged. " + file + " holds no operation; check that it is the right file.");
-case Verdict.Possible possible -> possible(possible);
+            case Verdict.Possible _
+            when content.isCut() ->
+                fail(
+                        ExitCode.UNCHECKED,
+                        "Not judged. " + file
+                                + " breaks off in its last line; nothing is wrong before it. Copy it again, or remove that line.");
+            case Verdict.Possible _
+            when history.operations().isEmpty() ->
+                fail(
+                        ExitCode.UNCHECKED,
+                        "Not judged. " + file + " holds no operation; check that it is the right file.");
+            case Verdict.Possible possible -> possible(possible);
             case Verdict.GaveUp gaveUp -> fail(ExitCode.UNCHECKED, "Not judged. " + gaveUp.reason());
             case Verdict.Broken broken -> broken(broken.violations(), origin(history));
         };

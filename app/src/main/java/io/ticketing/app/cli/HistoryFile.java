@@ -1,9 +1,9 @@
 package io.ticketing.app.cli;
 
 import io.ticketing.file.TextFile;
-import io.ticketing.history.Outcome;
 import io.ticketing.history.History;
 import io.ticketing.history.Operation;
+import io.ticketing.history.Outcome;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 final class HistoryFile implements Consumer<Operation>, AutoCloseable {
     private static final int MAX_BYTES = 1 << 30;
 
-private final BufferedWriter writer;
+    private final BufferedWriter writer;
 
     private HistoryFile(BufferedWriter writer) {
         this.writer = writer;
@@ -50,38 +50,45 @@ private final BufferedWriter writer;
     }
 
     /**
- * What a file holds.
- *
- * @param isCut whether it ends in the middle of a line, which is left out
- */
-record Content(History history, boolean isCut) {}
+     * What a file holds.
+     *
+     * @param isCut whether it ends in the middle of a line, which is left out
+     */
+    record Content(History history, boolean isCut) {}
 
-/**
- * Reads a file.
- *
- * @throws IOException if it cannot be read, or a line is no operation
- */
-static Content read(Path path) throws IOException {
-String text = TextFile.read(path, MAX_BYTES);
-List<String> lines = text.lines().toList();
-boolean isCut = !lines.isEmpty() && !text.endsWith("\n") && HistoryJson.isUnfinished(lines.getLast());
-Map<Long, Operation> operations = new LinkedHashMap<>();
-for (int i = 0; i < lines.size() - (isCut ? 1 : 0); i++) {
-if (!lines.get(i).isBlank() && !add(operation(lines.get(i), path, i + 1), operations)) {
-throw new IOException(path + ", line " + (i + 1) + " has the id of another operation; give each its own.");
-}
-}
-return new Content(History.of(new ArrayList<>(operations.values())), isCut);
-}
+    /**
+     * Reads a file.
+     *
+     * @throws IOException if it cannot be read, or a line is no operation
+     */
+    static Content read(Path path) throws IOException {
+        String text = TextFile.read(path, MAX_BYTES);
+        List<String> lines = text.lines().toList();
+        boolean isCut = !lines.isEmpty() && !text.endsWith("\n") && HistoryJson.isUnfinished(lines.getLast());
+        Map<Long, Operation> operations = new LinkedHashMap<>();
+        for (int i = 0; i < lines.size() - (isCut ? 1 : 0); i++) {
+            if (!lines.get(i).isBlank() && !add(operation(lines.get(i), path, i + 1), operations)) {
+                throw new IOException(
+                        path + ", line " + (i + 1) + " has the id of another operation; give each its own.");
+            }
+        }
+        return new Content(History.of(new ArrayList<>(operations.values())), isCut);
+    }
 
-/** False if it would hide another operation. In a file that was sorted, the call may stand behind its return. */
-private static boolean add(Operation next, Map<Long, Operation> operations) {
-Operation earlier = operations.getOrDefault(next.id(), next);
-operations.put(next.id(), next.outcome() instanceof Outcome.Unknown && !(earlier.outcome() instanceof Outcome.Unknown) ? earlier : next);
-return earlier.client().equals(next.client()) && earlier.request().equals(next.request()) && earlier.callNanos() == next.callNanos();
-}
+    /** False if it would hide another operation. In a file that was sorted, the call may stand behind its return. */
+    private static boolean add(Operation next, Map<Long, Operation> operations) {
+        Operation earlier = operations.getOrDefault(next.id(), next);
+        operations.put(
+                next.id(),
+                next.outcome() instanceof Outcome.Unknown && !(earlier.outcome() instanceof Outcome.Unknown)
+                        ? earlier
+                        : next);
+        return earlier.client().equals(next.client())
+                && earlier.request().equals(next.request())
+                && earlier.callNanos() == next.callNanos();
+    }
 
-private static Operation operation(String line, Path path, int number) throws IOException {
+    private static Operation operation(String line, Path path, int number) throws IOException {
         try {
             return HistoryJson.operation(line);
         } catch (IllegalArgumentException none) {

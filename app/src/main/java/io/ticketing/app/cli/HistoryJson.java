@@ -1,7 +1,5 @@
 package io.ticketing.app.cli;
 
-import tools.jackson.core.StreamReadFeature;
-import tools.jackson.core.json.JsonReadFeature;
 import io.ticketing.history.Operation;
 import io.ticketing.history.Outcome;
 import io.ticketing.history.Request;
@@ -12,13 +10,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.json.JsonReadFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.json.JsonMapper;
 
 /** An operation as a line of JSON, and back. Source: {@code docs/history-checking.md}, the file. */
 final class HistoryJson {
-    private static final ObjectMapper JSON = JsonMapper.builder().enable(JsonReadFeature.ALLOW_TRAILING_COMMA).enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
+    private static final ObjectMapper JSON = JsonMapper.builder()
+            .enable(JsonReadFeature.ALLOW_TRAILING_COMMA)
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .build();
 
     private HistoryJson() {}
 
@@ -89,16 +92,16 @@ final class HistoryJson {
     }
 
     /** Whether it begins like an operation and is no whole JSON. */
-static boolean isUnfinished(String line) {
-try {
-var _ = JSON.readTree(line);
-return false;
-} catch (JacksonException _) {
-return line.stripLeading().startsWith("{");
-}
-}
+    static boolean isUnfinished(String line) {
+        try {
+            var _ = JSON.readTree(line);
+            return false;
+        } catch (JacksonException _) {
+            return line.stripLeading().startsWith("{");
+        }
+    }
 
-private static JsonNode parsed(String line) {
+    private static JsonNode parsed(String line) {
         try {
             return JSON.readTree(line);
         } catch (JacksonException problem) {
@@ -134,20 +137,20 @@ private static JsonNode parsed(String line) {
     private static KeySet keys(JsonNode node) {
         List<Key> keys = new ArrayList<>();
         JsonNode listed = field(node, "keys");
-if (!listed.isArray() || !listed.valueStream().allMatch(key -> key.isString() || key.isIntegralNumber())) {
-throw new IllegalArgumentException("its \"keys\" is no list of texts");
-}
-listed.forEach(key -> keys.add(Key.of(key.asString())));
+        if (!listed.isArray() || !listed.valueStream().allMatch(key -> key.isString() || key.isIntegralNumber())) {
+            throw new IllegalArgumentException("its \"keys\" is no list of texts");
+        }
+        listed.forEach(key -> keys.add(Key.of(key.asString())));
         return KeySet.sorted(keys);
     }
 
     private static long unsigned(JsonNode node, String name) {
         JsonNode field = field(node, name);
-try {
-return Long.parseUnsignedLong(field.isIntegralNumber() ? field.asString() : text(node, name));
-} catch (NumberFormatException none) {
-throw new IllegalArgumentException("its \"" + name + "\" is no unsigned number of 64 bits", none);
-}
+        try {
+            return Long.parseUnsignedLong(field.isIntegralNumber() ? field.asString() : text(node, name));
+        } catch (NumberFormatException none) {
+            throw new IllegalArgumentException("its \"" + name + "\" is no unsigned number of 64 bits", none);
+        }
     }
 
     private static long number(JsonNode node, String name) {

@@ -79,7 +79,8 @@ final class ServerOption {
                 .ifPresent(option -> {
                     throw wrong("Give --profile or " + option + ", not both.");
                 });
-        return KnownAccess.profiles(settings, this::wrong).named(name)
+        return KnownAccess.profiles(settings, this::wrong)
+                .named(name)
                 .orElseThrow(
                         () -> wrong("The console has saved no server with the name \"" + name + "\" on this machine."));
     }
@@ -156,7 +157,7 @@ final class ServerOption {
 
     /** For requests; refuses where the console would only look. */
     ClientOptions clientOptions() {
-KnownAccess.requireMarks(this::wrong);
+        KnownAccess.requireMarks(this::wrong);
         Target target = target();
         checkWritable(target.care());
         return ClientOptions.to(target.client())

@@ -26,16 +26,16 @@ public final class ForeignLibrary {
      */
     public ForeignLibrary(String name) {
         this(SymbolLookup.libraryLookup(name, Arena.global()));
-}
+    }
 
-private ForeignLibrary(SymbolLookup symbols) {
-this.symbols = symbols;
-}
+    private ForeignLibrary(SymbolLookup symbols) {
+        this.symbols = symbols;
+    }
 
-/** The C library, whatever its file is called here. */
-public static ForeignLibrary standard() {
-return new ForeignLibrary(Linker.nativeLinker().defaultLookup());
-}
+    /** The C library, whatever its file is called here. */
+    public static ForeignLibrary standard() {
+        return new ForeignLibrary(Linker.nativeLinker().defaultLookup());
+    }
 
     /** A function of it, or of what it loads itself. */
     public record Function(MethodHandle handle) {

@@ -70,10 +70,10 @@ public final class SealedFile implements KeyRing {
     }
 
     private Optional<Trouble> begin(char[] passphrase) throws IOException {
-if (exists()) {
-// Another console was quicker.
-return openExisting(passphrase);
-}
+        if (exists()) {
+            // Another console was quicker.
+            return openExisting(passphrase);
+        }
         Sealing sealing = sealings.apply(fresh(Sealing.SALT_BYTES));
         Opened first = new Opened(sealing, sealing.key(passphrase));
         Optional<Trouble> stuck = write(first, Map.of());
@@ -119,14 +119,14 @@ return openExisting(passphrase);
     }
 
     private Optional<Trouble> change(Consumer<Map<String, String>> change) {
-try {
-return KeptFile.locked(path, () -> readAndWrite(change));
-} catch (IOException failed) {
-return Optional.of(disk(failed));
-}
-}
+        try {
+            return KeptFile.locked(path, () -> readAndWrite(change));
+        } catch (IOException failed) {
+            return Optional.of(disk(failed));
+        }
+    }
 
-private Optional<Trouble> readAndWrite(Consumer<Map<String, String>> change) {
+    private Optional<Trouble> readAndWrite(Consumer<Map<String, String>> change) {
         Opened now = opened;
         return switch (content()) {
             case Content.Unknown(Trouble trouble) -> Optional.of(trouble);

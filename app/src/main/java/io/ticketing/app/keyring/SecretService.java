@@ -1,10 +1,10 @@
 package io.ticketing.app.keyring;
 
-import io.ticketing.app.foreign.ForeignLibrary;
 import static java.lang.foreign.MemorySegment.NULL;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 
+import io.ticketing.app.foreign.ForeignLibrary;
 import io.ticketing.app.foreign.ForeignLibrary.Function;
 import io.ticketing.secret.SecretText;
 import java.lang.foreign.Arena;

@@ -1,6 +1,5 @@
 package io.ticketing.app.recording;
 
-import java.util.concurrent.TimeUnit;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -8,6 +7,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Where the sound blocks of a file are, and what is wrong with the rest. */
@@ -43,7 +43,10 @@ record Scan(Header header, List<Place> blocks, List<Flaw> flaws) {
             Place place = place(file, at);
             if (place == null) {
                 long next = nextSound(file, at + 1);
-                flaws.add(next == file.size() ? new Flaw.Cut(seconds(header, blocks), next - at) : new Flaw.Damaged(at, next - at));
+                flaws.add(
+                        next == file.size()
+                                ? new Flaw.Cut(seconds(header, blocks), next - at)
+                                : new Flaw.Damaged(at, next - at));
                 at = next;
             } else {
                 blocks.add(place);
@@ -55,10 +58,12 @@ record Scan(Header header, List<Place> blocks, List<Flaw> flaws) {
     }
 
     private static long seconds(Header header, List<Place> blocks) {
-return blocks.isEmpty() ? 0 : TimeUnit.NANOSECONDS.toSeconds(blocks.getLast().lastNanos() - header.startNanos());
-}
+        return blocks.isEmpty()
+                ? 0
+                : TimeUnit.NANOSECONDS.toSeconds(blocks.getLast().lastNanos() - header.startNanos());
+    }
 
-private static Header header(FileChannel file, Path path) throws IOException {
+    private static Header header(FileChannel file, Path path) throws IOException {
         if (file.size() < Header.BYTES) {
             throw new NoRecording(path, new NoRecording.Why.Short());
         }

@@ -18,11 +18,11 @@ final class Migrations {
     private Migrations() {}
 
     /** Whether a later release wrote it. */
-static boolean isNewer(ObjectNode file) {
-return file.path(VERSION).asInt(0) > Settings.VERSION;
-}
+    static boolean isNewer(ObjectNode file) {
+        return file.path(VERSION).asInt(0) > Settings.VERSION;
+    }
 
-/** Whether the file is now one of this version; otherwise it names a newer one, or none that ever was. */
+    /** Whether the file is now one of this version; otherwise it names a newer one, or none that ever was. */
     static boolean migrate(ObjectNode file) {
         JsonNode version = file.path(VERSION);
         int from = version.isMissingNode() ? versionByShape(file) : version.asInt(0);
@@ -35,11 +35,11 @@ return file.path(VERSION).asInt(0) > Settings.VERSION;
     }
 
     /** A file written by hand may name none. */
-private static int versionByShape(ObjectNode file) {
-return file.has("layout") || file.findValue("access") != null ? 3 : 1;
-}
+    private static int versionByShape(ObjectNode file) {
+        return file.has("layout") || file.findValue("access") != null ? 3 : 1;
+    }
 
-/** Version 2 has TLS and marks; a server without them is spoken to in plain text, and is not marked. */
+    /** Version 2 has TLS and marks; a server without them is spoken to in plain text, and is not marked. */
     private static void marks(ObjectNode file) {
         // What is left out means just that.
     }

@@ -32,9 +32,9 @@ public record Profile(
     @SuppressWarnings("ConstantValue")
     public Profile {
         if ((name == null || name.isBlank()) && access != null) {
-name = access.client();
-}
-folder = folder == null ? "" : folder;
+            name = access.client();
+        }
+        folder = folder == null ? "" : folder;
         marks = marks == null ? Marks.NONE : marks;
         tokens = tokens == null ? TokenPlace.NONE : tokens;
     }

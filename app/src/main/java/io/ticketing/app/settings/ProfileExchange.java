@@ -1,8 +1,8 @@
 package io.ticketing.app.settings;
 
-import tools.jackson.databind.node.ObjectNode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Profiles as a file to hand on. It holds no secret, since a profile has none. */
 public final class ProfileExchange {
@@ -20,7 +20,7 @@ public final class ProfileExchange {
         record Found(List<Profile> profiles) implements Read {}
 
         /** Another file, a damaged one, or one of a newer version; the sentence says which. */
-record Unreadable(String sentence) implements Read {}
+        record Unreadable(String sentence) implements Read {}
     }
 
     /** As a file has them. */
@@ -32,26 +32,28 @@ record Unreadable(String sentence) implements Read {}
     /** Reads them. One that trusts anybody comes in as one that does not: that is for this console's user to choose. */
     public static Read read(byte[] bytes) {
         try {
-return new Read.Found(profiles(SettingsJson.parse(bytes)).all().stream().map(Profile::asImported).toList());
-} catch (SettingsJson.Malformed malformed) {
-return new Read.Unreadable(String.valueOf(malformed.getMessage()));
-}
-}
+            return new Read.Found(profiles(SettingsJson.parse(bytes)).all().stream()
+                    .map(Profile::asImported)
+                    .toList());
+        } catch (SettingsJson.Malformed malformed) {
+            return new Read.Unreadable(String.valueOf(malformed.getMessage()));
+        }
+    }
 
-/** All or none: one that is left out unseen may be the one with a mark. */
-private static Profiles profiles(ObjectNode file) throws SettingsJson.Malformed {
-if (Migrations.isNewer(file)) {
-throw SettingsJson.newer();
-}
-List<Profile> listed = SettingsJson.read(file, Bundle.class).profiles();
-if (listed == null) {
-throw new SettingsJson.Malformed("It holds no profiles.");
-}
-for (int i = 0; i < listed.size(); i++) {
-if (!Profiles.isWhole(listed.get(i))) {
-throw new SettingsJson.Malformed("Profile number " + (i + 1) + " has no address in access/client.");
-}
-}
-return new Profiles(listed);
-}
+    /** All or none: one that is left out unseen may be the one with a mark. */
+    private static Profiles profiles(ObjectNode file) throws SettingsJson.Malformed {
+        if (Migrations.isNewer(file)) {
+            throw SettingsJson.newer();
+        }
+        List<Profile> listed = SettingsJson.read(file, Bundle.class).profiles();
+        if (listed == null) {
+            throw new SettingsJson.Malformed("It holds no profiles.");
+        }
+        for (int i = 0; i < listed.size(); i++) {
+            if (!Profiles.isWhole(listed.get(i))) {
+                throw new SettingsJson.Malformed("Profile number " + (i + 1) + " has no address in access/client.");
+            }
+        }
+        return new Profiles(listed);
+    }
 }

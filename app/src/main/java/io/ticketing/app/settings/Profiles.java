@@ -1,6 +1,5 @@
 package io.ticketing.app.settings;
 
-import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import io.ticketing.app.state.Target;
@@ -14,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The saved servers; of the same client addresses there is one. Immutable. */
 public record Profiles(@JsonValue List<Profile> all) {
@@ -102,17 +102,19 @@ public record Profiles(@JsonValue List<Profile> all) {
     }
 
     /**
- * What a form says, with what was saved of the same server since the form was filled.
- *
- * @param filled what the form was filled with; null if it was typed, and so cannot have taken a mark away
- */
-public Profile updated(Profile form, @Nullable Profile filled) {
-return at(form.client())
-.map(saved -> filled != null && filled.client().equals(form.client()) ? Merge.of(filled, form, saved, Profile.class) : form.asCarefulAs(List.of(saved)))
-.orElse(form);
-}
+     * What a form says, with what was saved of the same server since the form was filled.
+     *
+     * @param filled what the form was filled with; null if it was typed, and so cannot have taken a mark away
+     */
+    public Profile updated(Profile form, @Nullable Profile filled) {
+        return at(form.client())
+                .map(saved -> filled != null && filled.client().equals(form.client())
+                        ? Merge.of(filled, form, saved, Profile.class)
+                        : form.asCarefulAs(List.of(saved)))
+                .orElse(form);
+    }
 
-/** With this one in place of another, whose addresses may be others; of an empty address in place of none. */
+    /** With this one in place of another, whose addresses may be others; of an empty address in place of none. */
     public Profiles replacing(String earlier, Profile profile) {
         Profile next = at(earlier).map(profile::after).orElse(profile);
         return without(earlier).with(next);

@@ -1,16 +1,16 @@
 package io.ticketing.app.settings;
 
 import io.ticketing.file.TextFile;
-import java.nio.file.FileSystemException;
-import java.util.List;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 import io.ticketing.file.UserFolders;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The settings as one readable file, written as {@link KeptFile} does. Several consoles may share it. A damaged one is set
@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 public final class SettingsFile {
     private static final int MAX_BYTES = 16 << 20;
 
-private final Path path;
+    private final Path path;
 
     /** The file at this path, which need not exist. */
     public SettingsFile(Path path) {
@@ -65,73 +65,86 @@ private final Path path;
         }
         try {
             ObjectNode file = parse(path);
-return Migrations.isNewer(file) ? ofNewerVersion(file) : new Loaded.Read(SettingsJson.read(file, Settings.class));
-} catch (SettingsJson.Malformed malformed) {
-return setAside(freeAside(), reason(malformed));
-} catch (IOException unreadable) {
+            return Migrations.isNewer(file)
+                    ? ofNewerVersion(file)
+                    : new Loaded.Read(SettingsJson.read(file, Settings.class));
+        } catch (SettingsJson.Malformed malformed) {
+            return setAside(freeAside(), reason(malformed));
+        } catch (IOException unreadable) {
             return new Loaded.Unreadable(
                     Settings.FIRST,
-                    "The settings in " + path + " cannot be read (" + reason(unreadable) + "). They are left as they are.");
+                    "The settings in " + path + " cannot be read (" + reason(unreadable)
+                            + "). They are left as they are.");
         }
     }
 
     /** It stays where it is: the newer console and the command line go on reading it. */
-private Loaded ofNewerVersion(ObjectNode file) {
-try {
-return new Loaded.Unreadable(Settings.FIRST.with(profiles(file)), "The settings in " + path + " are from a newer version. Their servers are used; to save changes, use that version.");
-} catch (SettingsJson.Malformed _) {
-return new Loaded.Unreadable(Settings.FIRST, "The settings in " + path + " are from a newer version. Their servers and marks are not known here; use that version.");
-}
-}
+    private Loaded ofNewerVersion(ObjectNode file) {
+        try {
+            return new Loaded.Unreadable(
+                    Settings.FIRST.with(profiles(file)),
+                    "The settings in " + path
+                            + " are from a newer version. Their servers are used; to save changes, use that version.");
+        } catch (SettingsJson.Malformed _) {
+            return new Loaded.Unreadable(
+                    Settings.FIRST,
+                    "The settings in " + path
+                            + " are from a newer version. Their servers and marks are not known here; use that version.");
+        }
+    }
 
-/**
- * The saved servers as they stand there, whatever else does; none without a file. Nothing is set aside.
- *
- * @throws IOException with a sentence, if it is not known which servers are marked
- */
-public Profiles profiles() throws IOException {
-return Files.exists(path) ? profiles(parse(path)) : Profiles.NONE;
-}
+    /**
+     * The saved servers as they stand there, whatever else does; none without a file. Nothing is set aside.
+     *
+     * @throws IOException with a sentence, if it is not known which servers are marked
+     */
+    public Profiles profiles() throws IOException {
+        return Files.exists(path) ? profiles(parse(path)) : Profiles.NONE;
+    }
 
-private static Profiles profiles(ObjectNode file) throws SettingsJson.Malformed {
-JsonNode listed = file.path("profiles");
-if (Migrations.isNewer(file) && !(listed.isArray() && listed.valueStream().allMatch(SettingsFile::hasMarksInPlace))) {
-throw SettingsJson.newer();
-}
-List<Profile> profiles = SettingsJson.read(file, ProfileExchange.Bundle.class).profiles();
-return profiles == null ? Profiles.NONE : new Profiles(profiles);
-}
+    private static Profiles profiles(ObjectNode file) throws SettingsJson.Malformed {
+        JsonNode listed = file.path("profiles");
+        if (Migrations.isNewer(file)
+                && !(listed.isArray() && listed.valueStream().allMatch(SettingsFile::hasMarksInPlace))) {
+            throw SettingsJson.newer();
+        }
+        List<Profile> profiles =
+                SettingsJson.read(file, ProfileExchange.Bundle.class).profiles();
+        return profiles == null ? Profiles.NONE : new Profiles(profiles);
+    }
 
-/** A mark that a newer version keeps elsewhere must not pass for none. */
-private static boolean hasMarksInPlace(JsonNode profile) {
-return profile.at("/access/client").isString() && profile.at("/marks/production").isBoolean() && profile.at("/marks/readOnly").isBoolean();
-}
+    /** A mark that a newer version keeps elsewhere must not pass for none. */
+    private static boolean hasMarksInPlace(JsonNode profile) {
+        return profile.at("/access/client").isString()
+                && profile.at("/marks/production").isBoolean()
+                && profile.at("/marks/readOnly").isBoolean();
+    }
 
-/** The settings as they stand there; empty when there are none that this version could write. Nothing is set aside. */
-Optional<Settings> look() {
-try {
-return Optional.of(read(path));
-} catch (IOException unreadable) {
-return Optional.empty();
-}
-}
+    /** The settings as they stand there; empty when there are none that this version could write. Nothing is set aside. */
+    Optional<Settings> look() {
+        try {
+            return Optional.of(read(path));
+        } catch (IOException unreadable) {
+            return Optional.empty();
+        }
+    }
 
-private static ObjectNode parse(Path file) throws IOException {
-return SettingsJson.parse(TextFile.bytes(file, MAX_BYTES));
-}
+    private static ObjectNode parse(Path file) throws IOException {
+        return SettingsJson.parse(TextFile.bytes(file, MAX_BYTES));
+    }
 
-private static Settings read(Path file) throws IOException {
-ObjectNode parsed = parse(file);
-if (Migrations.isNewer(parsed)) {
-throw SettingsJson.newer();
-}
-return SettingsJson.read(parsed, Settings.class);
-}
+    private static Settings read(Path file) throws IOException {
+        ObjectNode parsed = parse(file);
+        if (Migrations.isNewer(parsed)) {
+            throw SettingsJson.newer();
+        }
+        return SettingsJson.read(parsed, Settings.class);
+    }
 
-/** The message of a file system's failure may be no more than a path. */
-private static String reason(IOException failure) {
-return failure instanceof FileSystemException ? failure.toString() : String.valueOf(failure.getMessage());
-}
+    /** The message of a file system's failure may be no more than a path. */
+    private static String reason(IOException failure) {
+        return failure instanceof FileSystemException ? failure.toString() : String.valueOf(failure.getMessage());
+    }
 
     /** A place where nothing stands: what was set aside before stays too. */
     private Path freeAside() {
@@ -148,34 +161,33 @@ return failure instanceof FileSystemException ? failure.toString() : String.valu
             Files.move(path, aside);
         } catch (IOException stuck) {
             return new Loaded.Unreadable(
-                    Settings.FIRST,
-                    "The settings file " + path + " is damaged, and cannot be moved: " + stuck);
+                    Settings.FIRST, "The settings file " + path + " is damaged, and cannot be moved: " + stuck);
         }
         String what = "The settings file is damaged. " + why + " It stands aside as " + aside;
-Optional<Settings> backup = new SettingsFile(KeptFile.backupOf(path)).look();
-// At once, so that the command line knows the marks. A failure is told at the next change.
-backup.ifPresent(this::save);
-return backup.map(settings -> new Loaded.Unreadable(settings, what + "; those of the last backup are used."))
+        Optional<Settings> backup = new SettingsFile(KeptFile.backupOf(path)).look();
+        // At once, so that the command line knows the marks. A failure is told at the next change.
+        backup.ifPresent(this::save);
+        return backup.map(settings -> new Loaded.Unreadable(settings, what + "; those of the last backup are used."))
                 .orElseGet(() -> new Loaded.Unreadable(Settings.FIRST, what + "; new ones begin."));
     }
 
     /** Writes the file, whatever stands in it; empty, or why it was not written. The old one is still whole then. */
-public Optional<String> save(Settings settings) {
-return write(() -> settings);
-}
+    public Optional<String> save(Settings settings) {
+        return write(() -> settings);
+    }
 
-/** Likewise, but only what differs between these two: the rest stays as other consoles have saved it. */
-Optional<String> saveChanges(Settings before, Settings after) {
-return write(() -> Files.exists(path) ? Merge.of(before, after, read(path), Settings.class) : after);
-}
+    /** Likewise, but only what differs between these two: the rest stays as other consoles have saved it. */
+    Optional<String> saveChanges(Settings before, Settings after) {
+        return write(() -> Files.exists(path) ? Merge.of(before, after, read(path), Settings.class) : after);
+    }
 
-private Optional<String> write(KeptFile.Update<Settings> next) {
-try {
-return KeptFile.locked(path, () -> {
-KeptFile.write(path, SettingsJson.write(next.run()), KeptFile.Readers.AS_USUAL);
-return Optional.empty();
-});
-} catch (IOException failed) {
+    private Optional<String> write(KeptFile.Update<Settings> next) {
+        try {
+            return KeptFile.locked(path, () -> {
+                KeptFile.write(path, SettingsJson.write(next.run()), KeptFile.Readers.AS_USUAL);
+                return Optional.empty();
+            });
+        } catch (IOException failed) {
             return Optional.of("The settings could not be written to " + path + " (" + reason(failed)
                     + "). The console goes on; what was chosen now is lost when it ends.");
         }

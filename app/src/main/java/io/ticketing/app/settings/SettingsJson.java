@@ -5,17 +5,16 @@ import io.ticketing.file.UnreadableText;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import tools.jackson.core.JacksonException;
 import tools.jackson.core.TokenStreamLocation;
 import tools.jackson.core.json.JsonReadFeature;
+import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.MapperFeature;
-import tools.jackson.databind.ObjectReader;
-import tools.jackson.databind.cfg.EnumFeature;
-import java.util.Optional;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -24,9 +23,14 @@ final class SettingsJson {
     private static final ObjectMapper JSON = JsonMapper.builder()
             .enable(SerializationFeature.INDENT_OUTPUT)
             .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-            .enable(JsonReadFeature.ALLOW_TRAILING_COMMA, JsonReadFeature.ALLOW_JAVA_COMMENTS, JsonReadFeature.ALLOW_YAML_COMMENTS, JsonReadFeature.ALLOW_SINGLE_QUOTES, JsonReadFeature.ALLOW_UNQUOTED_PROPERTY_NAMES)
-.enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS, MapperFeature.ACCEPT_CASE_INSENSITIVE_PROPERTIES)
-.build();
+            .enable(
+                    JsonReadFeature.ALLOW_TRAILING_COMMA,
+                    JsonReadFeature.ALLOW_JAVA_COMMENTS,
+                    JsonReadFeature.ALLOW_YAML_COMMENTS,
+                    JsonReadFeature.ALLOW_SINGLE_QUOTES,
+                    JsonReadFeature.ALLOW_UNQUOTED_PROPERTY_NAMES)
+            .enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS, MapperFeature.ACCEPT_CASE_INSENSITIVE_PROPERTIES)
+            .build();
 
     private SettingsJson() {}
 
@@ -35,60 +39,64 @@ final class SettingsJson {
     }
 
     /** Content that cannot be used; the message is a sentence with the place. */
-static final class Malformed extends IOException {
-Malformed(String sentence) {
-super(sentence);
-}
-}
+    static final class Malformed extends IOException {
+        Malformed(String sentence) {
+            super(sentence);
+        }
+    }
 
-/** A file as people edit it, brought to this version unless it {@linkplain Migrations#isNewer is newer}. */
-static ObjectNode parse(byte[] bytes) throws Malformed {
-if (!(syntax(bytes) instanceof ObjectNode file)) {
-throw new Malformed("It holds no JSON object.");
-}
-if (!Migrations.isNewer(file) && !Migrations.migrate(file)) {
-throw notUnderstood("version");
-}
-return file;
-}
+    /** A file as people edit it, brought to this version unless it {@linkplain Migrations#isNewer is newer}. */
+    static ObjectNode parse(byte[] bytes) throws Malformed {
+        if (!(syntax(bytes) instanceof ObjectNode file)) {
+            throw new Malformed("It holds no JSON object.");
+        }
+        if (!Migrations.isNewer(file) && !Migrations.migrate(file)) {
+            throw notUnderstood("version");
+        }
+        return file;
+    }
 
-private static JsonNode syntax(byte[] bytes) throws Malformed {
-try {
-return JSON.readTree(TextFile.decode(bytes));
-} catch (UnreadableText noText) {
-throw new Malformed(noText.sentence("The file"));
-} catch (JacksonException wrong) {
-TokenStreamLocation at = Objects.requireNonNullElse(wrong.getLocation(), TokenStreamLocation.NA);
-throw new Malformed("It is no JSON at line " + Math.max(1, at.getLineNr()) + ", column " + Math.max(1, at.getColumnNr()) + ".");
-}
-}
+    private static JsonNode syntax(byte[] bytes) throws Malformed {
+        try {
+            return JSON.readTree(TextFile.decode(bytes));
+        } catch (UnreadableText noText) {
+            throw new Malformed(noText.sentence("The file"));
+        } catch (JacksonException wrong) {
+            TokenStreamLocation at = Objects.requireNonNullElse(wrong.getLocation(), TokenStreamLocation.NA);
+            throw new Malformed("It is no JSON at line " + Math.max(1, at.getLineNr()) + ", column "
+                    + Math.max(1, at.getColumnNr()) + ".");
+        }
+    }
 
-static JsonNode tree(Object value) {
-return JSON.valueToTree(value);
-}
+    static JsonNode tree(Object value) {
+        return JSON.valueToTree(value);
+    }
 
-/** Of a tree that is made of {@link #tree}s of this type. */
-static <T> T value(JsonNode tree, Class<T> type) {
-return JSON.treeToValue(tree, type);
-}
+    /** Of a tree that is made of {@link #tree}s of this type. */
+    static <T> T value(JsonNode tree, Class<T> type) {
+        return JSON.treeToValue(tree, type);
+    }
 
-/** Of a parsed file. A newer one may have colours and the like that are not known here; they count as left out. */
-static <T> T read(ObjectNode file, Class<T> type) throws Malformed {
-ObjectReader reader = Migrations.isNewer(file) ? JSON.reader().with(EnumFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL) : JSON.reader();
-try {
-return reader.treeToValue(file, type);
-} catch (JacksonException wrong) {
-throw notUnderstood(wrong.getPath().stream()
-.map(step -> Objects.requireNonNullElse(step.getPropertyName(), String.valueOf(step.getIndex() + 1)))
-.collect(Collectors.joining("/")));
-}
-}
+    /** Of a parsed file. A newer one may have colours and the like that are not known here; they count as left out. */
+    static <T> T read(ObjectNode file, Class<T> type) throws Malformed {
+        ObjectReader reader = Migrations.isNewer(file)
+                ? JSON.reader().with(EnumFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
+                : JSON.reader();
+        try {
+            return reader.treeToValue(file, type);
+        } catch (JacksonException wrong) {
+            throw notUnderstood(wrong.getPath().stream()
+                    .map(step ->
+                            Objects.requireNonNullElse(step.getPropertyName(), String.valueOf(step.getIndex() + 1)))
+                    .collect(Collectors.joining("/")));
+        }
+    }
 
-private static Malformed notUnderstood(String place) {
-return new Malformed("The value of \"" + place + "\" is not understood.");
-}
+    private static Malformed notUnderstood(String place) {
+        return new Malformed("The value of \"" + place + "\" is not understood.");
+    }
 
-static Malformed newer() {
-return new Malformed("It is from a newer version.");
-}
+    static Malformed newer() {
+        return new Malformed("It is from a newer version.");
+    }
 }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SettingsKeeper implements AutoCloseable {
     private static final long WRITE_AFTER_MILLIS = 500;
-private static final long LOOK_EVERY_MILLIS = 1_000;
+    private static final long LOOK_EVERY_MILLIS = 1_000;
 
     private final SettingsFile file;
     private final Consumer<String> problems;
@@ -23,8 +23,8 @@ private static final long LOOK_EVERY_MILLIS = 1_000;
             Thread.ofPlatform().name("console-settings").daemon().factory());
     private Settings settings;
 
-/** The settings as they were when all changes had been written. Like them, guarded by this. */
-private Settings written;
+    /** The settings as they were when all changes had been written. Like them, guarded by this. */
+    private Settings written;
 
     private @Nullable ScheduledFuture<?> write;
 
@@ -36,7 +36,7 @@ private Settings written;
     public SettingsKeeper(SettingsFile file, Settings settings, Consumer<String> problems) {
         this.file = file;
         this.settings = settings;
-this.written = settings;
+        this.written = settings;
         this.problems = problems;
     }
 
@@ -59,52 +59,54 @@ this.written = settings;
     }
 
     private synchronized Settings written() {
-return written;
-}
+        return written;
+    }
 
-/** What could not be written is tried again with the next change. */
-private void save() {
-Settings before;
-Settings after;
-synchronized (this) {
-before = written;
-after = settings;
-}
-if (!after.equals(before)) {
-file.saveChanges(before, after).ifPresentOrElse(problems, () -> wrote(after));
-}
-}
+    /** What could not be written is tried again with the next change. */
+    private void save() {
+        Settings before;
+        Settings after;
+        synchronized (this) {
+            before = written;
+            after = settings;
+        }
+        if (!after.equals(before)) {
+            file.saveChanges(before, after).ifPresentOrElse(problems, () -> wrote(after));
+        }
+    }
 
-private synchronized void wrote(Settings all) {
-written = all;
-}
+    private synchronized void wrote(Settings all) {
+        written = all;
+    }
 
-/**
- * From now on takes over the servers and thresholds that other consoles save, within a second or so. The look stays each
- * console's own until it starts again.
- *
- * @param owner the thread that changes the settings
- * @param taken told there, after something was taken over
- */
-public void follow(Executor owner, Runnable taken) {
-var _ = disk.scheduleWithFixedDelay(() -> look(owner, taken), LOOK_EVERY_MILLIS, LOOK_EVERY_MILLIS, TimeUnit.MILLISECONDS);
-}
+    /**
+     * From now on takes over the servers and thresholds that other consoles save, within a second or so. The look stays each
+     * console's own until it starts again.
+     *
+     * @param owner the thread that changes the settings
+     * @param taken told there, after something was taken over
+     */
+    public void follow(Executor owner, Runnable taken) {
+        var _ = disk.scheduleWithFixedDelay(
+                () -> look(owner, taken), LOOK_EVERY_MILLIS, LOOK_EVERY_MILLIS, TimeUnit.MILLISECONDS);
+    }
 
-void look(Executor owner, Runnable taken) {
-Settings known = written();
-file.look().map(theirs -> known.with(theirs.profiles()).withAlarms(theirs.alarms()))
-.filter(next -> !next.equals(known))
-.ifPresent(next -> owner.execute(() -> takeOver(known, next, taken)));
-}
+    void look(Executor owner, Runnable taken) {
+        Settings known = written();
+        file.look()
+                .map(theirs -> known.with(theirs.profiles()).withAlarms(theirs.alarms()))
+                .filter(next -> !next.equals(known))
+                .ifPresent(next -> owner.execute(() -> takeOver(known, next, taken)));
+    }
 
-/** Not over a change that was made meanwhile: the next look finds both. */
-private synchronized void takeOver(Settings known, Settings next, Runnable taken) {
-if (settings.equals(known) && written.equals(known)) {
-settings = next;
-written = next;
-taken.run();
-}
-}
+    /** Not over a change that was made meanwhile: the next look finds both. */
+    private synchronized void takeOver(Settings known, Settings next, Runnable taken) {
+        if (settings.equals(known) && written.equals(known)) {
+            settings = next;
+            written = next;
+            taken.run();
+        }
+    }
 
     /** Writes what is not yet written. */
     @Override

@@ -1,5 +1,8 @@
 package io.ticketing.app.cli;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.server.config.ServerConfig;
@@ -18,143 +21,150 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
+
 /** {@code acquire KEY -- COMMAND} in a process of its own. Its steps go on until the test removes the file "busy". */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "only Linux tells of every process that a command started")
 class AcquireProcessTest {
-private static final Duration PATIENCE = Duration.ofSeconds(60);
-private static final String WORK = "while [ -e busy ]; do sleep 0.1; done";
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final String WORK = "while [ -e busy ]; do sleep 0.1; done";
 
-private final TicketingServer server = ((StartOutcome.Started) TicketingServer.start(ServerConfig.sandbox())).server();
-private final String address = server.addresses().getFirst().address().toString();
+    private final TicketingServer server =
+            ((StartOutcome.Started) TicketingServer.start(ServerConfig.sandbox())).server();
+    private final String address = server.addresses().getFirst().address().toString();
 
-@TempDir
-private Path folder;
+    @TempDir
+    private Path folder;
 
-@BeforeEach
-void beBusy() throws IOException {
-Files.createFile(folder.resolve("busy"));
-}
+    @BeforeEach
+    void beBusy() throws IOException {
+        Files.createFile(folder.resolve("busy"));
+    }
 
-@AfterEach
-void stop() {
-server.close();
-}
+    @AfterEach
+    void stop() {
+        server.close();
+    }
 
-@Test
-void toldToEndItKeepsTheLockUntilAStepHasEndedInOrder() throws Exception {
-Files.writeString(folder.resolve("step"), "trap 'echo told; %s; echo tidied; exit' TERM; echo begun; %s".formatted(WORK, WORK));
-Process ticketing = guarding("sh step; echo second step").start();
-awaitSaid("begun");
+    @Test
+    void toldToEndItKeepsTheLockUntilAStepHasEndedInOrder() throws Exception {
+        Files.writeString(
+                folder.resolve("step"),
+                "trap 'echo told; %s; echo tidied; exit' TERM; echo begun; %s".formatted(WORK, WORK));
+        Process ticketing = guarding("sh step; echo second step").start();
+        awaitSaid("begun");
 
-ticketing.destroy();
-awaitSaid("told");
-finishWhileHeld();
+        ticketing.destroy();
+        awaitSaid("told");
+        finishWhileHeld();
 
-assertThat(exitOf(ticketing)).isEqualTo(143);
-assertThat(said()).contains("tidied").doesNotContain("second step").endsWith("the lock is released.\n");
-assertThat(acquire()).isZero();
-}
+        assertThat(exitOf(ticketing)).isEqualTo(143);
+        assertThat(said()).contains("tidied").doesNotContain("second step").endsWith("the lock is released.\n");
+        assertThat(acquire()).isZero();
+    }
 
-@Test
-@Tag("failures")
-void aCommandThatNeedsLongToEndIsWaitedFor() throws Exception {
-Process ticketing = guarding("trap 'sleep 12 && echo tidied; exit' TERM; echo begun; " + WORK).start();
-awaitSaid("begun");
+    @Test
+    @Tag("failures")
+    void aCommandThatNeedsLongToEndIsWaitedFor() throws Exception {
+        Process ticketing = guarding("trap 'sleep 12 && echo tidied; exit' TERM; echo begun; " + WORK)
+                .start();
+        awaitSaid("begun");
 
-ticketing.destroy();
+        ticketing.destroy();
 
-assertThat(exitOf(ticketing)).isEqualTo(143);
-assertThat(said()).contains("tidied");
-assertThat(acquire()).isZero();
-}
+        assertThat(exitOf(ticketing)).isEqualTo(143);
+        assertThat(said()).contains("tidied");
+        assertThat(acquire()).isZero();
+    }
 
-@Test
-void aStepThatWasLeftInTheBackgroundKeepsTheLock() throws Exception {
-Process ticketing = guarding("(" + WORK + " &)").start();
+    @Test
+    void aStepThatWasLeftInTheBackgroundKeepsTheLock() throws Exception {
+        Process ticketing = guarding("(" + WORK + " &)").start();
 
-finishWhileHeld();
+        finishWhileHeld();
 
-assertThat(exitOf(ticketing)).isZero();
-assertThat(acquire()).isZero();
-}
+        assertThat(exitOf(ticketing)).isZero();
+        assertThat(acquire()).isZero();
+    }
 
-@Test
-void aDaemonDoesNotKeepTheLock() throws Exception {
-Process ticketing = guarding("setsid sh -c '" + WORK + "; echo outlived' &").start();
+    @Test
+    void aDaemonDoesNotKeepTheLock() throws Exception {
+        Process ticketing =
+                guarding("setsid sh -c '" + WORK + "; echo outlived' &").start();
 
-assertThat(exitOf(ticketing)).isZero();
-assertThat(acquire()).isZero();
-Files.delete(folder.resolve("busy"));
-awaitSaid("outlived");
-}
+        assertThat(exitOf(ticketing)).isZero();
+        assertThat(acquire()).isZero();
+        Files.delete(folder.resolve("busy"));
+        awaitSaid("outlived");
+    }
 
-@Test
-void toldToEndInTheQueueItRunsNothing() throws Exception {
-assertThat(acquire()).isZero();
-Process ticketing = guarding("echo begun").start();
-await().atMost(PATIENCE).until(() -> Files.exists(folder.resolve("ticketing/audit.jsonl")));
+    @Test
+    void toldToEndInTheQueueItRunsNothing() throws Exception {
+        assertThat(acquire()).isZero();
+        Process ticketing = guarding("echo begun").start();
+        await().atMost(PATIENCE).until(() -> Files.exists(folder.resolve("ticketing/audit.jsonl")));
 
-ticketing.destroy();
+        ticketing.destroy();
 
-assertThat(exitOf(ticketing)).isEqualTo(143);
-assertThat(said()).doesNotContain("begun").endsWith("Told to end while waiting for the lock.\n");
-}
+        assertThat(exitOf(ticketing)).isEqualTo(143);
+        assertThat(said()).doesNotContain("begun").endsWith("Told to end while waiting for the lock.\n");
+    }
 
-@Test
-void theCommandGetsItsArgumentsAsTypedAndNothingOfThePackagesLauncher() throws Exception {
-Files.writeString(folder.resolve("k"), "other words");
-ProcessBuilder builder = guarding("printf '[%s]' \"$@\" \"${_JPACKAGE_LAUNCHER-unset}\"");
-builder.command().addAll(List.of("sh", "@k", "@@k", "--", "--help", "", "\"a b\"", "${user.dir}"));
-builder.environment().put("_JPACKAGE_LAUNCHER", "1");
+    @Test
+    void theCommandGetsItsArgumentsAsTypedAndNothingOfThePackagesLauncher() throws Exception {
+        Files.writeString(folder.resolve("k"), "other words");
+        ProcessBuilder builder = guarding("printf '[%s]' \"$@\" \"${_JPACKAGE_LAUNCHER-unset}\"");
+        builder.command().addAll(List.of("sh", "@k", "@@k", "--", "--help", "", "\"a b\"", "${user.dir}"));
+        builder.environment().put("_JPACKAGE_LAUNCHER", "1");
 
-assertThat(exitOf(builder.start())).isZero();
-assertThat(said()).endsWith("[@k][@@k][--][--help][][\"a b\"][${user.dir}][unset]");
-assertThat(folder.resolve("ticketing/audit.jsonl")).content().contains("\"@k\"");
-}
+        assertThat(exitOf(builder.start())).isZero();
+        assertThat(said()).endsWith("[@k][@@k][--][--help][][\"a b\"][${user.dir}][unset]");
+        assertThat(folder.resolve("ticketing/audit.jsonl")).content().contains("\"@k\"");
+    }
 
-@Test
-void withoutAHomeFolderTheCommandRunsAndNothingIsWritten() throws Exception {
-assertThat(exitOf(withoutHome(guarding("echo begun")))).isZero();
+    @Test
+    void withoutAHomeFolderTheCommandRunsAndNothingIsWritten() throws Exception {
+        assertThat(exitOf(withoutHome(guarding("echo begun")))).isZero();
 
-assertThat(said()).contains("begun", "no home folder. Set HOME.");
-assertThat(folder.toFile().list()).containsExactlyInAnyOrder("busy", "said");
-}
+        assertThat(said()).contains("begun", "no home folder. Set HOME.");
+        assertThat(folder.toFile().list()).containsExactlyInAnyOrder("busy", "said");
+    }
 
-private static Process withoutHome(ProcessBuilder builder) throws IOException {
-builder.command().add(1, "-Duser.home=?");
-builder.environment().keySet().removeAll(Set.of("HOME", "XDG_CONFIG_HOME", "XDG_STATE_HOME"));
-return builder.start();
-}
+    private static Process withoutHome(ProcessBuilder builder) throws IOException {
+        builder.command().add(1, "-Duser.home=?");
+        builder.environment().keySet().removeAll(Set.of("HOME", "XDG_CONFIG_HOME", "XDG_STATE_HOME"));
+        return builder.start();
+    }
 
-private ProcessBuilder guarding(String script) {
-ProcessBuilder builder = TicketingProcess.of("acquire", "@k", "-s", address, "--wait", "600", "--lease", "600", "--", "sh", "-c", script);
-builder.environment().put("XDG_CONFIG_HOME", folder.toString());
-return builder.directory(folder.toFile()).redirectErrorStream(true).redirectOutput(folder.resolve("said").toFile());
-}
+    private ProcessBuilder guarding(String script) {
+        ProcessBuilder builder = TicketingProcess.of(
+                "acquire", "@k", "-s", address, "--wait", "600", "--lease", "600", "--", "sh", "-c", script);
+        builder.environment().put("XDG_CONFIG_HOME", folder.toString());
+        return builder.directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("said").toFile());
+    }
 
-private void finishWhileHeld() throws IOException {
-awaitSaid("The lock is kept");
-assertThat(acquire()).isEqualTo(ExitCode.TIMED_OUT.number());
-Files.delete(folder.resolve("busy"));
-}
+    private void finishWhileHeld() throws IOException {
+        awaitSaid("The lock is kept");
+        assertThat(acquire()).isEqualTo(ExitCode.TIMED_OUT.number());
+        Files.delete(folder.resolve("busy"));
+    }
 
-private int acquire() {
-PrintWriter unread = new PrintWriter(new StringWriter());
-return CommandLines.run(unread, unread, "acquire", "@k", "-s", address, "--lease", "600");
-}
+    private int acquire() {
+        PrintWriter unread = new PrintWriter(new StringWriter());
+        return CommandLines.run(unread, unread, "acquire", "@k", "-s", address, "--lease", "600");
+    }
 
-private static int exitOf(Process process) throws InterruptedException {
-assertThat(process.waitFor(PATIENCE)).as("ended").isTrue();
-return process.exitValue();
-}
+    private static int exitOf(Process process) throws InterruptedException {
+        assertThat(process.waitFor(PATIENCE)).as("ended").isTrue();
+        return process.exitValue();
+    }
 
-private String said() throws IOException {
-return Files.readString(folder.resolve("said"));
-}
+    private String said() throws IOException {
+        return Files.readString(folder.resolve("said"));
+    }
 
-private void awaitSaid(String words) {
-await().atMost(PATIENCE).untilAsserted(() -> assertThat(said()).contains(words));
-}
+    private void awaitSaid(String words) {
+        await().atMost(PATIENCE).untilAsserted(() -> assertThat(said()).contains(words));
+    }
 }

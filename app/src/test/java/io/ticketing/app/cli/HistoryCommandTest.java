@@ -1,9 +1,5 @@
 package io.ticketing.app.cli;
 
-import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Named;
-import org.junit.jupiter.params.provider.MethodSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.history.HistoryRecorder;
@@ -20,9 +16,13 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class HistoryCommandTest {
@@ -117,53 +117,55 @@ class HistoryCommandTest {
         String text = Files.readString(file());
         Files.writeString(file(), text.substring(0, text.length() - 20));
 
-assertThat(check()).isEqualTo(ExitCode.UNCHECKED.number());
-assertThat(err.toString()).contains("breaks off in its last line");
-}
+        assertThat(check()).isEqualTo(ExitCode.UNCHECKED.number());
+        assertThat(err.toString()).contains("breaks off in its last line");
+    }
 
-@Test
-void anEmptyFileDoesNotPass() throws IOException {
-record();
+    @Test
+    void anEmptyFileDoesNotPass() throws IOException {
+        record();
 
-assertThat(check()).isEqualTo(ExitCode.UNCHECKED.number());
-}
+        assertThat(check()).isEqualTo(ExitCode.UNCHECKED.number());
+    }
 
-static Stream<Named<UnaryOperator<String>>> waysToSave() {
-return Stream.of(
-Named.of("without a last line end", String::strip),
-Named.of("by Notepad", text -> "\uFEFF" + text.replace("\n", "\r\n")),
-Named.of("cut later on", text -> text + "{\"id\":3,"),
-Named.of("tokens as numbers", text -> text.replaceAll("\"(\\d+)\"", "$1")),
-Named.of("newest first", text -> String.join("\n", text.lines().toList().reversed())));
-}
+    static Stream<Named<UnaryOperator<String>>> waysToSave() {
+        return Stream.of(
+                Named.of("without a last line end", String::strip),
+                Named.of("by Notepad", text -> "\uFEFF" + text.replace("\n", "\r\n")),
+                Named.of("cut later on", text -> text + "{\"id\":3,"),
+                Named.of("tokens as numbers", text -> text.replaceAll("\"(\\d+)\"", "$1")),
+                Named.of(
+                        "newest first",
+                        text -> String.join("\n", text.lines().toList().reversed())));
+    }
 
-@ParameterizedTest
-@MethodSource("waysToSave")
-void twoHoldersAreFoundHoweverTheFileWasSaved(UnaryOperator<String> saved) throws IOException {
-record(new Outcome.Granted(1), new Outcome.Granted(2));
-Files.writeString(file(), saved.apply(Files.readString(file())));
+    @ParameterizedTest
+    @MethodSource("waysToSave")
+    void twoHoldersAreFoundHoweverTheFileWasSaved(UnaryOperator<String> saved) throws IOException {
+        record(new Outcome.Granted(1), new Outcome.Granted(2));
+        Files.writeString(file(), saved.apply(Files.readString(file())));
 
-assertThat(check()).isEqualTo(ExitCode.VIOLATED.number());
-}
+        assertThat(check()).isEqualTo(ExitCode.VIOLATED.number());
+    }
 
-@Test
-void joinedFilesWithTheSameIdsDoNotHideEachOther() throws IOException {
-record(new Outcome.Granted(1));
-String first = Files.readString(file());
-record(new Outcome.Granted(2));
-Files.writeString(file(), first + Files.readString(file()));
+    @Test
+    void joinedFilesWithTheSameIdsDoNotHideEachOther() throws IOException {
+        record(new Outcome.Granted(1));
+        String first = Files.readString(file());
+        record(new Outcome.Granted(2));
+        Files.writeString(file(), first + Files.readString(file()));
 
-assertThat(check()).isEqualTo(ExitCode.USAGE.number());
-assertThat(err.toString()).contains("line 3 has the id of another operation");
-}
+        assertThat(check()).isEqualTo(ExitCode.USAGE.number());
+        assertThat(err.toString()).contains("line 3 has the id of another operation");
+    }
 
     @ParameterizedTest
     @ValueSource(
             strings = {
                 "{",
                 "7",
-"{\"id\":99999999999999999999}",
-"{\"id\":1,\"client\":\"c\",\"request\":\"release\",\"keys\":[{}]}",
+                "{\"id\":99999999999999999999}",
+                "{\"id\":1,\"client\":\"c\",\"request\":\"release\",\"keys\":[{}]}",
                 "{\"id\":\"1\"}",
                 "{\"id\":1,\"client\":\"c\",\"request\":\"steal\"}",
                 "{\"id\":1,\"client\":\"c\",\"request\":\"release\",\"keys\":[],\"fencingToken\":\"1\"}",

@@ -1,7 +1,5 @@
 package io.ticketing.app.cli;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.settings.Marks;
@@ -19,10 +17,12 @@ import io.ticketing.server.TicketingServer;
 import io.ticketing.server.config.ServerConfig;
 import io.ticketing.tls.ClientTls;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -118,30 +118,30 @@ class MarkedServersTest {
         assertThat(run("force-release", "order:42")).isZero();
     }
 
-private void edit(String from, String to) throws IOException {
-Files.writeString(settings.path(), Files.readString(settings.path()).replace(from, to));
-}
+    private void edit(String from, String to) throws IOException {
+        Files.writeString(settings.path(), Files.readString(settings.path()).replace(from, to));
+    }
 
-@ParameterizedTest
-@CsvSource({"true, 2", "false, 0"})
-void theMarksInTheSettingsOfANewerVersionCount(boolean readOnly, int exitCode) throws IOException {
-mark(false, readOnly);
-edit("\"version\" : ", "\"version\" : 9");
-edit("NONE", "SOMETHING_NEW");
+    @ParameterizedTest
+    @CsvSource({"true, 2", "false, 0"})
+    void theMarksInTheSettingsOfANewerVersionCount(boolean readOnly, int exitCode) throws IOException {
+        mark(false, readOnly);
+        edit("\"version\" : ", "\"version\" : 9");
+        edit("NONE", "SOMETHING_NEW");
 
-assertThat(run("acquire", "k")).isEqualTo(exitCode);
-assertThat(said.toString().contains("marked as read-only")).isEqualTo(readOnly);
-}
+        assertThat(run("acquire", "k")).isEqualTo(exitCode);
+        assertThat(said.toString().contains("marked as read-only")).isEqualTo(readOnly);
+    }
 
-@ParameterizedTest
-@CsvSource({"mayOnlyLook, newer version", "read\"Only, no JSON at line"})
-void whereMarksCannotBeReadCommandsOnlyLook(String mark, String cause) throws IOException {
-mark(false, true);
-edit("\"version\" : ", "\"version\" : 9");
-edit("readOnly", mark);
+    @ParameterizedTest
+    @CsvSource({"mayOnlyLook, newer version", "read\"Only, no JSON at line"})
+    void whereMarksCannotBeReadCommandsOnlyLook(String mark, String cause) throws IOException {
+        mark(false, true);
+        edit("\"version\" : ", "\"version\" : 9");
+        edit("readOnly", mark);
 
-assertThat(run("acquire", "k")).isEqualTo(ExitCode.USAGE.number());
-assertThat(said.toString()).contains(settings.path().toString(), cause, "Nothing was sent");
-assertThat(run("keys")).isZero();
-}
+        assertThat(run("acquire", "k")).isEqualTo(ExitCode.USAGE.number());
+        assertThat(said.toString()).contains(settings.path().toString(), cause, "Nothing was sent");
+        assertThat(run("keys")).isZero();
+    }
 }

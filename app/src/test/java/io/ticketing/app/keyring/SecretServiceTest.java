@@ -1,9 +1,9 @@
 package io.ticketing.app.keyring;
 
-import io.ticketing.app.foreign.ForeignLibrary;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.ticketing.app.foreign.ForeignLibrary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,26 +1,30 @@
 package io.ticketing.app.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+
 class LauncherVariablesTest {
-private static Map<String, String> handedOn(Map<String, String> ours) {
-Map<String, String> environment = new HashMap<>(ours);
-LauncherVariables.removeFrom(environment);
-return environment;
-}
+    private static Map<String, String> handedOn(Map<String, String> ours) {
+        Map<String, String> environment = new HashMap<>(ours);
+        LauncherVariables.removeFrom(environment);
+        return environment;
+    }
 
-@Test
-void theLibraryPathIsAgainWhatItWasBeforeTheLauncher() {
-assertThat(handedOn(Map.of("_JPACKAGE_LAUNCHER", "1", "LD_LIBRARY_PATH", ":/t/lib/app"))).isEmpty();
-assertThat(handedOn(Map.of("_JPACKAGE_LAUNCHER", "1", "LD_LIBRARY_PATH", "/own:/t/lib/app"))).isEqualTo(Map.of("LD_LIBRARY_PATH", "/own"));
-}
+    @Test
+    void theLibraryPathIsAgainWhatItWasBeforeTheLauncher() {
+        assertThat(handedOn(Map.of("_JPACKAGE_LAUNCHER", "1", "LD_LIBRARY_PATH", ":/t/lib/app")))
+                .isEmpty();
+        assertThat(handedOn(Map.of("_JPACKAGE_LAUNCHER", "1", "LD_LIBRARY_PATH", "/own:/t/lib/app")))
+                .isEqualTo(Map.of("LD_LIBRARY_PATH", "/own"));
+    }
 
-@Test
-void withoutALauncherTheLibraryPathIsTheUsers() {
-Map<String, String> own = Map.of("LD_LIBRARY_PATH", "/own/lib/app");
+    @Test
+    void withoutALauncherTheLibraryPathIsTheUsers() {
+        Map<String, String> own = Map.of("LD_LIBRARY_PATH", "/own/lib/app");
 
-assertThat(handedOn(own)).isEqualTo(own);
-}
+        assertThat(handedOn(own)).isEqualTo(own);
+    }
 }

@@ -92,15 +92,15 @@ class RecordingTest {
     }
 
     @Test
-void aHalfCopiedRecordingSaysWhereItEndsAndDoesNotGuessWhatIsMissing() throws IOException {
-List<Long> ends = recordSeconds(12);
-Files.write(file, Arrays.copyOf(Files.readAllBytes(file), ends.get(3).intValue() + 9));
+    void aHalfCopiedRecordingSaysWhereItEndsAndDoesNotGuessWhatIsMissing() throws IOException {
+        List<Long> ends = recordSeconds(12);
+        Files.write(file, Arrays.copyOf(Files.readAllBytes(file), ends.get(3).intValue() + 9));
 
-assertThat(warnings()).singleElement().asString().contains("cut after 3 s", "9 bytes", "is not known");
-}
+        assertThat(warnings()).singleElement().asString().contains("cut after 3 s", "9 bytes", "is not known");
+    }
 
-@Test
-void aRecordingThatIsCutInItsHeaderIsNone() throws IOException {
+    @Test
+    void aRecordingThatIsCutInItsHeaderIsNone() throws IOException {
         recordSeconds(1);
         byte[] whole = Files.readAllBytes(file);
         for (int length = 0; length < Header.BYTES; length++) {

@@ -1,6 +1,5 @@
 package io.ticketing.app.settings;
 
-import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.settings.ProfileExchange.Read;
@@ -9,6 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ProfileExchangeTest {
@@ -63,21 +63,26 @@ class ProfileExchangeTest {
                         .with(mine));
     }
 
-@ParameterizedTest
-@ValueSource(strings = {"readOnly", "readonly", "read-only"})
-void aProfileWithoutNameOrVersionIsNamedByItsAddressAndKeepsItsMarks(String mark) {
-Read read = read("{profiles: [{access: {client: 'a:1'}, marks: {colour: 'red', '" + mark + "': true}},]}");
+    @ParameterizedTest
+    @ValueSource(strings = {"readOnly", "readonly", "read-only"})
+    void aProfileWithoutNameOrVersionIsNamedByItsAddressAndKeepsItsMarks(String mark) {
+        Read read = read("{profiles: [{access: {client: 'a:1'}, marks: {colour: 'red', '" + mark + "': true}},]}");
 
-assertThat(((Read.Found) read).profiles()).singleElement().extracting(Profile::name, Profile::marks)
-.containsExactly("a:1", new Marks(Marks.Colour.RED, false, true));
-}
+        assertThat(((Read.Found) read).profiles())
+                .singleElement()
+                .extracting(Profile::name, Profile::marks)
+                .containsExactly("a:1", new Marks(Marks.Colour.RED, false, true));
+    }
 
-@ParameterizedTest
-@CsvSource(delimiter = '|', value = {
-"{profiles: [{access: {client: 'a:1'}}, {name: 'b'}]} | Profile number 2 has no address in access/client.",
-"{profiles: [{access: {}, marks: {readOnly: 'ja'}}]} | The value of \"profiles/1/marks/readOnly\" is not understood.",
-"{profiles: [{} {}]} | It is no JSON at line 1, column 16."})
-void aMistakeIsToldWithItsPlace(String text, String sentence) {
-assertThat(read(text)).isEqualTo(new Read.Unreadable(sentence));
-}
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "{profiles: [{access: {client: 'a:1'}}, {name: 'b'}]} | Profile number 2 has no address in access/client.",
+                "{profiles: [{access: {}, marks: {readOnly: 'ja'}}]} | The value of \"profiles/1/marks/readOnly\" is not understood.",
+                "{profiles: [{} {}]} | It is no JSON at line 1, column 16."
+            })
+    void aMistakeIsToldWithItsPlace(String text, String sentence) {
+        assertThat(read(text)).isEqualTo(new Read.Unreadable(sentence));
+    }
 }

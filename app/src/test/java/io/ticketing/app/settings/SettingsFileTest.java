@@ -90,7 +90,7 @@ class SettingsFileTest {
         write("{ \"version\" : 1, \"serv");
         SettingsFile.Loaded loaded = file().load();
         assertThat(loaded.settings()).isEqualTo(SOME);
-assertThat(file().profiles()).as("what commands see").isEqualTo(SOME.profiles());
+        assertThat(file().profiles()).as("what commands see").isEqualTo(SOME.profiles());
         assertThat(loaded).isInstanceOfSatisfying(SettingsFile.Loaded.Unreadable.class, unreadable -> assertThat(
                         unreadable.sentence())
                 .contains("console.json.aside")
@@ -114,22 +114,23 @@ assertThat(file().profiles()).as("what commands see").isEqualTo(SOME.profiles())
 
     @Test
     void aFileOfANewerVersionGivesItsServersAndIsNeitherMovedNorOverwritten() throws IOException {
-assertThat(file().save(SOME)).isEmpty();
-String newer = Files.readString(path()).replace("\"version\" : " + Settings.VERSION, "\"version\" : 99");
-write(newer);
+        assertThat(file().save(SOME)).isEmpty();
+        String newer = Files.readString(path()).replace("\"version\" : " + Settings.VERSION, "\"version\" : 99");
+        write(newer);
 
-assertThat(file().load().settings().profiles()).isEqualTo(SOME.profiles());
-assertThat(file().saveChanges(SOME, SOME.withTheme(Theme.LIGHT)).orElseThrow()).contains("newer version");
-assertThat(path()).hasContent(newer);
-}
+        assertThat(file().load().settings().profiles()).isEqualTo(SOME.profiles());
+        assertThat(file().saveChanges(SOME, SOME.withTheme(Theme.LIGHT)).orElseThrow())
+                .contains("newer version");
+        assertThat(path()).hasContent(newer);
+    }
 
-@Test
-void aTrailingCommaACommentAndNoVersionLoseNothing() throws IOException {
-assertThat(file().save(SOME)).isEmpty();
-write(Files.readString(path()).replaceFirst("\"version\".*", "// mine").replaceFirst("}$", ",}"));
+    @Test
+    void aTrailingCommaACommentAndNoVersionLoseNothing() throws IOException {
+        assertThat(file().save(SOME)).isEmpty();
+        write(Files.readString(path()).replaceFirst("\"version\".*", "// mine").replaceFirst("}$", ",}"));
 
-assertThat(file().load()).isEqualTo(new SettingsFile.Loaded.Read(SOME));
-}
+        assertThat(file().load()).isEqualTo(new SettingsFile.Loaded.Read(SOME));
+    }
 
     @Test
     void whatAHandEditedFileLeavesOutIsAsAtTheFirstStart() throws IOException {

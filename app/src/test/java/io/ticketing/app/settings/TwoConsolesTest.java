@@ -1,5 +1,7 @@
 package io.ticketing.app.settings;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.ticketing.app.state.Target;
 import io.ticketing.protocol.HostPort;
 import java.io.IOException;
@@ -15,95 +17,96 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
+
 /** Consoles of one user that were started with the same settings. */
 class TwoConsolesTest {
-private static final Marks PRODUCTION = new Marks(Marks.Colour.NONE, true, true);
-private static final Profile OLD = server(1);
-private static final Settings START = Settings.FIRST.with(Profiles.NONE.with(OLD));
+    private static final Marks PRODUCTION = new Marks(Marks.Colour.NONE, true, true);
+    private static final Profile OLD = server(1);
+    private static final Settings START = Settings.FIRST.with(Profiles.NONE.with(OLD));
 
-@TempDir
-private Path folder;
+    @TempDir
+    private Path folder;
 
-private static Profile server(int port) {
-return Profile.of(Target.at(new HostPort("db7", port)), "", Marks.NONE, TokenPlace.NONE);
-}
+    private static Profile server(int port) {
+        return Profile.of(Target.at(new HostPort("db7", port)), "", Marks.NONE, TokenPlace.NONE);
+    }
 
-private static UnaryOperator<Settings> saving(Profile profile) {
-return now -> now.with(now.profiles().with(profile));
-}
+    private static UnaryOperator<Settings> saving(Profile profile) {
+        return now -> now.with(now.profiles().with(profile));
+    }
 
-private SettingsFile file() {
-return new SettingsFile(folder.resolve("console.json"));
-}
+    private SettingsFile file() {
+        return new SettingsFile(folder.resolve("console.json"));
+    }
 
-private SettingsKeeper console() {
-return new SettingsKeeper(file(), START, _ -> {});
-}
+    private SettingsKeeper console() {
+        return new SettingsKeeper(file(), START, _ -> {});
+    }
 
-private void inAConsole(UnaryOperator<Settings> change) {
-try (SettingsKeeper console = console()) {
-console.change(change);
-}
-}
+    private void inAConsole(UnaryOperator<Settings> change) {
+        try (SettingsKeeper console = console()) {
+            console.change(change);
+        }
+    }
 
-@Test
-void anotherLookLeavesWhatTheOtherSavedAndForgot() {
-Profiles next = Profiles.NONE.with(server(2).with(PRODUCTION));
-inAConsole(now -> now.with(next));
-inAConsole(now -> now.withTheme(Settings.Theme.DARK));
+    @Test
+    void anotherLookLeavesWhatTheOtherSavedAndForgot() {
+        Profiles next = Profiles.NONE.with(server(2).with(PRODUCTION));
+        inAConsole(now -> now.with(next));
+        inAConsole(now -> now.withTheme(Settings.Theme.DARK));
 
-assertThat(file().look()).contains(START.with(next).withTheme(Settings.Theme.DARK));
-}
+        assertThat(file().look()).contains(START.with(next).withTheme(Settings.Theme.DARK));
+    }
 
-@ParameterizedTest
-@ValueSource(ints = {1, 2})
-void connectingToAnOldOrANewServerLeavesTheMarksThatTheOtherSet(int port) throws IOException {
-inAConsole(saving(server(port).with(PRODUCTION)));
-inAConsole(saving(server(port).usedAt(Instant.EPOCH)));
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void connectingToAnOldOrANewServerLeavesTheMarksThatTheOtherSet(int port) throws IOException {
+        inAConsole(saving(server(port).with(PRODUCTION)));
+        inAConsole(saving(server(port).usedAt(Instant.EPOCH)));
 
-assertThat(file().profiles().all()).contains(server(port).with(PRODUCTION).usedAt(Instant.EPOCH));
-}
+        assertThat(file().profiles().all())
+                .contains(server(port).with(PRODUCTION).usedAt(Instant.EPOCH));
+    }
 
-@Test
-void thresholdsOfBothStay() {
-inAConsole(now -> now.withAlarms(now.alarms().withEverywhere(List.of("node-down", "waiters>1"))));
-inAConsole(now -> now.withAlarms(now.alarms().withEverywhere(List.of("node-down", "wait>1s"))));
+    @Test
+    void thresholdsOfBothStay() {
+        inAConsole(now -> now.withAlarms(now.alarms().withEverywhere(List.of("node-down", "waiters>1"))));
+        inAConsole(now -> now.withAlarms(now.alarms().withEverywhere(List.of("node-down", "wait>1s"))));
 
-assertThat(file().load().settings().alarms().everywhere()).containsExactly("node-down", "wait>1s", "waiters>1");
-}
+        assertThat(file().load().settings().alarms().everywhere()).containsExactly("node-down", "wait>1s", "waiters>1");
+    }
 
-@Test
-void savesAtTheSameMomentAllArrive() throws IOException {
-try (ExecutorService consoles = Executors.newFixedThreadPool(8)) {
-IntStream.rangeClosed(2, 9).forEach(port -> consoles.execute(() -> inAConsole(saving(server(port)))));
-}
+    @Test
+    void savesAtTheSameMomentAllArrive() throws IOException {
+        try (ExecutorService consoles = Executors.newFixedThreadPool(8)) {
+            IntStream.rangeClosed(2, 9).forEach(port -> consoles.execute(() -> inAConsole(saving(server(port)))));
+        }
 
-assertThat(file().profiles().all()).hasSize(9);
-}
+        assertThat(file().profiles().all()).hasSize(9);
+    }
 
-@Test
-void aConsoleShowsTheServersOfTheOtherAndKeepsItsOwnLook() {
-UnaryOperator<Settings> marking = saving(OLD.with(PRODUCTION));
-inAConsole(now -> marking.apply(now).withTheme(Settings.Theme.DARK));
-List<Settings> shown = new ArrayList<>();
-try (SettingsKeeper console = console()) {
-console.look(Runnable::run, () -> shown.add(console.now()));
-}
+    @Test
+    void aConsoleShowsTheServersOfTheOtherAndKeepsItsOwnLook() {
+        UnaryOperator<Settings> marking = saving(OLD.with(PRODUCTION));
+        inAConsole(now -> marking.apply(now).withTheme(Settings.Theme.DARK));
+        List<Settings> shown = new ArrayList<>();
+        try (SettingsKeeper console = console()) {
+            console.look(Runnable::run, () -> shown.add(console.now()));
+        }
 
-assertThat(shown).containsExactly(marking.apply(START));
-}
+        assertThat(shown).containsExactly(marking.apply(START));
+    }
 
-@Test
-void aChangeWhileTheFileIsReadIsNotLost() throws IOException {
-inAConsole(saving(server(2)));
-List<Runnable> later = new ArrayList<>();
-try (SettingsKeeper console = console()) {
-console.look(later::add, () -> {});
-console.change(saving(server(3)));
-later.getFirst().run();
-}
+    @Test
+    void aChangeWhileTheFileIsReadIsNotLost() throws IOException {
+        inAConsole(saving(server(2)));
+        List<Runnable> later = new ArrayList<>();
+        try (SettingsKeeper console = console()) {
+            console.look(later::add, () -> {});
+            console.change(saving(server(3)));
+            later.getFirst().run();
+        }
 
-assertThat(file().profiles().all()).containsExactlyInAnyOrder(OLD, server(2), server(3));
-}
+        assertThat(file().profiles().all()).containsExactlyInAnyOrder(OLD, server(2), server(3));
+    }
 }

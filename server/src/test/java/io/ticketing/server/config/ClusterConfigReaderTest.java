@@ -244,17 +244,18 @@ class ClusterConfigReaderTest {
     }
 
     @Test
-void withoutAHomeFolderANodeAsksForItsDataDirectory() {
-String home = System.setProperty("user.home", "?");
-try {
-assertThat(onlyProblem(read(Map.of(), node("127.0.0.1:5225", PEERS)))).startsWith("--data-dir: This user has no home folder");
-} finally {
-System.setProperty("user.home", home);
-}
-}
+    void withoutAHomeFolderANodeAsksForItsDataDirectory() {
+        String home = System.setProperty("user.home", "?");
+        try {
+            assertThat(onlyProblem(read(Map.of(), node("127.0.0.1:5225", PEERS))))
+                    .startsWith("--data-dir: This user has no home folder");
+        } finally {
+            System.setProperty("user.home", home);
+        }
+    }
 
-@Test
-void aStateDirectoryThatIsNotAbsoluteDoesNotCount() {
+    @Test
+    void aStateDirectoryThatIsNotAbsoluteDoesNotCount() {
         Map<String, String> environment = Map.of("XDG_STATE_HOME", "state", "HOME", "/home/ada");
 
         assertThat(cluster(read(environment, node("127.0.0.1:5225", PEERS))).dataDirectory())

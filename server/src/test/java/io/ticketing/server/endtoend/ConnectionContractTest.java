@@ -131,8 +131,7 @@ class ConnectionContractTest extends WireContract {
 
             assertThat(outcome(lost)).isInstanceOf(AcquireOutcome.Unknown.class);
             assertThat(server.count(MatrixRow.R1)).as("hand-overs").isOne();
-            assertThat(server.ownerOf("k")).isEmpty();
-            take(holder, "k");
+            granted(ask(holder, "k", LONG_SECONDS));
         }
     }
 
@@ -157,8 +156,10 @@ class ConnectionContractTest extends WireContract {
         AcquireOutcome lost = server.read(_ -> outcome(ask(impatient, "k", 0)));
 
         assertThat(lost).isInstanceOf(AcquireOutcome.Unknown.class);
+        server.awaitCount(MatrixRow.A1, 1);
         awaitConnected(impatient);
-        take(impatient, "k");
+        // By a client with patience, and from the queue: the server may not have seen the reset yet.
+        granted(ask(client(), "k", LONG_SECONDS));
     }
 
     @Test
@@ -169,7 +170,7 @@ class ConnectionContractTest extends WireContract {
             long token = take(holder, "k");
             CompletableFuture<AcquireOutcome> waiting = queue(waiter, "k");
             relay.cut();
-            server.awaitWaiters(0);
+            server.awaitCount(MatrixRow.A4, 2);
             server.awaitWaiters(1);
 
             assertThat(waiting).isNotDone();

@@ -150,6 +150,11 @@ final class TestServer implements AutoCloseable {
         return read(it -> it.rows().of(row));
     }
 
+    /** A count only rises, so that it cannot be missed as a state can that passes. */
+    void awaitCount(MatrixRow row, long count) {
+        await().atMost(PATIENCE).pollInterval(Duration.ofMillis(2)).until(() -> count(row) >= count);
+    }
+
     @Override
     public void close() {
         server.close();

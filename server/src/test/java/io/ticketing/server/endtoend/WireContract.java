@@ -77,14 +77,13 @@ abstract class WireContract {
     }
 
     void awaitConnected(TicketingClient client) {
-        awaitState(client, ConnectionState.Connected.class);
-        assertThat(((ConnectionState.Connected) client.connection()).wire()).isEqualTo(wire.version());
+        assertThat(awaitState(client, ConnectionState.Connected.class).wire()).isEqualTo(wire.version());
     }
 
     <S extends ConnectionState> S awaitState(TicketingClient client, Class<S> state) {
-        return await().atMost(Duration.ofSeconds(PATIENCE_SECONDS))
+        return state.cast(await().atMost(Duration.ofSeconds(PATIENCE_SECONDS))
                 .pollInterval(Duration.ofMillis(2))
-                .until(() -> state.isInstance(client.connection()) ? state.cast(client.connection()) : null, _ -> true);
+                .until(client::connection, state::isInstance));
     }
 
     /** Asks for it with a new owner, to wait so long, for a long lease. */

@@ -157,12 +157,12 @@ public final class ConnectViewModel {
     /** Saves a server, and keeps the tokens that were typed for it where it says. */
     public void save(Profile profile, Tokens typed) {
         Profile saved = put(profile);
-keep(saved.tokens(), saved.client(), typed);
+        keep(saved.tokens(), saved.client(), typed);
     }
 
     /** With another name and other addresses it is another server, whatever the form was filled from. */
     private Profile put(Profile form) {
-Profile profile = profiles.get().updated(form, shown.filled());
+        Profile profile = profiles.get().updated(form, shown.filled());
         String earlier = profiles.get()
                 .at(shown.edited())
                 .filter(before -> before.name().equalsIgnoreCase(profile.name()))
@@ -170,17 +170,17 @@ Profile profile = profiles.get().updated(form, shown.filled());
                 .orElse("");
         change(now -> now.replacing(earlier, profile));
         shown.saved(form);
-return profile;
+        return profile;
     }
 
     private void change(UnaryOperator<Profiles> change) {
         settings.change(now -> now.with(change.apply(now.profiles())));
         refresh();
-}
+    }
 
-/** Shows the servers that the settings have by now. */
-public void refresh() {
-profiles.set(settings.now().profiles());
+    /** Shows the servers that the settings have by now. */
+    public void refresh() {
+        profiles.set(settings.now().profiles());
     }
 
     /**
@@ -200,7 +200,7 @@ profiles.set(settings.now().profiles());
     public void connect(Profile profile, Tokens typed) {
         boolean asks = profile.tokens() == TokenPlace.NONE && !typed.isNone();
         Profile form = asks ? profile.with(TokenPlace.ASKED) : profile;
-Profile saved = put(form.usedAt(clock.instant()));
+        Profile saved = put(form.usedAt(clock.instant()));
         saved.target().ifPresent(target -> begin(new Attempt(saved, target, typed)));
     }
 

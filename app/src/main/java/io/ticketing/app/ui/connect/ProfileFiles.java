@@ -1,11 +1,10 @@
 package io.ticketing.app.ui.connect;
 
-import io.ticketing.file.TextFile;
-import io.ticketing.file.UnreadableText;
 import io.ticketing.app.settings.Profile;
 import io.ticketing.app.settings.ProfileExchange;
+import io.ticketing.file.TextFile;
+import io.ticketing.file.UnreadableText;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,7 +31,7 @@ final class ProfileFiles {
         record Imported(List<Profile> profiles) implements Done {}
 
         /** Nothing of it can be taken in; the sentence says why, in English. */
-record NoProfiles(Path file, String sentence) implements Done {}
+        record NoProfiles(Path file, String sentence) implements Done {}
 
         /** The disk said no. */
         record Failed(String cause) implements Done {}
@@ -51,10 +50,10 @@ record NoProfiles(Path file, String sentence) implements Done {}
                 return switch (ProfileExchange.read(TextFile.bytes(from, ProfileExchange.MAX_BYTES))) {
                     case ProfileExchange.Read.Found(List<Profile> profiles) -> new Done.Imported(profiles);
                     case ProfileExchange.Read.Unreadable(String sentence) -> new Done.NoProfiles(from, sentence);
-};
-} catch (UnreadableText unreadable) {
-return new Done.NoProfiles(from, unreadable.sentence("The file"));
-}
+                };
+            } catch (UnreadableText unreadable) {
+                return new Done.NoProfiles(from, unreadable.sentence("The file"));
+            }
         });
     }
 

@@ -51,7 +51,8 @@ final class ProfileFilesPane extends VBox {
         note.setText(
                 switch (done) {
                     case ProfileFiles.Done.Exported exported -> texts.text("saved.exported", exported.to());
-                    case ProfileFiles.Done.NoProfiles none -> texts.text("saved.unreadable", none.file(), Sentences.said(none.sentence()));
+                    case ProfileFiles.Done.NoProfiles none ->
+                        texts.text("saved.unreadable", none.file(), Sentences.said(none.sentence()));
                     case ProfileFiles.Done.Failed failed -> texts.text("saved.failed", failed.cause());
                     case ProfileFiles.Done.Imported imported -> {
                         model.take(imported.profiles());

@@ -21,12 +21,13 @@ final class ShownServer {
 
     private @Nullable Profile filled;
 
-/** What the form said when it was last filled or saved; null for a new one. */
-@Nullable Profile filled() {
-return filled;
-}
+    /** What the form said when it was last filled or saved; null for a new one. */
+    @Nullable
+    Profile filled() {
+        return filled;
+    }
 
-/** What stands in the fields for tokens. */
+    /** What stands in the fields for tokens. */
     TypedTokens tokens() {
         return tokens;
     }
@@ -40,7 +41,7 @@ return filled;
     void select(@Nullable Profile profile) {
         edited = profile == null ? "" : profile.client();
         lookedUp = edited;
-filled = profile;
+        filled = profile;
         recognized = null;
         tokens.clear();
     }
@@ -48,7 +49,7 @@ filled = profile;
     /** This is what was saved. */
     void saved(Profile profile) {
         edited = profile.client();
-filled = profile;
+        filled = profile;
     }
 
     /**
@@ -87,14 +88,14 @@ filled = profile;
     private Optional<Profile> fillWith(Profile known) {
         select(null);
         lookedUp = known.client();
-filled = known;
+        filled = known;
         recognized = FormContent.of(known);
         return Optional.of(known);
     }
 
     private Optional<Profile> clear(Profile form) {
         Profile known = recognized;
-if (known == null) {
+        if (known == null) {
             return Optional.empty();
         }
         select(null);

@@ -1,6 +1,5 @@
 package io.ticketing.app.ui.recordings;
 
-import java.time.ZoneId;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.recording.RecordingStatus;
 import io.ticketing.app.ui.kit.Formats;
@@ -9,6 +8,7 @@ import io.ticketing.app.ui.kit.ListWords;
 import io.ticketing.app.ui.kit.Texts;
 import io.ticketing.file.UserFolders;
 import java.time.LocalDateTime;
+import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
@@ -110,7 +110,9 @@ public final class RecordingsView extends VBox {
     }
 
     private void suggest() {
-        newFile.set(UserFolders.ofThisProcess().forSaving().resolve(NAME.format(LocalDateTime.now(ZoneId.systemDefault()))));
+        newFile.set(UserFolders.ofThisProcess()
+                .forSaving()
+                .resolve(NAME.format(LocalDateTime.now(ZoneId.systemDefault()))));
     }
 
     private void recordOrStop() {

@@ -312,22 +312,25 @@ class ConnectViewModelTest {
                 .isEqualTo(NOW);
     }
 
-@Test
-void aFormThatWasFilledBeforeAnotherConsoleSetAMarkDoesNotTakeItAway() {
-Profile form = profile(TokenPlace.NONE);
-Profile marked = Profile.of(target("prod", 1), "", new Marks(Marks.Colour.RED, true, true), TokenPlace.NONE);
-model.save(form, Tokens.NONE);
-settings.change(now -> now.with(now.profiles().with(marked)));
-model.refresh();
+    @Test
+    void aFormThatWasFilledBeforeAnotherConsoleSetAMarkDoesNotTakeItAway() {
+        Profile form = profile(TokenPlace.NONE);
+        Profile marked = Profile.of(target("prod", 1), "", new Marks(Marks.Colour.RED, true, true), TokenPlace.NONE);
+        model.save(form, Tokens.NONE);
+        settings.change(now -> now.with(now.profiles().with(marked)));
+        model.refresh();
 
-model.connectToShown(form);
+        model.connectToShown(form);
 
-assertThat(settings.now().profiles().all()).containsExactly(marked.usedAt(NOW));
-assertThat(((Intent.Connect) intents.getLast()).target().care()).isEqualTo(marked.marks().care());
+        assertThat(settings.now().profiles().all()).containsExactly(marked.usedAt(NOW));
+        assertThat(((Intent.Connect) intents.getLast()).target().care())
+                .isEqualTo(marked.marks().care());
 
-model.edit(marked);
-model.save(form, Tokens.NONE);
+        model.edit(marked);
+        model.save(form, Tokens.NONE);
 
-assertThat(settings.now().profiles().all()).as("taken away by somebody who saw it").containsExactly(form.usedAt(NOW));
-}
+        assertThat(settings.now().profiles().all())
+                .as("taken away by somebody who saw it")
+                .containsExactly(form.usedAt(NOW));
+    }
 }
