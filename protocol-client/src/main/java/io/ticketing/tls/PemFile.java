@@ -31,8 +31,8 @@ public final class PemFile {
     private static final int LARGEST_BYTES = 8 << 20;
 
     private static final Pattern BEGIN = Pattern.compile("-----BEGIN ([A-Z0-9 ]{1,40})-----");
-    private static final Set<String> CERTIFICATES =
-            Set.of("CERTIFICATE", "X509 CERTIFICATE", "TRUSTED CERTIFICATE", "PKCS7");
+    private static final String TRUSTED = "TRUSTED CERTIFICATE";
+    private static final Set<String> CERTIFICATES = Set.of("CERTIFICATE", "X509 CERTIFICATE", TRUSTED, "PKCS7");
     private static final String KEY = "PRIVATE KEY";
 
     private final String name;
@@ -95,7 +95,8 @@ public final class PemFile {
         Set<X509Certificate> found = new LinkedHashSet<>(blocks.isEmpty() ? parse(bytes) : List.of());
         for (Block block : blocks) {
             if (CERTIFICATES.contains(block.label())) {
-                List<X509Certificate> parsed = parse(decode(block));
+                List<X509Certificate> parsed =
+                        block.label().equals(TRUSTED) ? parseFirst(decode(block)) : parse(decode(block));
                 if (parsed.isEmpty()) {
                     throw damaged(block);
                 }
@@ -119,6 +120,16 @@ public final class PemFile {
             return CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(der)).stream()
                     .map(X509Certificate.class::cast)
                     .toList();
+        } catch (CertificateException none) {
+            return List.of();
+        }
+    }
+
+    /** The same where OpenSSL's notes on trust follow the certificate. */
+    private static List<X509Certificate> parseFirst(byte[] der) {
+        try {
+            return List.of((X509Certificate)
+                    CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(der)));
         } catch (CertificateException none) {
             return List.of();
         }

@@ -29,7 +29,7 @@ final class TlsInteropTest {
     @TempDir
     private Path directory;
 
-    private enum Client {
+    enum Client {
         PYTHON_0_3,
         RUST_0_3,
         RUST_0_4;
@@ -70,7 +70,7 @@ final class TlsInteropTest {
                 plan.fingerprint().toString());
         try (LocalCluster cluster = new LocalCluster(plan, new NodeEvents() {})) {
             cluster.start();
-            cluster.awaitWhole(ObserverToken.NONE, Duration.ofSeconds(120));
+            cluster.awaitWhole(ObserverToken.NONE, Duration.ofMinutes(2));
             for (Client client : Client.values()) {
                 assertLocked(client.lockOnce(plan.addressList(client.wire()), environment));
             }

@@ -8,10 +8,13 @@ import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
 import io.ticketing.server.config.TlsFiles;
 import io.ticketing.server.tls.Pki;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
@@ -95,6 +98,16 @@ class CertificatePairTest {
         TlsFiles files = pki.write("binary", own);
         Files.write(files.certificate(), own.getCertificate().getEncoded());
         assertThat(CertificatePair.read(files).chain()).containsExactly(own.getCertificate());
+    }
+
+    @Test
+    void notesOnTrustBehindACertificateAreSkipped() throws Exception {
+        ByteArrayOutputStream der = new ByteArrayOutputStream();
+        der.write(own.getCertificate().getEncoded());
+        der.write(HexFormat.of().parseHex("300c300a06082b06010505070301"));
+        String block = "-----BEGIN TRUSTED CERTIFICATE-----"
+                + Base64.getEncoder().encodeToString(der.toByteArray()) + "-----END TRUSTED CERTIFICATE-----";
+        assertIsWhole(read(block + text("irk"), UTF_8));
     }
 
     @Test

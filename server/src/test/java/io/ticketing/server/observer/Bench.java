@@ -136,12 +136,12 @@ final class Bench implements AutoCloseable {
         return clients.get(number - 1);
     }
 
-    void acquire(int client, long owner, long waitSeconds, long leaseSeconds, String... keys) {
+    void acquire(int client, long owner, double waitSeconds, long leaseSeconds, String... keys) {
         apply(new Command.Acquire(
                 new Requester(client(client).number(), ++requests),
                 keySet(keys),
                 owner,
-                waitSeconds * SECOND,
+                Math.round(waitSeconds * SECOND),
                 leaseSeconds * SECOND));
     }
 

@@ -54,6 +54,17 @@ class EventStreamTest {
     }
 
     @Test
+    void aWaitThatWire04ShortenedIsToldAsItWasAskedFor() {
+        bench.hold(7, 30, "a");
+        subscribe(0);
+        bench.acquire(2, 8, 0.75, 10, "a");
+
+        read();
+
+        assertThat(observer.events).extracting(Event::getWaitSeconds).containsExactly(1, 1);
+    }
+
+    @Test
     void theFirstBatchTellsFromWhereNothingIsMissedThoughNothingHappenedYet() {
         bench.hold(7, 30, "a");
         subscribe(0);
