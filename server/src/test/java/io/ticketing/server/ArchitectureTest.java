@@ -12,6 +12,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import io.ticketing.server.cluster.TokenFloor;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.loop.Clocks;
+import io.ticketing.server.raft.NewHistory;
 
 /** The rules of docs/architecture.md for the server. */
 @AnalyzeClasses(packages = "io.ticketing.server", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -44,7 +45,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule NOBODY_READS_THE_TIME_OF_DAY = noClasses()
             .that()
-            .doNotBelongToAnyOf(Clocks.class, TokenFloor.class)
+            .doNotBelongToAnyOf(Clocks.class)
             .and()
             .resideOutsideOfPackages(
                     "..server.observer..", "..server.metrics..", "..server.check..", "..server.expiry..")
@@ -52,6 +53,13 @@ class ArchitectureTest {
             .accessTargetWhere(TimeOfDay.IS_READ)
             .orShould()
             .callMethod(Clocks.class, "wall");
+
+    @ArchTest
+    static final ArchRule ONLY_FIRST_TOKENS_AND_FIRST_TERMS_FOLLOW_THE_TIME_OF_DAY = noClasses()
+            .that()
+            .doNotBelongToAnyOf(TokenFloor.class, NewHistory.class)
+            .should()
+            .callMethod(Clocks.class, "since2026");
 
     /** As a label of what it sends; see {@code docs/adr/0004-times-on-the-observer-port.md}. */
     @ArchTest

@@ -1,7 +1,6 @@
 package io.ticketing.server.cluster;
 
 import io.ticketing.server.loop.Clocks;
-import java.time.Instant;
 
 /**
  * What a new leader's fencing tokens lie above, besides all that its log knows of. A log that was restored from a backup, or lost,
@@ -21,9 +20,9 @@ public interface TokenFloor {
      * nothing else.
      */
     static TokenFloor byTimeOfDay(Clocks clocks) {
-        Instant origin = Instant.parse("2026-01-01T00:00:00Z");
+
         return highestInLog -> {
-            long micros = 1_000 * Math.max(0, clocks.wall().millis() - origin.toEpochMilli());
+            long micros = 1_000 * clocks.since2026().toMillis();
             return Long.compareUnsigned(micros, highestInLog) > 0 ? micros : highestInLog;
         };
     }

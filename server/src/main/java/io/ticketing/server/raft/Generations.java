@@ -1,11 +1,13 @@
 package io.ticketing.server.raft;
 
+import java.time.Duration;
+
 /**
- * Tells a cluster's histories apart. Each one that an operator begins starts at the next billion of terms; so every message says
+ * Tells a cluster's histories apart. Each one that an operator begins has a range of terms of its own; so every message says
  * by its term which history it belongs to, also one of a release that knows nothing of this.
  */
 final class Generations {
-    private static final long TERMS = 1_000_000_000L;
+    private static final long TERMS = 100_000_000L;
 
     private Generations() {}
 
@@ -13,7 +15,8 @@ final class Generations {
         return term / TERMS;
     }
 
-    static long firstTermAfter(long term) {
-        return (of(term) + 1) * TERMS;
+    /** By the minute too: the data at hand may be empty or old, and not know of the last history. */
+    static long firstTermAfter(long term, Duration since2026) {
+        return Math.max(of(term) + 1, since2026.toMinutes()) * TERMS;
     }
 }

@@ -38,10 +38,17 @@ final class LockStateMachine extends BaseStateMachine {
     private final RaftEvents events;
     private final Leadership leadership;
     private final LongSupplier nanoTime;
+    private final MemberAddresses addresses;
     private final Snapshots snapshots;
     private final SnapshotSchedule schedule = new SnapshotSchedule();
 
-    LockStateMachine(Replica replica, RaftEvents events, Leadership leadership, LongSupplier nanoTime) {
+    LockStateMachine(
+            Replica replica,
+            RaftEvents events,
+            Leadership leadership,
+            MemberAddresses addresses,
+            LongSupplier nanoTime) {
+        this.addresses = addresses;
         this.replica = replica;
         this.events = events;
         this.leadership = leadership;
@@ -120,6 +127,7 @@ final class LockStateMachine extends BaseStateMachine {
     @Override
     public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto configuration) {
         super.notifyConfigurationChanged(term, index, configuration);
+        addresses.add(configuration.getPeersList());
         snapshots.membersAre(LogEntryProto.newBuilder()
                 .setTerm(term)
                 .setIndex(index)

@@ -60,7 +60,8 @@ final class MemberChecks {
             return Optional.of("The node at " + address + " has slot " + node.slot() + ", not " + slot
                     + ". A node's slot is the place of its --self in its --peers, counted from 0.");
         }
-        return node.hasHistory() && node.report().votes()
+        boolean wasMember = node.report().votes() && node.members().containsKey(slot);
+        return node.hasHistory() && (wasMember || Generations.of(node.term()) != Generations.of(cluster.highestTerm()))
                 ? Optional.of("The node at " + address
                         + " has data of its own. Stop it, empty its data directory, and start it with --join.")
                 : Optional.empty();

@@ -2,6 +2,7 @@ package io.ticketing.server.raft;
 
 import io.ticketing.server.config.ClusterConfig;
 import io.ticketing.server.lock.Held;
+import io.ticketing.server.loop.Clocks;
 import io.ticketing.server.replica.GrantTimes;
 import io.ticketing.server.replica.Replica;
 import io.ticketing.server.replica.SnapshotCodec;
@@ -146,7 +147,7 @@ public final class NewHistory implements AutoCloseable {
     }
 
     private void fill(NodeFiles files, Replica.Copy state) throws IOException {
-        long firstTerm = Generations.firstTermAfter(term);
+        long firstTerm = Generations.firstTermAfter(term, Clocks.system().since2026());
         long index = state.standing().appliedIndex();
         Path snapshot = Files.createDirectory(files.snapshots())
                 .resolve(SimpleStateMachineStorage.getSnapshotFileName(firstTerm, index));

@@ -33,6 +33,10 @@ record NodeFiles(Path directory) {
         return directory.resolve("removed.txt");
     }
 
+    Path memberAddresses() {
+        return directory.resolve("member-addresses");
+    }
+
     Path termCeiling() {
         return directory.resolve("term-ceiling");
     }

@@ -11,12 +11,19 @@ import java.util.concurrent.TimeUnit;
  * How a node does. Immutable.
  *
  * @param members as it knows them
- * @param voters those of them that answered it last and vote, itself included
+ * @param unconfigured the slots of members that its own settings lack
+ * @param voters the members that answered it last and vote, itself included
  * @param whyNoVote empty if it votes
  * @param behindNanos since it last had all that was committed; {@link Long#MAX_VALUE} if it never had
  */
 public record NodeHealth(
-        RaftStatus status, int members, int voters, Optional<String> whyNoVote, long behindNanos, DiskState disk) {
+        RaftStatus status,
+        int members,
+        List<Integer> unconfigured,
+        int voters,
+        Optional<String> whyNoVote,
+        long behindNanos,
+        DiskState disk) {
     private static final long BEHIND_ENTRIES = 10_000;
     private static final long UNUSABLE_FLUSH_MILLIS = 1_000;
 
@@ -43,6 +50,13 @@ public record NodeHealth(
                     false,
                     voters + " of " + members + " members answer and vote; " + Peers.majorityOf(members)
                             + " are needed. See \"ticketing members list\"."));
+        }
+        if (!unconfigured.isEmpty()) {
+            found.add(new Finding(
+                    "this node's peers",
+                    false,
+                    "The members at slots " + unconfigured
+                            + " are not among this node's --peers; start it again with all five."));
         }
         if (members < 3) {
             found.add(new Finding(

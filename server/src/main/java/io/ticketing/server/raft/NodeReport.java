@@ -8,7 +8,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
  * What a node tells of itself beyond what Ratis does. Later releases may add to the end of its bytes.
  *
  * @param votes see {@link Admission}
- * @param flushNanos how long its disk takes
+ * @param flushNanos how long its disk takes; {@link Long#MAX_VALUE} of a release that does not tell
  */
 record NodeReport(long term, boolean votes, long flushNanos, GrantTimes grantTimes) {
     ByteString toBytes(long nowNanos) {

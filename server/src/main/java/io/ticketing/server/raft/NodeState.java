@@ -44,7 +44,7 @@ record NodeState(
                         .map(follower -> slotOf(follower.getId()))
                         .collect(Collectors.toUnmodifiableSet()),
                 info.report().isEmpty()
-                        ? new NodeReport(last.getTerm(), true, 0, GrantTimes.NONE)
+                        ? new NodeReport(last.getTerm(), true, Long.MAX_VALUE, GrantTimes.NONE)
                         : NodeReport.of(info.report(), nowNanos));
     }
 

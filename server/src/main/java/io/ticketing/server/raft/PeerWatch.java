@@ -90,10 +90,11 @@ final class PeerWatch {
     private void lookAsMember(StatusReader own) {
         long term = own.term();
         Map<Integer, RaftPeer> members = own.members();
-        boolean hasHistory = own.hasHistory();
+        // One whose adding was interrupted has a log and is no member; it waits for the next attempt.
+        boolean takesItselfForMember = own.hasHistory() && members.containsKey(cluster.slot());
         latest = surveyor.ask(members.keySet().stream().filter(this::isOther).toList());
         learnGrantTimes(term);
-        if (hasHistory) {
+        if (takesItselfForMember) {
             Removal.of(cluster.slot(), term, latest)
                     .or(() -> replaced(term, members))
                     .ifPresent(end::removed);

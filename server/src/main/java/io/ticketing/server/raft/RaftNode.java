@@ -61,6 +61,10 @@ public final class RaftNode implements DecisionLog, AutoCloseable {
 
     @Override
     public void propose(LogEntry entry, Consumer<Failure> failed) {
+        if (!votes()) {
+            failed.accept(Failure.REFUSED);
+            return;
+        }
         try {
             var _ = submitter.submitClientRequestAsync(writeOf(entry)).whenComplete((reply, broken) -> {
                 if (broken != null || !reply.isSuccess()) {

@@ -62,6 +62,8 @@ public final class RaftStart {
         RaftGroup group = Peers.groupOf(cluster);
         Participation participation = new Participation(files, disk, replica, nanoTime);
         SocketSettings.OfNode sockets = socketsOf(cluster, participation, new Refusals(nanoTime));
+        MemberAddresses addresses = new MemberAddresses(files.memberAddresses());
+        sockets.peers().neverFallBackTo(addresses::has);
         NodeEnd end = new NodeEnd(files, events);
         Surveyor surveyor = new Surveyor(sockets.peers(), group.getGroupId(), nanoTime);
         boolean mayFound = !cluster.joins() && !stored.hasHistory();
@@ -70,7 +72,7 @@ public final class RaftStart {
         RaftServer server = RaftServer.newBuilder()
                 .setServerId(Peers.idOf(cluster.slot()))
                 .setGroup(cluster.joins() ? Peers.withoutPeers(group) : group)
-                .setStateMachine(new LockStateMachine(replica, events, leadership, nanoTime))
+                .setStateMachine(new LockStateMachine(replica, events, leadership, addresses, nanoTime))
                 .setProperties(RaftSettings.of(cluster))
                 .setParameters(sockets.parameters())
                 .setThreadGroup(end.threads())

@@ -64,6 +64,12 @@ final class StatusReader {
         return Peers.bySlot(division.getRaftConf().getAllPeers());
     }
 
+    /** Whether the newest list of members lacks this node, also while the one before still counts. */
+    boolean isLeftOut() {
+        return division.getRaftConf().getCurrentPeers().stream()
+                .noneMatch(peer -> peer.getId().equals(division.getId()));
+    }
+
     boolean hasHistory() {
         return division.getRaftLog().getNextIndex() > 0;
     }

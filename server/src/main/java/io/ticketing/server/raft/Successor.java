@@ -28,7 +28,7 @@ final class Successor {
                 slot -> disk.isSlow()
                         && others.node(slot)
                                 .map(NodeState::report)
-                                .filter(report -> report.votes() && report.flushNanos() * FASTER_BY < disk.flushNanos())
+                                .filter(report -> report.votes() && report.flushNanos() < disk.flushNanos() / FASTER_BY)
                                 .isPresent());
     }
 

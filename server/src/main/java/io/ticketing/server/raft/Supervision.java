@@ -30,6 +30,7 @@ final class Supervision implements AutoCloseable {
     private static final int THREADS = 3;
 
     private final int slot;
+    private final int configuredNodes;
     private final long electionMillis;
     private final StatusReader status;
     private final NodeParts parts;
@@ -43,6 +44,7 @@ final class Supervision implements AutoCloseable {
 
     Supervision(ClusterConfig cluster, StatusReader status, NodeParts parts, IntConsumer handOverTo) {
         this.slot = cluster.slot();
+        this.configuredNodes = cluster.nodes().size();
         this.electionMillis = cluster.timing().electionTimeoutMaxMillis();
         this.status = status;
         this.parts = parts;
@@ -79,14 +81,19 @@ final class Supervision implements AutoCloseable {
         parts.leadership().ready(leads);
         parts.leadership().leaderIs(status.leaderSlot());
         Participation own = parts.participation();
-        if (leads) {
+        if (leads && !own.votes()) {
+            // Ratis asks nobody where the part of the log that has come so far has this node for the only member.
+            parts.end()
+                    .removed(
+                            "This node lost its leader while it caught up. Empty its data directory and start it again.");
+        } else if (leads) {
             own.caughtUp();
         }
         if (status.isAlive()) {
             boolean needsLeader = status.takesPartInElections() && status.leaderSlot() != slot;
             watchdog.look(needsLeader, own.messages(), status.term() <= status.storedTerm())
                     .ifPresent(parts.end()::failed);
-        } else if (own.wasToldToLeave() || (own.votes() && !status.members().containsKey(slot))) {
+        } else if (own.wasToldToLeave() || (own.votes() && status.isLeftOut())) {
             parts.end().removed(Removal.TAKEN_OUT);
         } else {
             parts.end().failed("The replicated log of this node has stopped." + NodeEnd.AFTER_FAILURE);
@@ -139,6 +146,7 @@ final class Supervision implements AutoCloseable {
         return new NodeHealth(
                 status.read(),
                 members.size(),
+                members.stream().filter(member -> member >= configuredNodes).toList(),
                 self + (int) parts.peers().latest().votersAmong(members),
                 parts.peers().whyNoVote(),
                 parts.participation().behindNanos(),

@@ -19,7 +19,7 @@ record Survey(List<NodeState> nodes) {
     /** The node that leads, unless another knows of a later term. */
     Optional<NodeState> leader() {
         return nodes.stream()
-                .filter(node -> node.role() == Role.LEADER && node.term() == highestTerm())
+                .filter(node -> node.role() == Role.LEADER && node.report().votes() && node.term() == highestTerm())
                 .findFirst();
     }
 

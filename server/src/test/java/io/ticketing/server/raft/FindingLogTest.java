@@ -17,6 +17,7 @@ class FindingLogTest {
         List<Finding> findings = new NodeHealth(
                         status,
                         3,
+                        List.of(),
                         3,
                         Optional.empty(),
                         0,

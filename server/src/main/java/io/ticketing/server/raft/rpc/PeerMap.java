@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerReplyProto;
 import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerRequestProto;
 import org.apache.ratis.protocol.ClientId;
@@ -27,6 +28,7 @@ public final class PeerMap implements Closeable {
     private final Map<RaftPeerId, HostPort> logged = new HashMap<>();
     private final Map<RaftPeerId, HostPort> current = new HashMap<>();
     private final Map<HostPort, Peer> connections = new HashMap<>();
+    private BiPredicate<RaftPeerId, HostPort> wasLogged = (_, _) -> false;
     private boolean closed;
 
     /**
@@ -53,10 +55,16 @@ public final class PeerMap implements Closeable {
             }
             HostPort address = addressOf(peer);
             HostPort before = logged.put(peer.getId(), address);
-            if (before == null ? !current.containsKey(peer.getId()) : !before.equals(address)) {
+            HostPort inUse = current.get(peer.getId());
+            if (inUse == null || (before == null ? wasLogged.test(peer.getId(), inUse) : !before.equals(address))) {
                 current.put(peer.getId(), address);
             }
         }
+    }
+
+    /** A configured address that the log once had, and has no more, is that of a node that was replaced. */
+    public synchronized void neverFallBackTo(BiPredicate<RaftPeerId, HostPort> onceLogged) {
+        wasLogged = onceLogged;
     }
 
     /** Where the next request to this node goes. */
@@ -98,7 +106,7 @@ public final class PeerMap implements Closeable {
     /** This node was not found at this address. */
     public synchronized void tryOtherThan(RaftPeerId id, HostPort failed) {
         HostPort other = failed.equals(logged.get(id)) ? configured.get(id) : logged.get(id);
-        if (other != null) {
+        if (other != null && (other.equals(logged.get(id)) || !wasLogged.test(id, other))) {
             current.replace(id, failed, other);
         }
     }

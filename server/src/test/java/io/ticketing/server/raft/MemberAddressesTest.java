@@ -1,0 +1,45 @@
+package io.ticketing.server.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.protocol.HostPort;
+import io.ticketing.server.raft.rpc.PeerMap;
+import io.ticketing.server.raft.rpc.PeerSecurity;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class MemberAddressesTest {
+    private static final HostPort CONFIGURED = new HostPort("127.0.0.1", 1);
+    private static final HostPort LOGGED = new HostPort("127.0.0.1", 2);
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void aMachineThatWasReplacedIsNotAskedInItsSuccessorsPlaceAfterARestart() throws IOException {
+        assertThat(afterAFailure(List.of(CONFIGURED, LOGGED))).contains(LOGGED);
+    }
+
+    @Test
+    void aPortThatOnlyTheSettingsHaveIsTried() throws IOException {
+        assertThat(afterAFailure(List.of(LOGGED))).contains(CONFIGURED);
+    }
+
+    private Optional<HostPort> afterAFailure(List<HostPort> inTheLog) throws IOException {
+        Path file = directory.resolve("addresses");
+        new MemberAddresses(file)
+                .add(inTheLog.stream()
+                        .map(address -> Peers.peer(2, address).getRaftPeerProto())
+                        .toList());
+        try (PeerMap peers = new PeerMap(List.of(Peers.peer(2, CONFIGURED)), false, new PeerSecurity.None())) {
+            peers.neverFallBackTo(new MemberAddresses(file)::has);
+            peers.add(List.of(Peers.peer(2, LOGGED)));
+            peers.tryOtherThan(Peers.idOf(2), LOGGED);
+            return peers.addressOf(Peers.idOf(2));
+        }
+    }
+}
