@@ -1,10 +1,17 @@
 package io.ticketing.protocol;
 
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 /**
  * Keys as people may safely see them: control, right-to-left, zero-width and unassigned characters and backslashes
  * become visible escapes, so that a key can neither break a table or terminal nor pass for another key.
  */
 public final class KeyText {
+    private static final Pattern ESCAPE = Pattern.compile("\\\\(?:[\\\\t]|u\\{(10\\p{XDigit}{4}|\\p{XDigit}{1,5})})");
+
     private KeyText() {}
 
     /** The key with everything invisible escaped, a tab as backslash t, others by their code point; never empty. */
@@ -20,6 +27,32 @@ public final class KeyText {
         StringBuilder shown = new StringBuilder(text.length() + 16);
         text.codePoints().forEach(codePoint -> append(shown, codePoint));
         return shown.toString();
+    }
+
+    /** The text that is printed so; empty if a backslash in it begins no escape. */
+    public static Optional<String> unescaped(String printed) {
+        Matcher escapes = ESCAPE.matcher(printed);
+        return escapes.replaceAll("").contains("\\")
+                ? Optional.empty()
+                : Optional.of(escapes.replaceAll(escape -> Matcher.quoteReplacement(meaning(escape))));
+    }
+
+    private static String meaning(MatchResult escape) {
+        if (escape.group(1) != null) {
+            return Character.toString(Integer.parseInt(escape.group(1), 16));
+        }
+        return escape.group().endsWith("t") ? "\t" : "\\";
+    }
+
+    /** What a field for a key means: {@link #unescaped}, or the text itself where no key is printed so. */
+    public static String ofField(String typed) {
+        return unescaped(typed).orElse(typed);
+    }
+
+    /** What names this key in a field: itself, or escaped where a field would drop a character or read an escape. */
+    public static String forField(Key key) {
+        String text = key.text();
+        return text.chars().noneMatch(Character::isISOControl) && ofField(text).equals(text) ? text : escaped(text);
     }
 
     private static boolean isPlain(int codePoint) {

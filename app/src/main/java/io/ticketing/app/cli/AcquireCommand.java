@@ -60,7 +60,9 @@ final class AcquireCommand extends Command {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
-    @Parameters(index = "0", paramLabel = "KEY", converter = KeyArgument.class, description = "1..128 bytes, no space.")
+    @Mixin
+    private KeyArgument keyArgument = new KeyArgument();
+
     private Key key = Key.of("-");
 
     @Parameters(
@@ -71,6 +73,7 @@ final class AcquireCommand extends Command {
 
     @Override
     ExitCode run() throws InterruptedException {
+        key = keyArgument.read();
         long asked = owner == null ? new OwnerSource(new SecureRandom()).next() : owner;
         Audit audit = new Audit(server, errors());
         CompletableFuture<Boolean> toldToEnd = new CompletableFuture<>();

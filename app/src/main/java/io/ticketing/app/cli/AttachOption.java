@@ -13,10 +13,15 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** A cluster that is running already, to be mixed in. */
 final class AttachOption {
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec command = CommandSpec.create();
+
     @Option(
             names = "--attach",
             paramLabel = "HOST:PORT,...",
@@ -42,7 +47,7 @@ final class AttachOption {
 
     /** The cluster, reached and marked as the console has saved it. */
     Target target() {
-        List<Endpoint> nodes = clients.stream().map(Endpoint::at).toList();
+        List<Endpoint> nodes = ClientAddressList.byConvention(clients, command.commandLine());
         return KnownAccess.to(new Target("", nodes, Tokens.NONE, tls.tls()), clients);
     }
 

@@ -1,8 +1,10 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.state.Endpoint;
 import io.ticketing.protocol.AddressText;
 import io.ticketing.protocol.HostPort;
 import java.util.List;
+import picocli.CommandLine;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
@@ -14,6 +16,18 @@ final class ClientAddressList implements ITypeConverter<List<HostPort>> {
             return AddressText.clients(text);
         } catch (IllegalArgumentException bad) {
             throw new TypeConversionException(bad.getMessage());
+        }
+    }
+
+    /** With the observer ports where convention puts them; a port that is too high for it is a wrong argument. */
+    static List<Endpoint> byConvention(List<HostPort> clients, CommandLine command) {
+        try {
+            return clients.stream().map(Endpoint::at).toList();
+        } catch (IllegalArgumentException _) {
+            throw new CommandLine.ParameterException(
+                    command,
+                    "The observer port is the client port + 100 unless it is named, which is over 65535 for " + clients
+                            + "; check the port.");
         }
     }
 }

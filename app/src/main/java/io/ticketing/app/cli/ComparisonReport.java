@@ -7,6 +7,7 @@ import io.ticketing.app.compare.Totals;
 import io.ticketing.app.compare.Whole;
 import io.ticketing.app.export.KeySheet;
 import io.ticketing.observer.ObservedKey;
+import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /** Two recordings side by side, in words and as JSON. */
 final class ComparisonReport {
@@ -38,9 +40,14 @@ final class ComparisonReport {
         times(out, "hold p50", first, second, Totals::holdP50Millis);
         times(out, "hold p99", first, second, Totals::holdP99Millis);
         out.line("");
+        int keyColumns = keyColumns(keys.stream().map(KeyFigures::key));
         out.line(String.format(
-                KEY_ROW, Columns.left("KEY", KEY_COLUMNS), "GRANTS", "T", "B", "EXPIRED", "WAIT P99", "HOLD P99"));
-        keys.forEach(key -> out.line(line(key)));
+                KEY_ROW, Columns.padded("KEY", keyColumns), "GRANTS", "T", "B", "EXPIRED", "WAIT P99", "HOLD P99"));
+        keys.forEach(key -> out.line(line(key, keyColumns)));
+    }
+
+    private static int keyColumns(Stream<Key> keys) {
+        return Columns.widest(keys.map(KeyText::escaped), KEY_COLUMNS, KeyTable.MOST_KEY_COLUMNS);
     }
 
     private static String name(Whole recording) {
@@ -71,12 +78,12 @@ final class ComparisonReport {
         return String.format(Locale.ROOT, "%d, %.2f/s", counted, counted / seconds);
     }
 
-    private static String line(KeyFigures key) {
+    private static String line(KeyFigures key, int keyColumns) {
         Totals first = key.first();
         Totals second = key.second();
         return String.format(
                 KEY_ROW,
-                Columns.left(KeyText.escaped(key.key()), KEY_COLUMNS),
+                Columns.padded(KeyText.escaped(key.key()), keyColumns),
                 change(count(first.grants()), count(second.grants())),
                 change(count(first.timeOuts()), count(second.timeOuts())),
                 change(count(first.busy()), count(second.busy())),
@@ -133,20 +140,22 @@ final class ComparisonReport {
 
     /** Only these keys of the moment. */
     static void print(Printer out, Moment then, List<KeyPair> keys) {
-        out.line(sides("KEY", "FIRST", "SECOND", "DIFFERS"));
+        int keyColumns = keyColumns(keys.stream().map(KeyPair::key));
+        out.line(sides(keyColumns, "KEY", "FIRST", "SECOND", "DIFFERS"));
         keys.forEach(key -> out.line(sides(
+                keyColumns,
                 KeyText.escaped(key.key()),
                 side(key.first(), then.firstNanos()),
                 side(key.second(), then.secondNanos()),
                 String.join(", ", differences(key)))));
     }
 
-    private static String sides(String key, String first, String second, String differs) {
+    private static String sides(int keyColumns, String key, String first, String second, String differs) {
         return String.join(
                 " ",
-                Columns.left(key, KEY_COLUMNS),
-                Columns.left(first, SIDE_COLUMNS),
-                Columns.left(second, SIDE_COLUMNS),
+                Columns.padded(key, keyColumns),
+                Columns.padded(first, SIDE_COLUMNS),
+                Columns.padded(second, SIDE_COLUMNS),
                 differs);
     }
 

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -24,6 +25,9 @@ final class FilterOption {
 
     @Option(names = "--prefix", paramLabel = "TEXT", defaultValue = "", description = "Keys that begin with this.")
     private String prefix = "";
+
+    @Mixin
+    private EscapedOption escaped = new EscapedOption();
 
     @Option(
             names = "--filter",
@@ -80,7 +84,7 @@ final class FilterOption {
             throw new ParameterException(spec.commandLine(), "--filter is no regular expression: " + problem());
         }
         return new ObserverSubscription(
-                prefix, contended, expired, filter.isEmpty() ? first : 0, sort.order, Set.of(), events, false, 1_000);
+                prefix(), contended, expired, filter.isEmpty() ? first : 0, sort.order, Set.of(), events, false, 1_000);
     }
 
     List<ObservedKey> apply(List<ObservedKey> keys) {
@@ -102,14 +106,20 @@ final class FilterOption {
             return problem().isEmpty() ? matching(pattern().asPredicate()) : _ -> false;
         }
         String wanted = filter.toLowerCase(Locale.ROOT);
-        return key -> KeyText.escaped(key).toLowerCase(Locale.ROOT).contains(wanted);
+        return key -> KeyText.escaped(key).toLowerCase(Locale.ROOT).contains(wanted)
+                || key.text().toLowerCase(Locale.ROOT).contains(wanted);
     }
 
     /** Which keys the prefix and the text let pass; a wrong text is told here. */
     Predicate<Key> checkedKeys() {
         var _ = subscription(false);
         Predicate<Key> passes = keyMatcher();
-        return key -> key.text().startsWith(prefix) && passes.test(key);
+        String beginning = prefix();
+        return key -> key.text().startsWith(beginning) && passes.test(key);
+    }
+
+    private String prefix() {
+        return escaped.read(prefix, spec.commandLine());
     }
 
     private boolean isPattern() {

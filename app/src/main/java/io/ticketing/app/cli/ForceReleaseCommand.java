@@ -12,6 +12,8 @@ import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObservedWaiter;
 import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeyText;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -20,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** {@code ticketing force-release}: a compare-and-release with the token that was seen. */
 @CommandLine.Command(
@@ -55,11 +56,14 @@ final class ForceReleaseCommand extends Command {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
-    @Parameters(index = "0", paramLabel = "KEY", converter = KeyArgument.class, description = "1..128 bytes, no space.")
+    @Mixin
+    private KeyArgument keyArgument = new KeyArgument();
+
     private Key key = Key.of("-");
 
     @Override
     ExitCode run() throws InterruptedException {
+        key = keyArgument.read();
         if (yes && seenToken == null) {
             return fail(
                     ExitCode.USAGE, "--yes needs --token: name the token that you saw, so that nobody else is hit.");
@@ -81,7 +85,8 @@ final class ForceReleaseCommand extends Command {
                     look.key(key, 1, now -> now.isEmpty() || now.get().waiters() == 0 || hasQueue(now.get()));
             ObservedHolder holder = seen.map(ObservedKey::holder).orElse(null);
             return holder == null
-                    ? outcomes(json).failed(ExitCode.NOT_CURRENT, key, "not current", "Nobody holds " + key + ".")
+                    ? keyArgument.explained(outcomes(json)
+                            .failed(ExitCode.NOT_CURRENT, key, "not current", "Nobody holds " + key + "."))
                     : release(client, look, seen.orElseThrow(), holder);
         }
     }
@@ -127,7 +132,9 @@ final class ForceReleaseCommand extends Command {
 
     /** In production by the key's own name, which no habit types. */
     private boolean isConfirmed(Look look, ObservedKey seen, ObservedHolder holder) throws InterruptedException {
-        String expected = server.isProduction(look.clientAddresses()) ? key.text() : "yes";
+        List<String> accepted = server.isProduction(look.clientAddresses())
+                ? List.of(KeyText.escaped(key), key.text())
+                : List.of("yes");
         errors().line(String.join(
                 " ",
                 "Release " + words(seen) + " held by " + holder.address() + " (owner "
@@ -135,14 +142,14 @@ final class ForceReleaseCommand extends Command {
                         + Long.toUnsignedString(holder.fencingToken()) + "?",
                 look.isCopy() ? "Who waits for it is not known." : nextWords(seen),
                 "The old holder may still be working.",
-                "Type " + expected + " to release:"));
+                "Type " + accepted.getFirst() + " to release:"));
         CompletableFuture<String> answer =
                 CompletableFuture.supplyAsync(StandardStreams::readLine, Thread::startVirtualThread);
         // The leader may change while somebody thinks.
         while (!answer.isDone()) {
             var _ = look.next(POLL_MILLIS);
         }
-        return expected.equals(answer.join());
+        return accepted.stream().anyMatch(expected -> expected.equals(answer.join()));
     }
 
     /** The key, or the whole set that goes with it. */

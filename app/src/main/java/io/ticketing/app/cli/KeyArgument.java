@@ -2,22 +2,63 @@ package io.ticketing.app.cli;
 
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyProblem;
-import picocli.CommandLine.ITypeConverter;
-import picocli.CommandLine.TypeConversionException;
+import io.ticketing.protocol.KeyText;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
-/** Reads a key, and says why something is none. */
-final class KeyArgument implements ITypeConverter<Key> {
+/** The key that a command is about, to be mixed in. */
+final class KeyArgument {
     private static final char REPLACEMENT = '\uFFFD';
 
-    @Override
-    public Key convert(String text) {
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec command = CommandSpec.create();
+
+    @Parameters(index = "0", paramLabel = "KEY", description = "1..128 bytes, no space.")
+    private String typed = "";
+
+    @Mixin
+    private EscapedOption escaped = new EscapedOption();
+
+    /** The key; what is none is a wrong argument. */
+    Key read() {
+        String text = escaped.read(typed, command.commandLine());
         if (text.indexOf(REPLACEMENT) >= 0 && !"UTF-8".equals(System.getProperty("sun.jnu.encoding"))) {
-            throw new TypeConversionException("The key did not arrive whole, since this shell's locale cannot carry it."
-                    + " Set LC_ALL=C.UTF-8 and try again.");
+            throw new ParameterException(
+                    command.commandLine(),
+                    "The key did not arrive whole, since this shell's locale cannot carry it."
+                            + " Set LC_ALL=C.UTF-8 and try again.");
         }
         Key.problemOf(text).map(KeyProblem::sentence).ifPresent(sentence -> {
-            throw new TypeConversionException(sentence);
+            throw new ParameterException(command.commandLine(), sentence);
         });
+        if (hasCodePoint()) {
+            suggestEscaped();
+        }
         return Key.of(text);
+    }
+
+    /** Hands the code on; where the key was not held, says first if it may have been copied from a table. */
+    ExitCode explained(ExitCode code) {
+        if (code == ExitCode.NOT_CURRENT && !hasCodePoint()) {
+            suggestEscaped();
+        }
+        return code;
+    }
+
+    /** Hardly anybody means this letter for letter, so it is worth a word before anything fails. */
+    private boolean hasCodePoint() {
+        return typed.contains("\\u{");
+    }
+
+    private void suggestEscaped() {
+        if (!escaped.isGiven() && !KeyText.ofField(typed).equals(typed)) {
+            command.commandLine()
+                    .getErr()
+                    .println(
+                            "ticketing: warning: the key's backslashes are taken as typed; for a key that is printed so, add --escaped.");
+        }
     }
 }

@@ -6,6 +6,7 @@ import io.ticketing.observer.ObservedKey;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
@@ -16,12 +17,42 @@ final class KeyTable {
     private static final int KEY_COLUMNS = 32;
     private static final int ADDRESS_COLUMNS = 21;
 
-    private KeyTable() {}
+    /** A longer key moves the rest of its own line, not of all lines. */
+    static final int MOST_KEY_COLUMNS = 80;
 
-    static String header() {
+    private final int keyColumns;
+    private final boolean cuts;
+
+    private KeyTable(int keyColumns, boolean cuts) {
+        this.keyColumns = keyColumns;
+        this.cuts = cuts;
+    }
+
+    /** Prints the table with nothing cut, so that a key can be searched for and copied. */
+    static void print(Printer out, List<ObservedKey> keys, long nowNanos) {
+        KeyTable table = new KeyTable(keyColumns(keys, MOST_KEY_COLUMNS), false);
+        out.line(table.header());
+        keys.forEach(key -> out.line(table.line(key, nowNanos)));
+    }
+
+    /** For a screen of so many columns: keys get the room that the other columns leave, and are cut there. */
+    static KeyTable fitting(List<ObservedKey> keys, int columns) {
+        int spare = columns - new KeyTable(KEY_COLUMNS, true).header().length();
+        return new KeyTable(keyColumns(keys, KEY_COLUMNS + spare), true);
+    }
+
+    private static int keyColumns(List<ObservedKey> keys, int most) {
+        return Columns.widest(keys.stream().map(key -> KeyText.escaped(key.key())), KEY_COLUMNS, most);
+    }
+
+    private String cell(String text, int columns) {
+        return cuts ? Columns.left(text, columns) : Columns.padded(text, columns);
+    }
+
+    String header() {
         return String.format(
                 FORMAT,
-                Columns.left("KEY", KEY_COLUMNS),
+                Columns.left("KEY", keyColumns),
                 "STATE",
                 "LEFT",
                 "WAITERS",
@@ -31,18 +62,18 @@ final class KeyTable {
                 "ROW");
     }
 
-    static String line(ObservedKey key, long nowNanos) {
+    String line(ObservedKey key, long nowNanos) {
         ObservedHolder holder = key.holder();
         return String.format(
                 Locale.ROOT,
                 FORMAT,
-                Columns.left(KeyText.escaped(key.key()), KEY_COLUMNS),
+                cell(KeyText.escaped(key.key()), keyColumns),
                 KeySheet.state(key, nowNanos),
                 holder == null ? "-" : seconds(Math.max(0, holder.leaseEndsNanos() - nowNanos)),
                 key.waiters(),
                 key.waiters() == 0 ? "-" : seconds(nowNanos - key.oldestWaiterSinceNanos()),
                 holder == null ? "-" : Long.toUnsignedString(holder.fencingToken()),
-                Columns.left(holder == null ? "-" : holder.address(), ADDRESS_COLUMNS),
+                cell(holder == null ? "-" : holder.address(), ADDRESS_COLUMNS),
                 key.lastRow());
     }
 

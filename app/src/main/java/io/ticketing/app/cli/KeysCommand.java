@@ -64,7 +64,6 @@ final class KeysCommand extends Command {
             words().document(keys.stream().map(key -> KeyTable.json(key, now)).toList());
             return;
         }
-        words().line(KeyTable.header());
-        keys.forEach(key -> words().line(KeyTable.line(key, now)));
+        KeyTable.print(words(), keys, now);
     }
 }

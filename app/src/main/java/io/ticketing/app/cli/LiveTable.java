@@ -112,10 +112,10 @@ final class LiveTable {
         List<ObservedKey> keys = filter.apply(look.keys());
         List<AttributedString> lines = new ArrayList<>();
         lines.add(styled(title(keys.size()), AttributedStyle.BOLD, width));
-        lines.add(styled(KeyTable.header(), AttributedStyle.DEFAULT.faint(), width));
-        keys.stream()
-                .limit(Math.max(0, height - 3))
-                .forEach(key -> lines.add(styled(KeyTable.line(key, now), styleOf(key, now), width)));
+        List<ObservedKey> shown = keys.stream().limit(Math.max(0, height - 3)).toList();
+        KeyTable table = KeyTable.fitting(shown, width - 1);
+        lines.add(styled(table.header(), AttributedStyle.DEFAULT.faint(), width));
+        shown.forEach(key -> lines.add(styled(table.line(key, now), styleOf(key, now), width)));
         while (lines.size() < height) {
             lines.add(AttributedString.EMPTY);
         }

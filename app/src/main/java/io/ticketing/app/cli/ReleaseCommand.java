@@ -24,8 +24,8 @@ final class ReleaseCommand extends Command {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
-    @Parameters(index = "0", paramLabel = "KEY", converter = KeyArgument.class, description = "1..128 bytes, no space.")
-    private Key key = Key.of("-");
+    @Mixin
+    private KeyArgument keyArgument = new KeyArgument();
 
     @Parameters(
             index = "1",
@@ -36,13 +36,14 @@ final class ReleaseCommand extends Command {
 
     @Override
     ExitCode run() {
+        Key key = keyArgument.read();
         Audit audit = new Audit(server, errors());
         try (NettyTicketingClient client = server.openClient()) {
             audit.releases(key, token);
             ReleaseOutcome outcome =
                     client.release(new ReleaseRequest(KeySet.of(key), token)).join();
             audit.ended(FateOf.release(outcome));
-            return outcomes(json).tell(key, outcome);
+            return keyArgument.explained(outcomes(json).tell(key, outcome));
         }
     }
 }

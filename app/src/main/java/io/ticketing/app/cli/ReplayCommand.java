@@ -227,7 +227,6 @@ final class ReplayCommand extends Command {
                     .toList());
             return;
         }
-        words().line(KeyTable.header());
-        keys.forEach(key -> words().line(KeyTable.line(key, atNanos)));
+        KeyTable.print(words(), keys, atNanos);
     }
 }

@@ -103,8 +103,9 @@ final class ServerOption {
     }
 
     private Target typed() {
-        List<Endpoint> endpoints =
-                observer == null ? servers.stream().map(this::byConvention).toList() : List.of(observedAt(observer));
+        List<Endpoint> endpoints = observer == null
+                ? ClientAddressList.byConvention(servers, command.commandLine())
+                : List.of(observedAt(observer));
         return new Target(servers.getFirst().toString(), endpoints, Tokens.NONE, tls.tls());
     }
 
@@ -118,14 +119,6 @@ final class ServerOption {
             return new Endpoint(client(), AddressText.observer(typed, client()));
         } catch (IllegalArgumentException bad) {
             throw wrong("--observer: " + bad.getMessage());
-        }
-    }
-
-    private Endpoint byConvention(HostPort client) {
-        try {
-            return Endpoint.at(client);
-        } catch (IllegalArgumentException _) {
-            throw wrong("The observer port of " + client + " would be over 65535; name it with --observer.");
         }
     }
 

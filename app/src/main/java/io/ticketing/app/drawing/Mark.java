@@ -12,6 +12,6 @@ public sealed interface Mark {
     record Line(double fromX, double fromY, double toX, double toY, Ink ink, double width, double opacity)
             implements Mark {}
 
-    /** A line of text that begins at {@code x} and whose middle is at the height {@code y}; {@code size} is its em. */
-    record Text(double x, double y, String text, Ink ink, double size) implements Mark {}
+    /** A line of text that begins at {@code x} and whose middle is at the height {@code y}; {@code size} is its em, {@code whole} the text before it was cut. */
+    record Text(double x, double y, String text, Ink ink, double size, String whole) implements Mark {}
 }

@@ -2,6 +2,7 @@ package io.ticketing.app.drawing;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** A drawing in the making. Used by one thread. */
 public final class Sketch {
@@ -74,7 +75,7 @@ public final class Sketch {
     /** Adds a text whose middle is at this height. */
     public void text(double x, double y, String text, Ink ink) {
         if (!text.isEmpty()) {
-            marks.add(new Mark.Text(x, y, text, ink, em));
+            marks.add(new Mark.Text(x, y, text, ink, em, text));
         }
     }
 
@@ -82,7 +83,12 @@ public final class Sketch {
     public void text(double x, double y, String text, Ink ink, double room) {
         int letters = (int) Math.max(1, room / (LETTER_EMS * em));
         boolean fits = text.codePointCount(0, text.length()) <= letters;
-        text(x, y, fits ? text : text.substring(0, text.offsetByCodePoints(0, letters - 1)) + "…", ink);
+        if (fits) {
+            text(x, y, text, ink);
+        } else {
+            marks.add(new Mark.Text(
+                    x, y, text.substring(0, text.offsetByCodePoints(0, letters - 1)) + "…", ink, em, text));
+        }
     }
 
     /** Fills a rectangle with slanting lines. */
@@ -95,6 +101,20 @@ public final class Sketch {
                 marks.add(new Mark.Line(at + from, bottom - from, at + to, bottom - to, ink, 1, 0.5));
             }
         }
+    }
+
+    /** The whole of the cut text that stands at this place, if one does. */
+    public Optional<String> cutTextAt(double x, double y) {
+        for (Mark mark : marks.reversed()) {
+            if (mark instanceof Mark.Text text && !text.text().equals(text.whole()) && covers(text, x, y)) {
+                return Optional.of(text.whole());
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean covers(Mark.Text text, double x, double y) {
+        return x >= text.x() && x <= text.x() + widthOf(text.text()) && Math.abs(y - text.y()) <= em / 2;
     }
 
     /** What has been drawn until now. */
@@ -128,7 +148,8 @@ public final class Sketch {
                         line.ink(),
                         line.width(),
                         line.opacity());
-            case Mark.Text text -> new Mark.Text(text.x() + x, text.y() + y, text.text(), text.ink(), text.size());
+            case Mark.Text text ->
+                new Mark.Text(text.x() + x, text.y() + y, text.text(), text.ink(), text.size(), text.whole());
         };
     }
 }

@@ -136,6 +136,37 @@ class CommandLinesTest {
     }
 
     @Test
+    void aLongKeyIsPrintedWhole() {
+        String key = "eu-west/payments/settlement/".repeat(4) + "customer-1002";
+        onServer("acquire", key);
+
+        assertThat(onServer("keys")).isZero();
+        assertThat(out.toString()).contains(key + " held");
+    }
+
+    @Test
+    void aKeyWithANulAndATabIsNamedAsItIsPrinted() {
+        String printed = "a\\u{0}\\tb";
+        onServer("acquire", "a\0\tb");
+        onServer("keys", "--escaped", "--prefix", "a\\u{0}");
+        assertThat(out.toString()).contains(printed);
+
+        assertThat(onServer("release", printed, "1")).isEqualTo(ExitCode.NOT_CURRENT.number());
+        assertThat(err.toString()).contains("add --escaped");
+        assertThat(onServer("release", printed, "1", "--escaped")).isZero();
+        assertThat(onServer("acquire", "--escaped", printed)).isZero();
+        assertThat(onServer("force-release", "--escaped", printed, "--yes", "--token", "2"))
+                .isZero();
+    }
+
+    @Test
+    void aBackslashThatAScriptPassesStaysABackslash() {
+        assertThat(onServer("acquire", "C:\\temp", "--json")).isZero();
+        assertThat(json(out.toString()).get("key").asString()).isEqualTo("C:\\temp");
+        assertThat(err.toString()).isEmpty();
+    }
+
+    @Test
     void acquireAsJsonKeepsAllSixtyFourBits() {
         assertThat(onServer("acquire", "k", "--owner", "18446744073709551615", "--json"))
                 .isZero();
@@ -285,6 +316,12 @@ class CommandLinesTest {
         assertThat(out.toString()).contains("recorded").contains("held");
         assertThat(run(out, "replay", file, "--at", "+9999")).isEqualTo(ExitCode.USAGE.number());
         assertThat(err.toString()).contains("outside of the recording");
+        String end = err.toString().replaceFirst("(?s).* to \\S+T(\\S+Z).*", "$1");
+        for (String time : List.of("+3,0 s", "-1ms", end)) {
+            out.getBuffer().setLength(0);
+            assertThat(run(out, "replay", file, "--at", time)).isZero();
+            assertThat(out.toString()).contains("recorded");
+        }
         out.getBuffer().setLength(0);
         assertThat(run(out, "replay", file, "--compare", file)).isZero();
         assertThat(out.toString())
@@ -319,6 +356,7 @@ class CommandLinesTest {
                 "acquire k --owner -1",
                 "release k",
                 "release k token",
+                "acquire k\\x --escaped",
                 "keys --server host:99999",
                 "keys --sort sideways",
                 "keys --json --csv",

@@ -144,4 +144,14 @@ class MarkedServersTest {
         assertThat(said.toString()).contains(settings.path().toString(), cause, "Nothing was sent");
         assertThat(run("keys")).isZero();
     }
+
+    @Test
+    void inProductionAKeyThatCannotBeTypedIsConfirmedAsItIsPrinted() {
+        assertThat(run("acquire", "a\0b")).isZero();
+        mark(true, false);
+
+        type("a\\u{0}b");
+        assertThat(run("force-release", "--escaped", "a\\u{0}b")).isZero();
+        assertThat(said.toString()).contains("Type a\\u{0}b to release:");
+    }
 }

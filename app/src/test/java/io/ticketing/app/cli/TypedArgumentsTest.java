@@ -1,6 +1,7 @@
 package io.ticketing.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ticketing.file.UserFolders;
 import java.nio.file.Path;
@@ -37,6 +38,14 @@ class TypedArgumentsTest {
     void aTildeThatNoShellExpandedIsTheHomeFolder(String command, String option) {
         Path meant = home().resolve("a");
         assertThat(valueOf(command, option, "~/a")).isEqualTo(meant);
+    }
+
+    @Test
+    void aClientPortWithoutRoomForItsObserverPortIsAWrongArgument() {
+        assertThatThrownBy(() -> ClientAddressList.byConvention(
+                        new ClientAddressList().convert("65500"), CommandLines.describe()))
+                .isInstanceOf(CommandLine.ParameterException.class)
+                .hasMessageContaining("over 65535");
     }
 
     @Test

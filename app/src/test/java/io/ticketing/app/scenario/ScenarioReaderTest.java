@@ -125,4 +125,13 @@ class ScenarioReaderTest {
         assertThat(problems(ScenarioReader.read(binary)).getFirst()).contains("not UTF-8");
         assertThat(problems(ScenarioReader.read(big)).getFirst()).contains("256 KiB");
     }
+
+    @Test
+    void durationsMayHaveUnits() {
+        String steps = HEAD + "- {acquire: k, by: ada, wait: %s, lease: %s, expect: A1 granted ada}\n- {pass: %s}\n";
+
+        assertThat(ScenarioReader.read("x.yaml", steps.formatted("10 s", "2min", "1m")))
+                .isNotInstanceOf(ReadOutcome.Unreadable.class)
+                .isEqualTo(ScenarioReader.read("x.yaml", steps.formatted(10, 120, 60)));
+    }
 }

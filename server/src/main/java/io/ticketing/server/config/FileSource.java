@@ -20,6 +20,7 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.api.LoadSettings;
@@ -35,6 +36,7 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 /** The configuration file as a source: YAML, read strictly, every problem with its line. */
 final class FileSource {
     private static final int MAX_BYTES = 1 << 20;
+    private static final Pattern BEFORE_VALUE = Pattern.compile("(?m)^[\\p{Zs}-]*+(?:[\\w.-]+\\p{Zs}*:\\p{Zs}*)?");
     private static final Set<String> NAMES = new TreeSet<>(Set.of(
             "listen",
             "observer",
@@ -116,7 +118,7 @@ final class FileSource {
     private void readText(String text) {
         try {
             new Compose(LoadSettings.builder().setLabel(fileName).build())
-                    .composeString(text)
+                    .composeString(withPlainBlanks(text))
                     .ifPresent(root -> eachOf(root, NAMES, this::readEntry));
         } catch (MarkedYamlEngineException notYaml) {
             int line = notYaml.getProblemMark().map(mark -> mark.getLine() + 1).orElse(1);
@@ -125,6 +127,11 @@ final class FileSource {
         } catch (YamlEngineException notYaml) {
             problem("This is not YAML (" + notYaml.getMessage() + "); correct the file.");
         }
+    }
+
+    /** Text from a web page has no-break spaces, which YAML takes for letters. Those within a value stay. */
+    private static String withPlainBlanks(String text) {
+        return BEFORE_VALUE.matcher(text).replaceAll(start -> start.group().replaceAll("\\p{Zs}", " "));
     }
 
     private void readEntry(String name, Node value) {

@@ -89,6 +89,11 @@ class TypedSettingsTest {
     }
 
     @Test
+    void aFilePastedWithNoBreakSpacesIsRead() throws IOException {
+        assertThat(cluster(NODE.replace(' ', '\u00a0'), Map.of())).isEqualTo(cluster(NODE, Map.of()));
+    }
+
+    @Test
     void eachWireAndTheLogMayHaveAList() throws IOException {
         ClusterNode self = cluster(
                         "cluster: {self: 6832, peers: {0.3: [6831, 6832, 6833], 0.4: [6851, 6852, 6853]}, raft: [6841, 6842, 6843]}",

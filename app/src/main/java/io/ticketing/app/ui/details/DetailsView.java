@@ -82,7 +82,7 @@ public final class DetailsView extends StackPane {
         ObservedHolder holder = state == null ? null : state.holder();
         if (!details.equals(shown)) {
             shown = details;
-            key.show(KeyText.escaped(details.key()), details.key().text());
+            key.show(KeyText.escaped(details.key()), KeyText.forField(details.key()));
             showHolder(state, holder);
             events.show(details.lastEvents());
         }

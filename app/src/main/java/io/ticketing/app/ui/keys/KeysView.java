@@ -14,6 +14,7 @@ import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.ui.kit.Languages;
 import io.ticketing.app.ui.kit.Texts;
 import io.ticketing.observer.ObservedHolder;
+import io.ticketing.protocol.KeyText;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -151,7 +152,7 @@ public final class KeysView extends BorderPane {
         }
         menu.getItems()
                 .addAll(
-                        copyItem("copy.key", row -> row.key().text()),
+                        copyItem("copy.key", row -> KeyText.forField(row.key())),
                         copyItem("copy.token", row -> ofHolder(row, ObservedHolder::fencingToken)),
                         copyItem("copy.owner", row -> ofHolder(row, ObservedHolder::owner)));
         return menu;

@@ -1,7 +1,9 @@
 package io.ticketing.app.ui.kit;
 
 import io.ticketing.app.drawing.Sketch;
+import java.util.Optional;
 import java.util.function.Consumer;
+import javafx.geometry.Point2D;
 import javafx.scene.canvas.Canvas;
 import javafx.scene.layout.Region;
 
@@ -11,6 +13,7 @@ public final class DrawingPane extends Region {
     private final Canvas canvas = new Canvas();
     private final Painter painter;
     private final Consumer<Sketch> artist;
+    private Sketch sketch = new Sketch(0, 0, 0);
 
     /** @param artist fills an empty sketch of the size there is */
     public DrawingPane(Consumer<Sketch> artist) {
@@ -34,9 +37,15 @@ public final class DrawingPane extends Region {
         draw();
     }
 
+    /** The whole of the cut text at this place of the scene, if one is there. */
+    Optional<String> cutTextAt(double sceneX, double sceneY) {
+        Point2D place = sceneToLocal(sceneX, sceneY);
+        return sketch.cutTextAt(place.getX(), place.getY());
+    }
+
     /** Draws what there is now. */
     public void draw() {
-        Sketch sketch = new Sketch(canvas.getWidth(), canvas.getHeight(), inks.em());
+        sketch = new Sketch(canvas.getWidth(), canvas.getHeight(), inks.em());
         artist.accept(sketch);
         painter.paint(sketch.done());
     }

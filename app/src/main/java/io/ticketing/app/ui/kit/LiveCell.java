@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param <R> the table's rows
  */
 public abstract class LiveCell<R> extends TableCell<R, R> {
-    private static final double HINT_WIDTH = 420;
+    static final double HINT_WIDTH = 420;
 
     private final LiveCells cells;
     private @Nullable Tooltip hint;

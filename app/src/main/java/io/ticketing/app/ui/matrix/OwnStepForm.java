@@ -6,6 +6,7 @@ import io.ticketing.app.ui.requests.AcquireForm;
 import io.ticketing.app.ui.requests.ReleaseForm;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
+import io.ticketing.protocol.KeyText;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -25,7 +26,7 @@ record OwnStepForm(String actor, Request request, String key, String waitSeconds
     }
 
     boolean isKeyRight() {
-        return Key.problemOf(key).isEmpty();
+        return Key.problemOf(KeyText.ofField(key)).isEmpty();
     }
 
     boolean isWaitRight() {
@@ -56,7 +57,7 @@ record OwnStepForm(String actor, Request request, String key, String waitSeconds
         return new Step.Acquire(
                 NO_NOTE,
                 actor,
-                KeySet.of(Key.of(key)),
+                KeySet.of(Key.of(KeyText.ofField(key))),
                 OptionalLong.empty(),
                 typed().waiting().orElseThrow(),
                 typed().leasing().orElseThrow(),
@@ -67,7 +68,7 @@ record OwnStepForm(String actor, Request request, String key, String waitSeconds
     private Step release() {
         OptionalLong typed = new ReleaseForm(key, token).fencingToken();
         TokenChoice choice = typed.isPresent() ? new TokenChoice.Number(typed.getAsLong()) : new TokenChoice.Latest();
-        return new Step.Release(NO_NOTE, actor, KeySet.of(Key.of(key)), choice, List.of());
+        return new Step.Release(NO_NOTE, actor, KeySet.of(Key.of(KeyText.ofField(key))), choice, List.of());
     }
 
     /** Time goes by. */

@@ -4,6 +4,7 @@ import io.ticketing.app.intent.Intent;
 import io.ticketing.protocol.DurationText;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyProblem;
+import io.ticketing.protocol.KeyText;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -16,7 +17,7 @@ public record AcquireForm(String key, String waitSeconds, String leaseSeconds, S
 
     /** What is wrong with the key, or empty. */
     public Optional<KeyProblem> keyProblem() {
-        return Key.problemOf(key);
+        return Key.problemOf(KeyText.ofField(key));
     }
 
     /** The wait, or empty when it is none. */
@@ -44,7 +45,7 @@ public record AcquireForm(String key, String waitSeconds, String leaseSeconds, S
             return Optional.empty();
         }
         OptionalLong typed = Numbers.unsigned(owner);
-        return Optional.of(
-                new Intent.Acquire(Key.of(key), waiting().getAsInt(), leasing().getAsInt(), typed.orElseGet(owners)));
+        return Optional.of(new Intent.Acquire(
+                Key.of(KeyText.ofField(key)), waiting().getAsInt(), leasing().getAsInt(), typed.orElseGet(owners)));
     }
 }

@@ -2,6 +2,7 @@ package io.ticketing.app.ui.requests;
 
 import io.ticketing.app.intent.Intent;
 import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeyText;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -37,7 +38,7 @@ final class AcquirePane extends RequestPane {
 
     /** Takes a key over, and puts the cursor where it goes on. */
     void prepare(Optional<Key> wanted) {
-        wanted.ifPresent(known -> key.setText(known.text()));
+        wanted.ifPresent(known -> key.setText(KeyText.forField(known)));
         (wanted.isPresent() ? waitSeconds : key).requestFocus();
     }
 }

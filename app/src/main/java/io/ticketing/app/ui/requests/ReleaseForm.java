@@ -3,6 +3,7 @@ package io.ticketing.app.ui.requests;
 import io.ticketing.app.intent.Intent;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyProblem;
+import io.ticketing.protocol.KeyText;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -10,7 +11,7 @@ import java.util.OptionalLong;
 public record ReleaseForm(String key, String token) {
     /** What is wrong with the key, or empty. */
     public Optional<KeyProblem> keyProblem() {
-        return Key.problemOf(key);
+        return Key.problemOf(KeyText.ofField(key));
     }
 
     /** The token, or empty when it is none. */
@@ -23,6 +24,7 @@ public record ReleaseForm(String key, String token) {
     public Optional<Intent> intent() {
         return keyProblem().isPresent() || fencingToken().isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Intent.Release(Key.of(key), fencingToken().getAsLong()));
+                : Optional.of(new Intent.Release(
+                        Key.of(KeyText.ofField(key)), fencingToken().getAsLong()));
     }
 }

@@ -5,6 +5,7 @@ import io.ticketing.app.ui.kit.FieldChecks;
 import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.ui.kit.Texts;
 import io.ticketing.protocol.KeyProblem;
+import io.ticketing.protocol.KeyText;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,8 +64,10 @@ abstract class RequestPane extends VBox {
     private void say(TextField key) {
         Optional<String> first =
                 problems.stream().map(Supplier::get).flatMap(Optional::stream).findFirst();
-        int bytes = key.getText().getBytes(StandardCharsets.UTF_8).length;
-        reason.setText(first.orElseGet(() -> texts.text("key.bytes", bytes)));
+        String meant = KeyText.ofField(key.getText());
+        int bytes = meant.getBytes(StandardCharsets.UTF_8).length;
+        reason.setText(
+                first.orElseGet(() -> texts.text(meant.equals(key.getText()) ? "key.bytes" : "key.escaped", bytes)));
         reason.getStyleClass().setAll("label", first.isPresent() ? "problem" : "hint");
     }
 

@@ -7,6 +7,7 @@ import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.support.SupportBundle;
 import io.ticketing.app.ui.alarms.AlarmBell;
 import io.ticketing.app.ui.keys.KeysViewModel;
+import io.ticketing.app.ui.kit.CutTextTooltip;
 import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.ui.kit.Texts;
 import io.ticketing.app.ui.palette.Palette;
@@ -65,6 +66,7 @@ public final class ConsoleWindow extends BorderPane {
             server.follow(services.servers());
         }
         hearKeys();
+        CutTextTooltip.install(this);
     }
 
     private boolean isQuiet() {

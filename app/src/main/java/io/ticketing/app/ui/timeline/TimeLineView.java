@@ -13,6 +13,7 @@ import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.ui.kit.Subjects;
 import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.protocol.KeyText;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
@@ -159,7 +160,7 @@ public final class TimeLineView extends BorderPane {
         model.show(next);
         boolean isOwner = next instanceof Subject.OfOwner;
         ofOwner.setSelected(isOwner);
-        subject.setText(next instanceof Subject.OfKey ofKey ? ofKey.key().text() : Subjects.name(next));
+        subject.setText(next instanceof Subject.OfKey ofKey ? KeyText.forField(ofKey.key()) : Subjects.name(next));
         problem.setText("");
         isDrawDue = true;
     }

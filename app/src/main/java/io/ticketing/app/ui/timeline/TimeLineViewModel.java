@@ -6,6 +6,7 @@ import io.ticketing.app.insight.Subject;
 import io.ticketing.app.insight.TimeLineSnapshot;
 import io.ticketing.app.ui.kit.Subjects;
 import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeyText;
 import java.util.Optional;
 import java.util.function.LongUnaryOperator;
 import javafx.beans.property.BooleanProperty;
@@ -42,7 +43,7 @@ public final class TimeLineViewModel {
 
     /** Shows what was typed: a key, or with this an owner. Returns what is wrong with it, or nothing. */
     Optional<Problem> showTyped(String text, boolean isOwner) {
-        return isOwner ? showOwner(text.strip()) : showKey(text);
+        return isOwner ? showOwner(text.strip()) : showKey(KeyText.ofField(text));
     }
 
     private Optional<Problem> showKey(String text) {

@@ -16,6 +16,13 @@ class RequestFormsTest {
     }
 
     @Test
+    void keysAndDurationsAreReadAsTheTablesShowThem() {
+        assertThat(acquire("a\\u{0}\\tb", "10 s", "2 min 05 s", "").intent(() -> 7))
+                .contains(new Intent.Acquire(Key.of("a\0\tb"), 10, 125, 7));
+        assertThat(new ReleaseForm("a\\tb", "5").intent()).contains(new Intent.Release(Key.of("a\tb"), 5));
+    }
+
+    @Test
     void aRightFormIsAnAcquireWithAnOwnerOfOurs() {
         assertThat(acquire("job", " 10 ", "30", "").intent(() -> 77))
                 .contains(new Intent.Acquire(Key.of("job"), 10, 30, 77));

@@ -17,6 +17,7 @@ import io.ticketing.protocol.KeySet;
 import io.ticketing.tls.ClientTls;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import javafx.application.Platform;
@@ -24,6 +25,7 @@ import javafx.scene.Node;
 import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TableView;
+import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
@@ -62,6 +64,30 @@ class ConsoleUiTest {
         robot.clickOn("#key-filter").write("stock");
 
         await().untilAsserted(() -> assertThat(shownKeys()).containsExactly("stock:A"));
+    }
+
+    @Test
+    void aKeyThatIsCutIsWholeUnderThePointerAlsoBesideAnotherHint() throws Exception {
+        String alone = "eu-west/payments/settlement/".repeat(4) + "customer-1001";
+        String ofSet = alone.replace("1001", "1002");
+        showKeys();
+        long end = System.nanoTime() + 30 * SECOND;
+        network.snapshot(held(alone, 1, end), Observed.inSet(held(ofSet, 2, end), ofSet, "other"));
+        await().untilAsserted(() -> assertThat(shownKeys()).contains(alone, ofSet));
+
+        assertThat(tooltipWith(alone).getText()).isEmpty();
+        assertThat(tooltipWith(ofSet).getText()).contains("2 keys");
+    }
+
+    private Tooltip tooltipWith(String key) throws Exception {
+        await().until(() -> isShown(robot, key));
+        robot.moveTo(onFx(() -> robot.lookup(".key-cell").lookup(key).<Labeled>query()));
+        Labeled whole = await().until(
+                        () -> onFx(() -> robot.lookup("#whole-text").lookup(key).<Labeled>tryQuery()),
+                        Optional::isPresent)
+                .orElseThrow();
+        assertThat(onFx(whole::isTextTruncated)).isFalse();
+        return (Tooltip) onFx(() -> whole.getScene().getWindow());
     }
 
     @Test

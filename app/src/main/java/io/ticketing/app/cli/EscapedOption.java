@@ -1,0 +1,27 @@
+package io.ticketing.app.cli;
+
+import io.ticketing.protocol.KeyText;
+import picocli.CommandLine;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+
+/** Whether keys are typed as tables print them, to be mixed in. Not by default: a script's C:\temp has to stay the same lock. */
+final class EscapedOption {
+    private static final String ESCAPES = "\\t is a tab, \\u{0} a character by its hex number, \\\\ a backslash.";
+
+    @Option(names = "--escaped", description = "Read the key or prefix as tables print it: " + ESCAPES)
+    private boolean escaped;
+
+    boolean isGiven() {
+        return escaped;
+    }
+
+    /** What the text means; a wrong escape is a wrong argument of this command. */
+    String read(String typed, CommandLine command) {
+        return escaped
+                ? KeyText.unescaped(typed)
+                        .orElseThrow(() -> new ParameterException(
+                                command, "With --escaped each backslash begins an escape: " + ESCAPES))
+                : typed;
+    }
+}
