@@ -1,5 +1,7 @@
 package io.ticketing.app.audit;
 
+import io.ticketing.file.TextFile;
+import io.ticketing.file.UnreadableText;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -123,10 +125,11 @@ public final class AuditFile implements AuditLog {
         return new Trail(List.copyOf(lines), written.size() - lines.size(), cut);
     }
 
-    private static Optional<AuditLine> parse(String line) {
+    /** Line by line, so that one that is torn in the middle of a character costs no others. */
+private static Optional<AuditLine> parse(String line) {
         try {
-            return Optional.ofNullable(JSON.readValue(line, AuditLine.class));
-        } catch (JacksonException torn) {
+            return Optional.ofNullable(JSON.readValue(TextFile.decode(line.getBytes(StandardCharsets.UTF_8)), AuditLine.class));
+        } catch (JacksonException | UnreadableText torn) {
             return Optional.empty();
         }
     }

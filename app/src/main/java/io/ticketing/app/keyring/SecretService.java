@@ -12,6 +12,7 @@ import java.lang.foreign.MemorySegment;
 import java.util.Optional;
 
 /** The key rings of Linux desktops (GNOME, KDE, KeePassXC), by libsecret. Source: the Secret Service API of freedesktop.org. */
+@SuppressWarnings("restricted")
 final class SecretService implements KeyRing {
     private static final String SERVER = "server";
     private static final String SECRET = "secret";

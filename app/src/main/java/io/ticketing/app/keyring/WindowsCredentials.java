@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /** The Credential Manager of Windows. Source: wincred.h, the functions CredRead, CredWrite and CredDelete, and CREDENTIAL. */
+@SuppressWarnings("restricted")
 final class WindowsCredentials implements KeyRing {
     private static final int GENERIC = 1;
     private static final int KEPT_ON_THIS_MACHINE = 2;

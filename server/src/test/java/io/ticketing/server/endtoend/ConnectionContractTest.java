@@ -71,12 +71,12 @@ class ConnectionContractTest extends WireContract {
         TicketingClient eager = client();
         TicketingClient other = client();
         long token = take(eager, "k");
-        queue(eager, "k");
-        queue(eager, "k");
+        var _ = queue(eager, "k");
+var _ = queue(eager, "k");
 
         isBusy(ask(eager, "k", LONG_SECONDS));
         isBusy(ask(eager, "free", 0));
-        queue(other, "k");
+        var _ = queue(other, "k");
         releases(eager, "k", token);
         take(eager, "free");
     }

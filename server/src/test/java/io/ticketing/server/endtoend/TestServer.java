@@ -114,7 +114,7 @@ final class TestServer implements AutoCloseable {
 
     /** Reads something on the server's own thread. */
     <T> T read(Function<TicketingServer, T> question) {
-        return CompletableFuture.supplyAsync(() -> question.apply(server), server.loop()::execute)
+        return CompletableFuture.supplyAsync(() -> question.apply(server), server.loop())
                 .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
                 .join();
     }

@@ -240,7 +240,8 @@ public final class ConnectViewModel {
         whileCurrent(now, () -> safe.find(now.place(), now.profile().client()), found -> looked(now, found));
     }
 
-    private <T> void whileCurrent(Attempt now, Supplier<T> work, Consumer<T> then) {
+    @SuppressWarnings("ReferenceEquality")
+private <T> void whileCurrent(Attempt now, Supplier<T> work, Consumer<T> then) {
         patient.execute(() -> {
             T result = work.get();
             fx.execute(() -> {
