@@ -126,9 +126,10 @@ public final class AuditFile implements AuditLog {
     }
 
     /** Line by line, so that one that is torn in the middle of a character costs no others. */
-private static Optional<AuditLine> parse(String line) {
+    private static Optional<AuditLine> parse(String line) {
         try {
-            return Optional.ofNullable(JSON.readValue(TextFile.decode(line.getBytes(StandardCharsets.UTF_8)), AuditLine.class));
+            return Optional.ofNullable(
+                    JSON.readValue(TextFile.decode(line.getBytes(StandardCharsets.UTF_8)), AuditLine.class));
         } catch (JacksonException | UnreadableText torn) {
             return Optional.empty();
         }

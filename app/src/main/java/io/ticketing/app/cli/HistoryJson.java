@@ -105,7 +105,7 @@ final class HistoryJson {
         try {
             return JSON.readTree(line);
         } catch (JacksonException problem) {
-            throw new IllegalArgumentException("it is no JSON: " + problem.getOriginalMessage(), problem);
+            throw new IllegalArgumentException("it is no JSON; each line holds one whole object", problem);
         }
     }
 

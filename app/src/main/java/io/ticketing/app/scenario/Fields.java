@@ -145,11 +145,12 @@ final class Fields {
     String word(String name, List<String> words) {
         String what = "one of " + words.stream().collect(Collectors.joining(", "));
         String word = text(name, what).orElse(words.getFirst());
-        if (!words.contains(word)) {
+        Optional<String> known = words.stream().filter(word::equalsIgnoreCase).findFirst();
+        if (known.isEmpty()) {
             problem(name, "\"" + name + "\" is " + what + ", not \"" + word + "\".");
             return words.getFirst();
         }
-        return word;
+        return known.get();
     }
 
     /** A problem at the line of this name's value. */

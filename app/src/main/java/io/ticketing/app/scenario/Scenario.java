@@ -53,7 +53,7 @@ public record Scenario(
     /** The name of the file alone, without its ending. */
     public String name() {
         String file = source.substring(source.lastIndexOf('/') + 1);
-        return file.endsWith(".yaml") ? file.substring(0, file.length() - 5) : file;
+        return file.replaceFirst("(?i)\\.ya?ml$", "");
     }
 
     /** Where a step stands. */

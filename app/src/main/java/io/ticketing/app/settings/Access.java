@@ -22,7 +22,7 @@ public record Access(String client, String observer, @Nullable String tls, Strin
     @SuppressWarnings("ConstantValue")
     public Access {
         observer = observer == null ? "" : observer;
-        wire = wire == null ? DETECT : wire;
+        wire = wire == null ? DETECT : wire.strip();
     }
 
     static Access of(Target target) {

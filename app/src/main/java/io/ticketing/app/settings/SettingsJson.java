@@ -1,13 +1,18 @@
 package io.ticketing.app.settings;
 
+import io.ticketing.app.time.TimeText;
 import io.ticketing.file.TextFile;
 import io.ticketing.file.UnreadableText;
 import java.io.IOException;
+import java.time.Instant;
+import java.time.ZoneId;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.TokenStreamLocation;
 import tools.jackson.core.json.JsonReadFeature;
+import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.MapperFeature;
@@ -15,6 +20,7 @@ import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.cfg.EnumFeature;
+import tools.jackson.databind.deser.DeserializationProblemHandler;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -30,9 +36,19 @@ final class SettingsJson {
                     JsonReadFeature.ALLOW_SINGLE_QUOTES,
                     JsonReadFeature.ALLOW_UNQUOTED_PROPERTY_NAMES)
             .enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS, MapperFeature.ACCEPT_CASE_INSENSITIVE_PROPERTIES)
+            .addHandler(new TypedTimes())
             .build();
 
     private SettingsJson() {}
+
+    /** Reads a time that is not as we write it like one that is typed anywhere else. */
+    private static final class TypedTimes extends DeserializationProblemHandler {
+        @Override
+        public Object handleWeirdStringValue(DeserializationContext context, Class<?> type, String text, String why) {
+            OptionalLong millis = new TimeText(ZoneId.systemDefault(), System.currentTimeMillis()).read(text);
+            return type == Instant.class && millis.isPresent() ? Instant.ofEpochMilli(millis.getAsLong()) : NOT_HANDLED;
+        }
+    }
 
     static byte[] write(Object file) {
         return JSON.writeValueAsBytes(file);

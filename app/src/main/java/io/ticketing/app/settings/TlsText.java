@@ -4,6 +4,7 @@ import io.ticketing.file.PathText;
 import io.ticketing.tls.ClientTls;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** A choice of TLS as the settings file has it. */
@@ -33,7 +34,7 @@ public final class TlsText {
         if (text == null) {
             return new ClientTls.Off();
         }
-        return switch (text) {
+        return switch (text.strip().toLowerCase(Locale.ROOT)) {
             case OFF -> new ClientTls.Off();
             case INSECURE -> new ClientTls.Insecure();
             default ->

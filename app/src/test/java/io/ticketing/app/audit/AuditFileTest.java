@@ -95,11 +95,11 @@ class AuditFileTest {
         assertThat(Files.getPosixFilePermissions(path())).isEqualTo(PosixFilePermissions.fromString("rw-------"));
     }
 
-@Test
-void aFileThatNotepadHasSavedKeepsItsFirstLine() throws IOException {
-assertThat(file().append(line("a", ""))).isEmpty();
-Files.writeString(path(), "\uFEFF" + Files.readString(path()));
+    @Test
+    void aFileThatNotepadHasSavedKeepsItsFirstLine() throws IOException {
+        assertThat(file().append(line("a", ""))).isEmpty();
+        Files.writeString(path(), "\uFEFF" + Files.readString(path()));
 
-assertThat(file().read().lines()).containsExactly(line("a", ""));
-}
+        assertThat(file().read().lines()).containsExactly(line("a", ""));
+    }
 }

@@ -15,7 +15,11 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -174,5 +178,20 @@ class SealedFileTest {
         assertThat(new Sealing(65_536, 3, 0, salt).isSane()).isFalse();
         assertThat(new Sealing(-1, 3, 4, salt).isSane()).isFalse();
         assertThat(Sealing.with(salt).isSane()).isTrue();
+    }
+
+    @Test
+    void tokensThatConsolesKeepAtTheSameMomentAllArrive() {
+        List<Entry> entries = IntStream.range(1, 9)
+                .mapToObj(port -> new Entry(SecretName.CLIENT_TOKEN, "db8:" + port))
+                .toList();
+        try (ExecutorService consoles = Executors.newFixedThreadPool(entries.size())) {
+            entries.forEach(entry -> consoles.execute(() -> opened("right").write(entry, SecretText.of(SECRET))));
+        }
+
+        assertThat(entries)
+                .map(opened("right")::read)
+                .map(SealedFileTest::secret)
+                .containsOnly(SECRET);
     }
 }

@@ -9,6 +9,8 @@ import io.ticketing.app.settings.Layout.Window;
 import io.ticketing.app.settings.Settings.Theme;
 import io.ticketing.app.state.Target;
 import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.WireVersion;
+import io.ticketing.tls.ClientTls;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -205,5 +207,16 @@ class SettingsFileTest {
             keeper.change(now -> now.withTheme(Theme.DARK));
         }
         assertThat(path()).doesNotExist();
+    }
+
+    @Test
+    void timesAndKeywordsAreReadAsPeopleTypeThem() throws IOException {
+        write("{profiles: [{access: {client: 'a:1', tls: 'OFF', wire: ' 0.4'}, used: '2026-12-17 07:00:00+0100'}]}");
+
+        Profile read = file().profiles().all().getFirst();
+
+        assertThat(read.used()).isEqualTo("2026-12-17T06:00:00Z");
+        assertThat(read.target().orElseThrow().tls()).isEqualTo(new ClientTls.Off());
+        assertThat(read.access().wireVersion()).contains(WireVersion.V0_4);
     }
 }

@@ -72,7 +72,7 @@ class ConnectionContractTest extends WireContract {
         TicketingClient other = client();
         long token = take(eager, "k");
         var _ = queue(eager, "k");
-var _ = queue(eager, "k");
+        var _ = queue(eager, "k");
 
         isBusy(ask(eager, "k", LONG_SECONDS));
         isBusy(ask(eager, "free", 0));

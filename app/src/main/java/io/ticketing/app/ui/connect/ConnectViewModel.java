@@ -241,7 +241,7 @@ public final class ConnectViewModel {
     }
 
     @SuppressWarnings("ReferenceEquality")
-private <T> void whileCurrent(Attempt now, Supplier<T> work, Consumer<T> then) {
+    private <T> void whileCurrent(Attempt now, Supplier<T> work, Consumer<T> then) {
         patient.execute(() -> {
             T result = work.get();
             fx.execute(() -> {
