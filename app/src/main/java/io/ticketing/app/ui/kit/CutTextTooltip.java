@@ -19,7 +19,7 @@ public final class CutTextTooltip {
     private static final double WIDTH = LiveCell.HINT_WIDTH - 30;
 
     private final Label whole = new Label() {
-        /** A tooltip asks for the height without naming a width, which would leave room for one line. */
+        // A tooltip asks for the height without naming a width, which would leave room for one line.
         @Override
         protected double computePrefHeight(double width) {
             return super.computePrefHeight(WIDTH);
