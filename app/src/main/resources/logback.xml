@@ -2,6 +2,7 @@
   <appender name="err" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
     <encoder>
+      <charset>${ticketing.stderr.encoding:-UTF-8}</charset>
       <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %msg%n%ex{short}</pattern>
     </encoder>
   </appender>

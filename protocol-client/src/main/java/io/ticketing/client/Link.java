@@ -8,10 +8,10 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.ScheduledFuture;
+import io.ticketing.net.ConnectFailure;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.tls.TlsSetup;
-import java.net.ConnectException;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
@@ -80,9 +80,10 @@ final class Link implements SessionEvents {
 
     private void dial() {
         Duration patience = Patience.of(attempt, targets.size(), options.handshakeTimeout());
+        long startNanos = runtime.now();
         ChannelFuture dialled = runtime.dialer().dial(runtime.loop(), target, patience, new Conversation(patience));
         channel = dialled.channel();
-        dialled.addListener(this::dialled);
+        dialled.addListener(result -> dialled(result, startNanos));
     }
 
     /**
@@ -100,18 +101,18 @@ final class Link implements SessionEvents {
         }
     }
 
-    private void dialled(Future<? super Void> result) {
+    private void dialled(Future<? super Void> result, long startNanos) {
         Throwable cause = result.cause();
         if (cause != null) {
-            ended(new SessionEnd.Lost(reason(cause)), List.of());
+            ended(new SessionEnd.Lost(reason(cause, runtime.now() - startNanos)), List.of());
         }
     }
 
-    private String reason(Throwable cause) {
+    private String reason(Throwable cause, long elapsedNanos) {
         return switch (cause) {
             case UnknownHostException _ -> "The host " + target.host() + " is not known. Check its name.";
-            case ConnectException refused
-            when String.valueOf(refused.getMessage()).contains("refused") ->
+            case Throwable _
+            when ConnectFailure.isRefusal(cause, elapsedNanos) ->
                 "Nothing listens on " + target + ". Check host and port, or start the server.";
             default -> target + " cannot be reached: " + cause.getMessage();
         };

@@ -12,6 +12,7 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.ticketing.client.Backoff;
+import io.ticketing.net.ConnectFailure;
 import io.ticketing.observer.proto.ObserverReply;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.tls.TlsSetup;
@@ -35,7 +36,7 @@ public final class ObserverClient implements ObserverSession {
     private int attempt;
     private long welcomedNanos;
     private @Nullable Channel channel;
-    private @Nullable ObserverConversation conversation;
+    private volatile @Nullable ObserverConversation conversation;
     private volatile boolean closed;
 
     private ObserverClient(
@@ -77,6 +78,7 @@ public final class ObserverClient implements ObserverSession {
     private void dial() {
         ObserverConversation next = new ObserverConversation(options, subscription, sequence, events);
         conversation = next;
+        long startNanos = options.nanoTime().getAsLong();
         ChannelFuture connecting = new Bootstrap()
                 .group(loop)
                 .channel(NioSocketChannel.class)
@@ -99,19 +101,18 @@ public final class ObserverClient implements ObserverSession {
         channel = connecting.channel();
         var _ = connecting.addListener(done -> {
             if (!done.isSuccess()) {
-                events.lost(reason(done.cause()), false);
+                events.lost(reason(done.cause(), options.nanoTime().getAsLong() - startNanos), false);
             }
         });
     }
 
-    private String reason(Throwable cause) {
+    private String reason(Throwable cause, long elapsedNanos) {
         if (cause instanceof UnknownHostException) {
             return "The host " + options.address().host() + " is not known. Check its name.";
         }
-        String message = String.valueOf(cause.getMessage());
-        return message.contains("refused")
+        return ConnectFailure.isRefusal(cause, elapsedNanos)
                 ? "Nothing listens on " + options.address() + "."
-                : options.address() + ": " + message;
+                : options.address() + ": " + cause.getMessage();
     }
 
     @Override
@@ -119,6 +120,12 @@ public final class ObserverClient implements ObserverSession {
         if (!closed) {
             loop.execute(() -> lookAt(wanted));
         }
+    }
+
+    /** Whether the peer of the latest attempt has answered as an observer port does, if only to refuse. Any thread. */
+    public boolean hasAnswered() {
+        ObserverConversation latest = conversation;
+        return latest != null && latest.hasAnswered();
     }
 
     private void lookAt(ObserverSubscription wanted) {

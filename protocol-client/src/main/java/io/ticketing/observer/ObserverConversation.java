@@ -33,6 +33,7 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
     private boolean isSecured;
     private long lastFrameNanos;
     private boolean silent;
+    private volatile boolean hasAnswered;
 
     ObserverConversation(
             ObserverOptions options,
@@ -101,6 +102,11 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
         }
     }
 
+    /** Whether a welcome or a refusal came. Any thread. */
+    boolean hasAnswered() {
+        return hasAnswered;
+    }
+
     private void heard() {
         lastFrameNanos = now();
         if (silent) {
@@ -110,6 +116,7 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
     }
 
     private void welcomed(ChannelHandlerContext active, Welcome message) {
+        hasAnswered = true;
         welcome = message;
         sequence.serverIs(message.getServerId());
         events.welcomed(message);
@@ -153,6 +160,7 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
     }
 
     private void refused(ChannelHandlerContext active, Refused message) {
+        hasAnswered = true;
         if (isForNow(message.getReason())) {
             end = message.getText();
         } else {

@@ -104,10 +104,9 @@ public final class ExplainingTrust extends X509ExtendedTrustManager {
                         .isPresent();
     }
 
-    /** The JDK tells it in words only. */
+    /** The JDK's check of the name throws the plain type; what is wrong with the chain has a type or a cause of its own. */
     private static boolean isAboutTheName(CertificateException refused) {
-        String message = String.valueOf(refused.getMessage());
-        return message.contains("No name matching") || message.contains("No subject alternative");
+        return refused.getClass() == CertificateException.class && refused.getCause() == null;
     }
 
     private static String name(X500Principal principal) {

@@ -1,10 +1,17 @@
 package io.ticketing.app.boot;
 
 import io.ticketing.app.cli.CommandLines;
+import io.ticketing.app.cli.EscapingWriter;
+import io.ticketing.app.cli.ExitCode;
+import io.ticketing.app.cli.StandardStreams;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The program. Not a JavaFX application itself, so that commands start without it. */
 public final class Main {
@@ -17,12 +24,25 @@ public final class Main {
 
     /** Runs the command line on the standard streams, and returns its exit code. */
     public static int run(String... arguments) {
-        Charset charset = Charset.defaultCharset();
+        // For logback.xml.
+        System.setProperty(
+                "ticketing.stderr.encoding", StandardStreams.errorCharset().name());
         StandardOutput output = new StandardOutput(new FileOutputStream(FileDescriptor.out));
-        PrintWriter out = new PrintWriter(output, true, charset);
-        PrintWriter err = new PrintWriter(System.err, true, charset);
+        PrintWriter out = new PrintWriter(new EscapingWriter(output, outputCharset(arguments)), true);
+        PrintWriter err = new PrintWriter(new EscapingWriter(System.err, StandardStreams.errorCharset()), true);
+        Optional<String> problem = Undecodable.problem(List.of(arguments));
+        if (problem.isPresent()) {
+            err.println("ticketing: " + problem.get());
+            return ExitCode.USAGE.number();
+        }
         int code = CommandLines.run(out, err, arguments);
         out.flush();
         return output.codeAfter(code, err);
+    }
+
+    /** JSON and CSV that go to a program or a file are UTF-8 in every locale. */
+    private static Charset outputCharset(String... arguments) {
+        boolean isData = Stream.of(arguments).anyMatch(argument -> argument.matches("--(json|csv)(=true)?"));
+        return isData && !StandardStreams.isTerminal() ? StandardCharsets.UTF_8 : StandardStreams.outputCharset();
     }
 }

@@ -31,16 +31,11 @@ final class StandardOutput extends FilterOutputStream {
 
     /** The exit code of a command that ended with this one: what is cut must not pass for whole. */
     int codeAfter(int code, PrintWriter err) {
-        if (problem.isEmpty() || hasReadEnough()) {
+        if (problem.isEmpty() || BrokenPipe.isCauseOf(problem)) {
             return code;
         }
         err.println("ticketing: Not all of the output could be written: " + problem
                 + ". Make room, or write it elsewhere.");
         return code == ExitCode.OK.number() ? ExitCode.USAGE.number() : code;
-    }
-
-    /** Such as {@code head}. */
-    private boolean hasReadEnough() {
-        return problem.contains("pipe");
     }
 }

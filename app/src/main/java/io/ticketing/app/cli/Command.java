@@ -3,20 +3,13 @@ package io.ticketing.app.cli;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** What all commands have: help, a place to print to, and an exit code. */
+/** What all commands have: a place to print to, and an exit code. */
 abstract class Command implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
-
-    @Option(
-            names = {"-h", "--help"},
-            usageHelp = true,
-            description = "Show this help.")
-    private boolean helpAsked;
 
     /** Does what is asked. */
     abstract ExitCode run() throws InterruptedException;

@@ -1,19 +1,12 @@
 package io.ticketing.app.cli;
 
 import picocli.CommandLine;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** A command that only leads to others. */
 abstract class CommandGroup implements Runnable {
     @Spec
     private CommandLine.Model.CommandSpec spec = CommandLine.Model.CommandSpec.create();
-
-    @Option(
-            names = {"-h", "--help"},
-            usageHelp = true,
-            description = "Show this help.")
-    private boolean helpAsked;
 
     @Override
     public final void run() {

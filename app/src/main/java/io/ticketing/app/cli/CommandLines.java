@@ -14,9 +14,9 @@ public final class CommandLines {
         return describe()
                 // "@name" is a key or somebody's argument, not a file of more arguments.
                 .setExpandAtFiles(false)
+                .setColorScheme(CommandHelp.colours())
                 .setOut(out)
                 .setErr(err)
-                .setCaseInsensitiveEnumValuesAllowed(true)
                 .setParameterExceptionHandler((problem, _) -> usage(problem))
                 .setExecutionExceptionHandler((bug, line, _) -> bug(bug, line))
                 .execute(arguments);
@@ -24,7 +24,9 @@ public final class CommandLines {
 
     /** All commands with their options, to write about them elsewhere, such as in the manual page. */
     public static CommandLine describe() {
-        return new CommandLine(new TicketingCommand()).registerConverter(Path.class, new PathArgument());
+        return CommandHelp.addTo(new CommandLine(new TicketingCommand()))
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .registerConverter(Path.class, new PathArgument());
     }
 
     private static int usage(CommandLine.ParameterException problem) {

@@ -16,21 +16,22 @@ import io.ticketing.app.localcluster.ClusterPlan;
 import io.ticketing.app.localcluster.LocalCluster;
 import io.ticketing.app.localcluster.NodeEvents;
 import io.ticketing.app.localcluster.Transfers;
+import io.ticketing.app.recording.DiskTrouble;
 import io.ticketing.app.state.Care;
 import io.ticketing.app.state.Target;
 import io.ticketing.client.ClientOptions;
+import io.ticketing.history.History;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.Charset;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -92,6 +93,15 @@ final class DrillCommand extends Command {
 
     @Option(names = "--json", paramLabel = "FILE", description = "Write JSON for programs.")
     private @Nullable Path json;
+
+    @Option(
+            names = "--history",
+            paramLabel = "FILE",
+            description =
+                    "Write the calls that were checked, for \"history check\"; with --repeat those of the last drill.")
+    private @Nullable Path history;
+
+    private History checked = History.of(List.of());
 
     @Mixin
     private AttachOption attach = new AttachOption();
@@ -211,23 +221,18 @@ final class DrillCommand extends Command {
         return target;
     }
 
-    private void askForIt(int leaderSlot) throws IOException {
+    private void askForIt(int leaderSlot) {
         errors().line("Node " + leaderSlot + " leads. Do it now, and press Enter at that moment.");
-        var _ = answer();
+        var _ = StandardStreams.readLine();
     }
 
-    private boolean mayTransfer(int leaderSlot) throws IOException {
+    private boolean mayTransfer(int leaderSlot) {
         if (yes) {
             return true;
         }
         errors().line("Node " + leaderSlot + " leads. Hand its leadership to another node? Clients wait meanwhile."
                 + " Type yes to do it:");
-        return "yes".equals(answer());
-    }
-
-    /** Not closed: standard input is not ours. */
-    private static @Nullable String answer() throws IOException {
-        return new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset())).readLine();
+        return "yes".equals(StandardStreams.readLine());
     }
 
     private DrillResult drill(ClientOptions clients, List<HostPort> observers, Faults faults, Fault what)
@@ -240,7 +245,7 @@ final class DrillCommand extends Command {
                         faults,
                         DrillPlan.of(what, workers, keys, seconds),
                         moment -> strip.show(moment, what))
-                .run();
+                .run(calls -> checked = calls);
         strip.end();
         print(ReportText.lines(result));
         words().line("");
@@ -259,6 +264,16 @@ final class DrillCommand extends Command {
         }
         if (json != null) {
             Files.writeString(json, ReportJson.of(results));
+        }
+        if (history != null) {
+            try (HistoryFile file = HistoryFile.create(history)) {
+                checked.operations().forEach(file);
+            } catch (UncheckedIOException full) {
+                throw new IOException(
+                        history + " cannot be written: " + DiskTrouble.cause(Objects.requireNonNull(full.getCause()))
+                                + ". Make room, or name another place.",
+                        full);
+            }
         }
     }
 }

@@ -11,8 +11,6 @@ import picocli.CommandLine.Spec;
 
 /** The key that a command is about, to be mixed in. */
 final class KeyArgument {
-    private static final char REPLACEMENT = '\uFFFD';
-
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command = CommandSpec.create();
 
@@ -25,12 +23,6 @@ final class KeyArgument {
     /** The key; what is none is a wrong argument. */
     Key read() {
         String text = escaped.read(typed, command.commandLine());
-        if (text.indexOf(REPLACEMENT) >= 0 && !"UTF-8".equals(System.getProperty("sun.jnu.encoding"))) {
-            throw new ParameterException(
-                    command.commandLine(),
-                    "The key did not arrive whole, since this shell's locale cannot carry it."
-                            + " Set LC_ALL=C.UTF-8 and try again.");
-        }
         Key.problemOf(text).map(KeyProblem::sentence).ifPresent(sentence -> {
             throw new ParameterException(command.commandLine(), sentence);
         });

@@ -20,7 +20,7 @@ final class LiveTable {
     private final Look look;
     private final FilterOption filter;
     private final Printer err;
-    private final boolean colours = System.getenv("NO_COLOR") == null;
+    private final boolean colours = StandardStreams.allowsColour();
     private boolean typing;
     private volatile boolean quit;
 
@@ -151,7 +151,7 @@ final class LiveTable {
 
     private static AttributedString styled(String text, AttributedStyle style, int width) {
         AttributedStringBuilder line = new AttributedStringBuilder();
-        line.style(style).append(text);
+        line.style(style).append(EscapingWriter.escaped(text, StandardStreams.outputCharset()));
         return line.toAttributedString().columnSubSequence(0, Math.max(1, width - 1));
     }
 }

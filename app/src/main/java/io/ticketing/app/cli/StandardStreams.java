@@ -7,8 +7,9 @@ import java.io.InputStreamReader;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
+import java.util.Optional;
 
-/** The encodings of standard input, output and error. Any thread. */
+/** What standard input, output and error can carry. Any thread. */
 public final class StandardStreams {
     private StandardStreams() {}
 
@@ -34,8 +35,12 @@ public final class StandardStreams {
 
     /** Whether both input and output are a terminal. */
     public static boolean isTerminal() {
-        Console console = System.console();
-        return console != null && console.isTerminal();
+        return Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
+    }
+
+    /** Whether colours are welcome; an empty NO_COLOR says nothing. */
+    static boolean allowsColour() {
+        return System.getenv().getOrDefault("NO_COLOR", "").isEmpty();
     }
 
     /** The answer to a question; empty when the input has ended. */

@@ -31,10 +31,11 @@ import picocli.CommandLine.Option;
         },
         footerHeading = "%nExit codes:%n",
         footer = {
-            "  0 granted, released, done    3 timed out     6 no connection",
-            "  1 a bug                      4 busy          7 outcome unknown",
-            "  2 wrong flag, no start       5 not current   8 declined",
-            "  9 the command failed        11 wrong result  12 a threshold was passed",
+            "  0 granted, released, done    5 not current          10 a node had to stop",
+            "  1 a bug                      6 no connection        11 wrong result",
+            "  2 wrong flag, no start       7 outcome unknown      12 a threshold was passed",
+            "  3 timed out                  8 declined             13 not all was checked",
+            "  4 busy                       9 the command failed",
             "",
             "Tokens come from TICKETING_CLIENT_TOKEN and TICKETING_OBSERVER_TOKEN, or from",
             "--client-token-file and --observer-token-file."

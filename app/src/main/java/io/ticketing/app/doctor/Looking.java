@@ -5,6 +5,7 @@ import io.ticketing.observer.proto.Mode;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.protocol.AddressText;
 import io.ticketing.protocol.HostPort;
+import java.net.InetSocketAddress;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -38,7 +39,7 @@ final class Looking {
             }
             case Greeting.TurnedAway(String sentence) -> {
                 observing.close();
-                turnedAway(named.isPresent(), sentence);
+                turnedAway(address.get(), named.isPresent(), sentence);
                 return Optional.empty();
             }
         }
@@ -64,8 +65,10 @@ final class Looking {
     }
 
     /** A server need not have an observer port, nor one that is open to all machines: no failure unless it was named. */
-    private void turnedAway(boolean isNamed, String sentence) {
-        if (!isNamed && sentence.startsWith("Nothing listens")) {
+    private void turnedAway(HostPort address, boolean isNamed, String sentence) {
+        if (!isNamed
+                && PortProbe.of(new InetSocketAddress(address.host(), address.port()), question.patience())
+                        instanceof PortProbe.Closed) {
             notes.warned(
                     OBSERVER,
                     sentence,

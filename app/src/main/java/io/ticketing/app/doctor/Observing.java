@@ -64,6 +64,11 @@ final class Observing implements AutoCloseable {
         return within(greeted, patience.multipliedBy(2)).orElseGet(() -> new Greeting.TurnedAway("No welcome came."));
     }
 
+    /** Whether it answers as an observer port, with a welcome or a refusal. */
+    boolean isObserverPort() throws InterruptedException {
+        return greeting() instanceof Greeting.Welcomed || session.hasAnswered();
+    }
+
     /** The welcome, where there is one already. */
     Optional<Welcome> known() {
         return greeted.getNow(new Greeting.TurnedAway("")) instanceof Greeting.Welcomed(Welcome welcome)

@@ -1,12 +1,8 @@
 package io.ticketing.app.doctor;
 
 import io.ticketing.protocol.HostPort;
-import java.io.IOException;
-import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Arrays;
@@ -76,14 +72,27 @@ final class Reaching {
     }
 
     private boolean connect(List<InetAddress> found) {
-        String problem = problemOf(found.getFirst());
-        if (problem.isEmpty()) {
-            return true;
+        PortProbe first = probe(found.getFirst());
+        switch (first) {
+            case PortProbe.Open(long nanos) ->
+                notes.passed(CONNECTION, String.format(Locale.ROOT, "made in %.1f ms", nanos / NANOS_PER_MILLI));
+            case PortProbe.Closed _ ->
+                failed(
+                        found,
+                        "Nothing listens on " + new HostPort(found.getFirst().getHostAddress(), address.port()) + ".",
+                        "Start the server there, or check host and port: a server that is not told otherwise listens on"
+                                + " loopback only.");
+            case PortProbe.Unreachable(String sentence) ->
+                failed(found, sentence, "Check the network between the machines and its firewalls.");
         }
+        return first instanceof PortProbe.Open;
+    }
+
+    private void failed(List<InetAddress> found, String problem, String advice) {
         found.stream()
                 .skip(1)
                 .limit(TRIED_ADDRESSES - 1)
-                .filter(this::answers)
+                .filter(other -> probe(other) instanceof PortProbe.Open)
                 .findFirst()
                 .ifPresentOrElse(
                         other -> notes.failed(
@@ -91,48 +100,10 @@ final class Reaching {
                                 problem,
                                 "Clients take the first address of a name; " + other.getHostAddress()
                                         + " answers: name that one, or let the server listen on both."),
-                        () -> notes.failed(CONNECTION, problem, advice(problem)));
-        return false;
+                        () -> notes.failed(CONNECTION, problem, advice));
     }
 
-    private boolean answers(InetAddress other) {
-        try {
-            dial(other);
-            return true;
-        } catch (IOException silent) {
-            return false;
-        }
-    }
-
-    /** Empty when it went well, which is noted. */
-    private String problemOf(InetAddress first) {
-        try {
-            double millis = dial(first) / NANOS_PER_MILLI;
-            notes.passed(CONNECTION, String.format(Locale.ROOT, "made in %.1f ms", millis));
-            return "";
-        } catch (SocketTimeoutException silent) {
-            return first.getHostAddress() + " does not answer within " + patience.toSeconds() + " s.";
-        } catch (ConnectException refused) {
-            return String.valueOf(refused.getMessage()).contains("refused")
-                    ? "Nothing listens on " + new HostPort(first.getHostAddress(), address.port()) + "."
-                    : refused.getMessage() + ".";
-        } catch (IOException failed) {
-            return failed.getMessage() + ".";
-        }
-    }
-
-    private long dial(InetAddress to) throws IOException {
-        long start = System.nanoTime();
-        try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(to, address.port()), (int) patience.toMillis());
-            return System.nanoTime() - start;
-        }
-    }
-
-    private static String advice(String problem) {
-        return problem.startsWith("Nothing listens")
-                ? "Start the server there, or check host and port: a server that is not told otherwise listens on"
-                        + " loopback only."
-                : "Check the network between the machines and its firewalls.";
+    private PortProbe probe(InetAddress host) {
+        return PortProbe.of(new InetSocketAddress(host, address.port()), patience);
     }
 }

@@ -68,10 +68,7 @@ final class Stranger {
 
     private boolean isObserverPort() throws InterruptedException {
         try (Observing observing = new Observing(address, question)) {
-            return switch (observing.greeting()) {
-                case Greeting.Welcomed _ -> true;
-                case Greeting.TurnedAway(String sentence) -> sentence.contains("observer token");
-            };
+            return observing.isObserverPort();
         }
     }
 }

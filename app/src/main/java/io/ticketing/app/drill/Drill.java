@@ -3,6 +3,7 @@ package io.ticketing.app.drill;
 import io.ticketing.app.localcluster.LeaderWatch;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.client.NettyTicketingClient;
+import io.ticketing.history.History;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.protocol.HostPort;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** One drill: load, the fault, load, and what it came to. Used by one thread; interrupting that stops it. */
 public final class Drill {
@@ -57,13 +59,21 @@ public final class Drill {
      * @throws IOException with a sentence for people, if it cannot be run
      */
     public DrillResult run() throws IOException, InterruptedException {
+        return run(_ -> {});
+    }
+
+    /** The same, and hands over the history that it checks, which is too large to be kept in a result. */
+    public DrillResult run(Consumer<History> checked) throws IOException, InterruptedException {
         try (LeaderWatch _ = LeaderWatch.open(observers, observerToken, cluster.tls(), nodes);
                 NettyTicketingClient once = NettyTicketingClient.open(cluster.withoutRetry());
                 NettyTicketingClient patient = NettyTicketingClient.open(cluster)) {
             nodes.awaitLeader();
             Random random = new Random();
             QueueProbe queue = new QueueProbe(patient, QueueProbe.BETWEEN, random);
-            return underLoad(new Load(plan, once, random), queue);
+            Load load = new Load(plan, once, random);
+            DrillResult result = underLoad(load, queue);
+            checked.accept(load.history());
+            return result;
         }
     }
 

@@ -37,7 +37,7 @@ public final class Watching implements AutoCloseable {
     /** Begins to observe a node. */
     @FunctionalInterface
     public interface Observing {
-        /** @param node its observer address */
+        /** Opens a session with the node at this observer address. */
         ObserverSession observe(HostPort node, ObserverSubscription subscription, Consumer<ObserverSignal> signals);
     }
 

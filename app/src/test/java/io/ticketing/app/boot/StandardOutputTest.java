@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.channels.Channels;
+import java.nio.channels.Pipe;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
@@ -32,8 +34,16 @@ class StandardOutputTest {
     }
 
     @Test
-    void aReaderThatHasReadEnoughIsNoFailure() {
-        assertThat(codeAfter(0, "Broken pipe")).isZero();
+    void aReaderThatHasReadEnoughIsNoFailure() throws IOException {
+        Pipe pipe = Pipe.open();
+        pipe.source().close();
+        try (StandardOutput output = new StandardOutput(Channels.newOutputStream(pipe.sink()))) {
+            PrintWriter out = new PrintWriter(output, true, StandardCharsets.UTF_8);
+            out.println("all of it");
+
+            assertThat(out.checkError()).isTrue();
+            assertThat(output.codeAfter(0, new PrintWriter(errors, true))).isZero();
+        }
         assertThat(errors.toString()).isEmpty();
     }
 }

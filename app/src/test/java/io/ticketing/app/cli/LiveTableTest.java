@@ -101,9 +101,7 @@ class LiveTableTest {
     }
 
     private void type(String keys) throws IOException {
-        for (char key : keys.toCharArray()) {
-            terminal.processInputByte(key);
-        }
+        terminal.processInputBytes(keys.getBytes(StandardCharsets.UTF_8));
     }
 
     private void acquire(String key) {

@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** A command line on a thread of this process, until it ends or is closed. */
 final class RunningCommand implements AutoCloseable {
-    static final Duration PATIENCE = Duration.ofSeconds(120);
+    static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();

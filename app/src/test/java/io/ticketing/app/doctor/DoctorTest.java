@@ -181,6 +181,14 @@ class DoctorTest {
     }
 
     @Test
+    void anObserverPortThatWantsATokenIsToldFromAClientPortToo() throws Exception {
+        TicketingServer server =
+                serve(ServerConfig.sandbox().withObserverToken(ObserverToken.of("what observers know")));
+        Findings findings = examine(server.observerAddress().orElseThrow().toString(), Optional.empty());
+        assertThat(step(findings, "wire").advice()).startsWith("It is an observer port.");
+    }
+
+    @Test
     void anObserverPortIsToldFromAClientPort() throws Exception {
         TicketingServer server = serve(ServerConfig.sandbox());
         Findings findings = examine(server.observerAddress().orElseThrow().toString(), Optional.empty());

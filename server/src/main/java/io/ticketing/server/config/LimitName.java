@@ -22,9 +22,15 @@ public enum LimitName {
         return text;
     }
 
-    /** As on the command line: "--max-waiters-per-key". */
+    /** As on the command line: "--limit waiters-per-key". */
     public String flag() {
-        return "--max-" + text;
+        return "--limit " + text;
+    }
+
+    /** So that the command line lists and reads the names of the file. */
+    @Override
+    public String toString() {
+        return text;
     }
 
     static Optional<LimitName> of(String text) {

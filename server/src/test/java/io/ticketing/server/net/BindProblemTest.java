@@ -1,9 +1,13 @@
 package io.ticketing.server.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.ticketing.protocol.HostPort;
+import java.io.IOException;
 import java.net.BindException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.util.stream.Stream;
@@ -14,22 +18,35 @@ import org.junit.jupiter.params.provider.MethodSource;
 class BindProblemTest {
     @ParameterizedTest
     @MethodSource("failures")
-    void aFailureNamesThePortTheReasonAndTheNextMove(Throwable failure, String reason) {
-        String sentence = BindProblem.sentence(
-                "the 0.3 listener", new HostPort("host.example", 80), "--listen 0.3=HOST:PORT", failure);
+    void aFailureNamesThePortTheReasonAndTheNextMove(String host, Throwable failure, String reason) {
+        String sentence =
+                BindProblem.sentence("the 0.3 listener", new HostPort(host, 80), "--listen 0.3=HOST:PORT", failure);
 
         assertThat(sentence)
-                .startsWith("Cannot open the 0.3 listener on host.example:80: ")
+                .startsWith("Cannot open the 0.3 listener on " + host + ":80: ")
                 .contains(reason, "--listen 0.3=HOST:PORT")
                 .endsWith(".");
     }
 
-    static Stream<Arguments> failures() {
+    private static Throwable inUse() throws IOException {
+        try (ServerSocket first = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                ServerSocket second = new ServerSocket()) {
+            return catchThrowable(() -> second.bind(first.getLocalSocketAddress()));
+        }
+    }
+
+    static Stream<Arguments> failures() throws IOException {
         return Stream.of(
-                Arguments.of(new BindException("Address already in use"), "the port is in use"),
-                Arguments.of(new BindException("Cannot assign requested address"), "no such address"),
-                Arguments.of(new SocketException("Permission denied"), "no permission for port 80"),
-                Arguments.of(new UnknownHostException("host.example"), "the host name host.example is not known"),
-                Arguments.of(new SocketException("Protocol family unavailable"), "Protocol family unavailable"));
+                Arguments.of("127.0.0.1", inUse(), "the port is in use"),
+                Arguments.of("192.0.2.1", new BindException("요청한 주소를 배정할 수 없습니다"), "no such address"),
+                Arguments.of("127.0.0.1", new BindException("Keine Berechtigung"), "no permission for port 80"),
+                Arguments.of(
+                        "host.example",
+                        new UnknownHostException("host.example"),
+                        "the host name host.example is not known"),
+                Arguments.of(
+                        "127.0.0.1",
+                        new SocketException("Protocol family unavailable"),
+                        "Protocol family unavailable"));
     }
 }

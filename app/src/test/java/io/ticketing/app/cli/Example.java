@@ -1,0 +1,114 @@
+package io.ticketing.app.cli;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+
+/**
+ * One call of the program that help or manual show.
+ *
+ * @param source the command whose help shows it, or the page
+ * @param variables what is set before the program's name
+ */
+record Example(String source, String variables, List<String> arguments) {
+    private static final CommandLine PROGRAM = CommandLines.describe();
+    private static final String WORD = "(?:'[^']*'|\"[^\"]*\"|[^\\s'\"|&;<>()#])+";
+    private static final Pattern CALL =
+            Pattern.compile("(?m)(?:^|[(&;|]) *((?:\\w+=[^\\s(]+ +)*)(?:\\./)?ticketing((?: +" + WORD + ")+)");
+    private static final Pattern CODE = Pattern.compile("(?s)```sh\n(.*?)```|```.*?```|`([^`]+)`");
+
+    /** What the manual writes in place of a value. */
+    private static final Map<String, String> VALUES = Map.of(
+            "$token",
+            "5012",
+            "THRESHOLD",
+            "waiters>10",
+            "COMMAND",
+            "keys",
+            "SLOT",
+            "1",
+            "$peers",
+            "127.0.0.1:5225,127.0.0.1:5226,127.0.0.1:5227");
+
+    /** Those of every help as it is printed, then those of every page. */
+    static List<Example> all() throws IOException {
+        List<Example> all = new ArrayList<>();
+        commands()
+                .forEach(command -> all.addAll(in(
+                        command.getCommandSpec().qualifiedName(), command.getUsageMessage(CommandLine.Help.Ansi.OFF))));
+        for (Path page : pages()) {
+            CODE.matcher(Files.readString(page))
+                    .results()
+                    .flatMap(code -> Stream.of(
+                            code.group(1),
+                            code.group(2) == null ? null : code.group(2).replace('\n', ' ')))
+                    .filter(Objects::nonNull)
+                    .forEach(code -> all.addAll(in(page.toString(), code)));
+        }
+        return all;
+    }
+
+    static Stream<CommandLine> commands() {
+        return withSubcommands(PROGRAM);
+    }
+
+    private static Stream<CommandLine> withSubcommands(CommandLine command) {
+        return Stream.concat(
+                Stream.of(command), command.getSubcommands().values().stream().flatMap(Example::withSubcommands));
+    }
+
+    static List<Path> pages() throws IOException {
+        try (Stream<Path> files = Files.walk(Path.of("../docs"))) {
+            return Stream.concat(
+                            Stream.of(Path.of("../README.md")),
+                            files.filter(file -> file.toString().endsWith(".md"))
+                                    .sorted())
+                    .toList();
+        }
+    }
+
+    private static List<Example> in(String source, String script) {
+        return CALL.matcher(script.replace("\\\n", " "))
+                .results()
+                .map(call -> new Example(source, call.group(1), words(call.group(2))))
+                .toList();
+    }
+
+    private static List<String> words(String line) {
+        return Pattern.compile(WORD)
+                .matcher(line)
+                .results()
+                .map(word -> word.group().replaceAll("'([^']*)'|\"([^\"]*)\"", "$1$2"))
+                .map(word -> VALUES.getOrDefault(word, word))
+                .toList();
+    }
+
+    String command() {
+        return arguments.getFirst();
+    }
+
+    /** Whether it is only the name of a command that needs more, as a sentence mentions one. */
+    boolean isMention() {
+        return commands()
+                .map(CommandLine::getCommandSpec)
+                .filter(spec -> spec.qualifiedName().equals(line()))
+                .anyMatch(spec ->
+                        !spec.requiredArgs().isEmpty() || !spec.subcommands().isEmpty());
+    }
+
+    String line() {
+        return variables + "ticketing " + String.join(" ", arguments);
+    }
+
+    @Override
+    public String toString() {
+        return source + ": " + line();
+    }
+}

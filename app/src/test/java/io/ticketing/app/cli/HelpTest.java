@@ -1,0 +1,107 @@
+package io.ticketing.app.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+
+import io.ticketing.server.config.LimitName;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Help and manual against the commands as they are. Nothing is carried out here; {@link ExamplesTest} does that. */
+class HelpTest {
+    private static final Pattern FLAG = Pattern.compile("(?<![\\w-])--[a-z][a-z0-9-]*");
+
+    /** Of other programs that the manual names. */
+    private static final Set<String> FOREIGN_FLAGS =
+            Set.of("--no-install-recommends", "--check-reproducible", "--cask", "--minutes", "--fsize", "--now");
+
+    static Stream<String> commands() {
+        return Example.commands().map(command -> command.getCommandSpec().qualifiedName());
+    }
+
+    static Stream<Example> examples() throws IOException {
+        return Example.all().stream().filter(example -> !example.isMention());
+    }
+
+    private static String help(String command) {
+        return new RunningCommand(
+                        Stream.of((command + " --help").split(" ")).skip(1).toArray(String[]::new))
+                .endedWith(0)
+                .out();
+    }
+
+    private static List<String> unknownFlags(String text) {
+        return FLAG.matcher(text)
+                .results()
+                .map(MatchResult::group)
+                .filter(flag -> !FOREIGN_FLAGS.contains(flag)
+                        && Example.commands()
+                                .allMatch(command -> command.getCommandSpec().findOption(flag) == null))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @MethodSource("commands")
+    void everyCommandHasHelpThatNamesOnlyFlagsThatExist(String command) {
+        String help = help(command);
+
+        assertThat(help).contains("Usage: " + command);
+        assertThat(unknownFlags(help.replaceAll("(?<=\\w-)\\R +", ""))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @MethodSource("io.ticketing.app.cli.Example#pages")
+    void theManualNamesOnlyFlagsThatExist(Path page) throws IOException {
+        assertThat(unknownFlags(Files.readString(page))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @MethodSource("examples")
+    void everyExampleIsUnderstood(Example example) {
+        assertThatCode(() ->
+                        CommandLines.describe().parseArgs(example.arguments().toArray(String[]::new)))
+                .doesNotThrowAnyException();
+    }
+
+    @Test
+    void aLongExampleStaysOnOneLine() {
+        assertThat(help("ticketing record").lines())
+                .contains("  ticketing record --server a:5225,b:5225,c:5225 --limit 500 --seconds 3600 monday.rec");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void everyExitCodeIsInHelpAndManual(ExitCode code) throws IOException {
+        assertThat(help("ticketing")).containsPattern("(?s)Exit codes:.*  " + code.number() + " [a-z]");
+        assertThat(Files.readString(Path.of("../docs/command-line.md"))).contains("\n| " + code.number() + " | ");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aWrongLimitIsNamedByAFlagThatCanBeTyped(LimitName limit) {
+        for (String name : List.of(limit.text(), limit.name())) {
+            assertThat(new RunningCommand(
+                                    "serve",
+                                    "--check",
+                                    "--listen",
+                                    "0.3=127.0.0.1:0",
+                                    "--observer",
+                                    "off",
+                                    "--limit",
+                                    name + "=many")
+                            .endedWith(2))
+                    .satisfies(
+                            ended -> assertThat(ended.out() + ended.err()).contains("--limit " + limit.text() + ":"));
+        }
+    }
+}

@@ -1,0 +1,104 @@
+package io.ticketing.app.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ticketing.client.AcquireRequest;
+import io.ticketing.client.ClientOptions;
+import io.ticketing.client.NettyTicketingClient;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeySet;
+import io.ticketing.server.StartOutcome;
+import io.ticketing.server.TicketingServer;
+import io.ticketing.server.config.ServerConfig;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The program under an interactive shell, on a terminal of its own. */
+class TerminalTest {
+    private static final String ENTER_SCREEN = "\u001b[?1049h";
+    private static final String LEAVE_SCREEN = "\u001b[?1049l";
+    private static final String SHOW_CURSOR = "\u001b[?25h";
+    private static final String YELLOW = "\u001b[33m";
+
+    private final TicketingServer server =
+            ((StartOutcome.Started) TicketingServer.start(ServerConfig.sandbox())).server();
+    private final HostPort address = server.addresses().getFirst().address();
+    private final String there =
+            " -s " + address + " -o " + server.observerAddress().orElseThrow();
+    private final Shell shell;
+
+    TerminalTest(@TempDir Path directory) throws IOException {
+        shell = new Shell(directory);
+    }
+
+    @AfterEach
+    void stop() {
+        server.close();
+    }
+
+    /** Dash leaves the terminal's modes as a stopped job left them; bash would put them right itself. */
+    private Process terminal() throws Exception {
+        shell.needs("script");
+        shell.needs("dash");
+        return shell.start(
+                "TERM=xterm-256color exec script -qfc 'stty rows 24 cols 160; PS1=ready: exec dash -i' /dev/null");
+    }
+
+    /** Types, waits until all of this has come in answer, and returns the answer. */
+    private String type(Process terminal, String keys, String... expected) throws IOException {
+        int before = shell.output().length();
+        terminal.getOutputStream().write(keys.getBytes(StandardCharsets.UTF_8));
+        terminal.getOutputStream().flush();
+        await().atMost(RunningCommand.PATIENCE)
+                .untilAsserted(
+                        () -> assertThat(shell.output().substring(before)).containsSubsequence(expected));
+        return shell.output().substring(before);
+    }
+
+    @Test
+    void ctrlZGivesTheTerminalBackAndFgDrawsAgain() throws Exception {
+        Process terminal = terminal();
+        try {
+            // Without the first line: JLine does not keep the baud rate.
+            shell.program("modes", "stty -a | sed 1d | cksum | tr -d ' '");
+            type(terminal, "modes=$(modes); ticketing watch" + there + "\n", "q quit");
+            for (int round = 0; round < 2; round++) {
+                type(terminal, "\u001a", SHOW_CURSOR, LEAVE_SCREEN, "Stopped", "ready:");
+                type(terminal, "test $modes = $(modes); echo same=$?\n", "same=0");
+                type(terminal, "fg\n", ENTER_SCREEN, "q quit", "KEY");
+            }
+            type(terminal, "q", LEAVE_SCREEN, "ready:");
+            type(terminal, "test $?$modes = 0$(modes); echo same=$?\n", "same=0");
+        } finally {
+            Shell.kill(terminal);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', true", "1, false"})
+    void noColorCountsOnlyWithAValue(String value, boolean coloured) throws Exception {
+        Process terminal = terminal();
+        try (NettyTicketingClient client = NettyTicketingClient.open(ClientOptions.to(address))) {
+            KeySet key = KeySet.of(Key.of("order:42"));
+            client.acquire(new AcquireRequest(key, 0, 240, 1)).join();
+            var _ = client.acquire(new AcquireRequest(key, 240, 240, 2));
+
+            String help =
+                    type(terminal, "export NO_COLOR=" + value + "; ticketing keys --help\n", "Examples", "ready:");
+            String table = type(terminal, "ticketing watch --contended" + there + "\n", "order:42");
+
+            assertThat(List.of(help, table)).allMatch(shown -> shown.contains(YELLOW) == coloured);
+        } finally {
+            Shell.kill(terminal);
+        }
+    }
+}
