@@ -28,7 +28,7 @@ final class ChaosTest {
     private static final long LONGEST_FAULT_MILLIS = 8_000;
     private static final long LONGEST_CALM_MILLIS = 3_000;
     private static final long JUDGED_EVERY_NANOS = TimeUnit.MINUTES.toNanos(1);
-    /** In which a majority that is well has a leader, which tells of that once a second. */
+    /** In which a majority that is well has a leader. */
     private static final Duration LEADERLESS = Duration.ofSeconds(5);
 
     private final long seed = Long.getLong("ticketing.chaos.seed", 1);
