@@ -41,9 +41,10 @@ class ServeCheckTest {
 
     @Test
     void aServerThatWouldStartIsSaidSoThingByThing() {
-        int code = check("--listen", "0.3=127.0.0.1:0", "--observer", "off", "--metrics", "0");
+        int code = check(
+                "--listen", "0.3=127.0.0.1:0", "--observer", "off", "--metrics", "0", "--limit", "CONNECTIONS=10");
         assertThat(code).isZero();
-        assertThat(lines("ok")).hasSize(5);
+        assertThat(lines("ok")).hasSize(6).anyMatch(line -> line.contains("enough for 10 connections"));
         assertThat(out.toString()).endsWith("The server would start.\n");
         assertThat(err.toString()).isEmpty();
     }

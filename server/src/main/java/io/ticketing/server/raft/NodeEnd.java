@@ -2,6 +2,7 @@ package io.ticketing.server.raft;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -13,16 +14,16 @@ final class NodeEnd {
     private static final Logger LOG = LoggerFactory.getLogger(NodeEnd.class);
 
     private final NodeFiles files;
-    private final RaftEvents events;
+    private final Consumer<String> broken;
 
-    NodeEnd(NodeFiles files, RaftEvents events) {
+    NodeEnd(NodeFiles files, Consumer<String> broken) {
         this.files = files;
-        this.events = events;
+        this.broken = broken;
     }
 
     /** Until it is started again. */
     void failed(String sentence) {
-        events.broken(sentence);
+        broken.accept(sentence);
     }
 
     void died(Thread thread, Throwable cause) {
@@ -50,7 +51,7 @@ final class NodeEnd {
         } catch (IOException failed) {
             LOG.warn("Cannot write {}: {}", files.removed(), failed.getMessage());
         }
-        events.broken(sentence);
+        broken.accept(sentence);
     }
 
     /** @throws IOException with the words of {@link #removed}, if the node ended so */

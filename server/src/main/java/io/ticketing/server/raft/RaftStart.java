@@ -64,7 +64,7 @@ public final class RaftStart {
         SocketSettings.OfNode sockets = socketsOf(cluster, participation, new Refusals(nanoTime));
         MemberAddresses addresses = new MemberAddresses(files.memberAddresses());
         sockets.peers().neverFallBackTo(addresses::has);
-        NodeEnd end = new NodeEnd(files, events);
+        NodeEnd end = new NodeEnd(files, events::broken);
         Surveyor surveyor = new Surveyor(sockets.peers(), group.getGroupId(), nanoTime);
         boolean mayFound = !cluster.joins() && !stored.hasHistory();
         PeerWatch peers = new PeerWatch(cluster, surveyor, participation, replica, end, mayFound, nanoTime);

@@ -134,12 +134,18 @@ final class LostDataTest {
     }
 
     @Test
-    void nodesWhoseVotesAFullDiskHasEmptiedGoOnInALaterTerm() throws IOException {
+    void nodesWhoseVotesAndMembersAFullDiskHasEmptiedGoOnInALaterTerm() throws IOException {
         long term = cluster.figures(cluster.awaitLeader()).getTerm();
         cluster.stopAll();
         try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.filter(file -> file.endsWith("raft-meta")).toList()) {
-                Files.write(file, new byte[0]);
+            for (Path file : files.toList()) {
+                String name = file.getFileName().toString();
+                if (name.startsWith("raft-meta")) {
+                    Files.write(file, new byte[0]);
+                } else if (name.startsWith("snapshot.")) {
+                    // A full disk would have had no room for the one that a node writes as it stops.
+                    Files.delete(file);
+                }
             }
         }
         cluster.startAll();

@@ -1,0 +1,27 @@
+package io.ticketing.server.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class NodeEndTest {
+    @Test
+    void aThreadOfTheLogThatDiesEndsTheNodeWithItsNameAndCause(@TempDir Path directory) throws InterruptedException {
+        List<String> said = new ArrayList<>();
+        ThreadGroup ofRatis = new ThreadGroup(new NodeEnd(new NodeFiles(directory), said::add).threads(), "division");
+
+        Thread.ofPlatform()
+                .group(ofRatis)
+                .name("election")
+                .start(() -> {
+                    throw new IllegalStateException("no handles");
+                })
+                .join();
+
+        assertThat(said).singleElement().asString().contains("thread election", "no handles", "start it again");
+    }
+}
