@@ -137,6 +137,10 @@ public final class TicketingServer implements AutoCloseable {
             ports.stopAccepting();
             mode.loop().execute(mode::stop);
             mode.close();
+            if (mode instanceof SingleMode) {
+                // Its table ends with it, and the loop that reads the table ends with the ports.
+                observerPort.sendFinalState();
+            }
             ports.close();
             observerPort.close();
             metricsPort.ifPresent(MetricsPort::close);

@@ -1,28 +1,94 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.observer.ObserverClient;
+import io.ticketing.observer.ObserverOptions;
+import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.observer.ObserverToken;
+import io.ticketing.protocol.AddressText;
+import io.ticketing.protocol.HostPort;
 import io.ticketing.server.config.ClusterConfig;
 import io.ticketing.server.raft.NewHistory;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine;
 
 /** {@code ticketing members found}. */
 @CommandLine.Command(
         name = "found",
         description =
-                "Begin a cluster on this node, which is stopped and has no data, without waiting for all the others."
-                        + " Nodes that all start empty need no command.",
+                "Begin a cluster on this node, which is stopped and has no data: without waiting for all the others, or"
+                        + " with the locks of a single server. Nodes that all start empty need no command.",
         footerHeading = "%nExamples:%n",
-        footer = "  ticketing members found --config server.yaml")
+        footer = {"  ticketing members found --config server.yaml", "  ticketing members found --config server.yaml --from 127.0.0.1:5325"})
 final class MembersFoundCommand extends NewHistoryCommand {
+    /** Far more than a server grants between its last word to an observer and its end. */
+    private static final long UNSEEN_TOKENS = 1_000_000_000L;
+
+    private static final String LOSS = "every lock that a node which does not answer may know of. If this cluster has served before,"
+            + " start it no sooner than the longest lease after it stopped.";
+
+    @Option(
+            names = "--from",
+            paramLabel = "HOST:PORT",
+            description = "The observer port of a single server: follow it until you stop it, and begin with its locks."
+                    + " Ends with 13 if its last grants may be missing.")
+    private @Nullable String from;
+
+    @Mixin
+    private TlsOption tls = new TlsOption();
+
     @Override
-    ExitCode run(ClusterConfig node) throws IOException {
+    ExitCode run(ClusterConfig node, ObserverToken token) throws IOException, InterruptedException {
+        Optional<ObserverOptions> server = Optional.ofNullable(from).map(address -> observerAt(address, token));
         try (NewHistory history = NewHistory.founding(node)) {
-            return isConfirmed(
-                            "every lock that a node which does not answer may know of. If this cluster has served before,"
-                                    + " start it no sooner than the longest lease after it stopped.")
-                    ? begin(node, history, List.of())
-                    : declined();
+            if (!isConfirmed(LOSS)) {
+                return declined();
+            }
+            return server.isPresent() ? follow(server.get(), node, history) : begin(node, history, List.of(), 0);
         }
+    }
+
+    private ObserverOptions observerAt(String address, ObserverToken token) {
+        try {
+            return ObserverOptions.to(AddressText.observer(address, HostPort.DEFAULT), "ticketing members found").withObserverToken(token).withTls(tls.tls());
+        } catch (IllegalArgumentException unreadable) {
+            throw wrong("--from: " + unreadable.getMessage());
+        }
+    }
+
+    private ExitCode follow(ObserverOptions server, ClusterConfig node, NewHistory history) throws IOException, InterruptedException {
+        ServerCopy copy = new ServerCopy();
+        try (var _ = ObserverClient.open(server, ObserverSubscription.EVERYTHING.withoutEvents(), copy)) {
+            Optional<String> problem = copy.awaitSnapshot();
+            if (problem.isPresent()) {
+                return fail(ExitCode.NO_CONNECTION, problem.get() + " Nothing was changed.");
+            }
+            words().line("Following the locks of " + server.address() + ". Stop that server now, with SIGTERM or Ctrl-C, and see that nothing starts it again.");
+            return beginWith(copy.awaitEnd(), node, history);
+        }
+    }
+
+    private ExitCode beginWith(ServerCopy.Result copy, ClusterConfig node, NewHistory history) throws IOException {
+        Optional<String> doubt = copy.doubt();
+        words().line("Kept: the server's " + (doubt.isEmpty() ? "final state" : "state as last seen") + "; holders: "
+                + copy.holders().size() + "; highest fencing token: " + copy.highestToken() + ".");
+        try {
+            ExitCode done = begin(node, history, copy.holders(), copy.highestToken() + (doubt.isEmpty() ? 0 : UNSEEN_TOKENS));
+            return doubt.map(this::unconfirmed).orElse(done);
+        } catch (IOException failed) {
+            throw new IOException("The server's locks cannot be written to " + node.dataDirectory() + " (" + failed.getMessage()
+                    + "), and are lost. Found the cluster without --from, no sooner than the longest lease from now.", failed);
+        }
+    }
+
+    private ExitCode unconfirmed(String doubt) {
+        return fail(ExitCode.UNCHECKED, "The server did not confirm its final state, so its last grants and releases may be missing. " + doubt
+                + "\nIf it still runs, empty this node's data directory and do this again."
+                + "\nIf no client could reach it since this command began, nothing is missing."
+                + "\nOtherwise start this node no sooner than the longest lease after the server ended.");
     }
 }

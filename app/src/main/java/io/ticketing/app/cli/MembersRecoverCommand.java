@@ -1,5 +1,6 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.observer.ObserverToken;
 import io.ticketing.server.config.ClusterConfig;
 import io.ticketing.server.raft.NewHistory;
 import io.ticketing.server.replica.Replica;
@@ -16,7 +17,7 @@ import picocli.CommandLine;
         footer = "  ticketing members recover --config server.yaml")
 final class MembersRecoverCommand extends NewHistoryCommand {
     @Override
-    ExitCode run(ClusterConfig node) throws IOException {
+    ExitCode run(ClusterConfig node, ObserverToken token) throws IOException {
         try (NewHistory history = NewHistory.recovering(node)) {
             Replica.Copy known = history.known();
             words().line("Kept: the log up to term " + history.lastTerm() + ", entry "
@@ -26,7 +27,7 @@ final class MembersRecoverCommand extends NewHistoryCommand {
             return isConfirmed(
                             "every grant and release after that entry. Such a key would be granted again while its holder"
                                     + " works, so start this node no sooner than the longest lease after the cluster stopped.")
-                    ? begin(node, history, known.holders())
+                    ? begin(node, history, known.holders(), 0)
                     : declined();
         }
     }

@@ -1,5 +1,6 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.observer.ObserverToken;
 import io.ticketing.server.config.ClusterConfig;
 import io.ticketing.server.config.ClusterFlags;
 import io.ticketing.server.config.ConfigOutcome;
@@ -49,8 +50,8 @@ abstract class NewHistoryCommand extends Command {
     @Mixin
     private TokenOption tokens = new TokenOption();
 
-    /** Does it for this node; the exception has a sentence for people. */
-    abstract ExitCode run(ClusterConfig node) throws IOException, InterruptedException;
+    /** Does it for this node, which has this observer token; the exception has a sentence for people. */
+    abstract ExitCode run(ClusterConfig node, ObserverToken token) throws IOException, InterruptedException;
 
     @Override
     final ExitCode run() throws InterruptedException {
@@ -70,7 +71,7 @@ abstract class NewHistoryCommand extends Command {
                     run(valid.config()
                             .cluster()
                             .orElseThrow(() ->
-                                    wrong("Name the node as for serve: with --config, or with --self and --peers.")));
+                                    wrong("Name the node as for serve: with --config, or with --self and --peers.")), valid.config().observerToken());
             };
         } catch (IOException failed) {
             return fail(ExitCode.USAGE, String.valueOf(failed.getMessage()));
@@ -84,16 +85,16 @@ abstract class NewHistoryCommand extends Command {
         if (!yes) {
             errors().line("Type yes to go on:");
         }
-        return yes || "yes".equals(StandardStreams.readLine());
+        return yes || "yes".equalsIgnoreCase(StandardStreams.readLine().strip());
     }
 
     final ExitCode declined() {
         return fail(ExitCode.DECLINED, "Nothing was changed.");
     }
 
-    /** Writes the history, and says what to do next. */
-    final ExitCode begin(ClusterConfig node, NewHistory history, List<Held> holders) throws IOException {
-        history.write(holders, aboveToken)
+    /** Writes the history, whose tokens also lie above {@code highestToken}, and says what to do next. */
+    final ExitCode begin(ClusterConfig node, NewHistory history, List<Held> holders, long highestToken) throws IOException {
+        history.write(holders, Math.max(highestToken, aboveToken))
                 .ifPresent(kept -> words().line("The data of before are kept in " + kept + "."));
         words().line("The node at slot " + node.slot() + " is the cluster's only member now. Start it, start the others"
                 + " empty and with --join, and take them in:");

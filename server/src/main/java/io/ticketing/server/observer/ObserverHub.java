@@ -45,6 +45,7 @@ final class ObserverHub {
     private boolean stopped;
     private long epoch;
     private long servedNanos;
+    private @Nullable Runnable onFinalStateSent;
 
     ObserverHub(Executor observersLoop, LockService lockLoop, Clocks clocks, FiguresSource figures, int ringEvents) {
         this.observersLoop = observersLoop;
@@ -62,6 +63,19 @@ final class ObserverHub {
             lockLoop.watch(ring);
             lockLoop.watch(feed);
         });
+    }
+
+    /** The table is frozen before the lock loop takes another task from here. {@code sent} runs once or more, when nobody lacks it. */
+    void sendFinalState(Runnable sent) {
+        onFinalStateSent = sent;
+        subscribers.values().forEach(subscriber -> subscriber.state.sendWithoutPauses());
+        tick();
+    }
+
+    private void reportFinalStateSent() {
+        if (onFinalStateSent != null && subscribers.values().stream().noneMatch(Subscriber::lacksFinalState)) {
+            onFinalStateSent.run();
+        }
     }
 
     /** Asks the lock loop for nothing any more. */
@@ -134,6 +148,7 @@ final class ObserverHub {
     }
 
     void tick() {
+        reportFinalStateSent();
         if (subscribers.isEmpty() || asked || stopped) {
             return;
         }
@@ -143,8 +158,9 @@ final class ObserverHub {
             Map<Key, Integer> limits = watchedQueues();
             lockLoop.execute(() -> feed.watchQueues(limits));
         }
-        boolean withFigures = wantsFigures(lockLoop.nowNanos());
-        lockLoop.execute(() -> readOnLockLoop(withFigures));
+        boolean frozen = onFinalStateSent != null;
+        boolean withFigures = frozen || wantsFigures(lockLoop.nowNanos());
+        lockLoop.execute(() -> readOnLockLoop(withFigures, frozen));
     }
 
     private Map<Key, Integer> watchedQueues() {
@@ -159,17 +175,17 @@ final class ObserverHub {
         return subscribers.values().stream().anyMatch(subscriber -> subscriber.wantsFigures(nowNanos));
     }
 
-    private void readOnLockLoop(boolean withFigures) {
+    private void readOnLockLoop(boolean withFigures, boolean frozen) {
         RowBatch batch = feed.take();
         NodeFigures.Builder read = withFigures ? figures.read() : null;
         try {
-            observersLoop.execute(() -> serve(batch, read));
+            observersLoop.execute(() -> serve(batch, read, frozen));
         } catch (RejectedExecutionException _) {
             // The port was closed while the state was read for it: nobody is left to be served.
         }
     }
 
-    private void serve(RowBatch batch, NodeFigures.@Nullable Builder read) {
+    private void serve(RowBatch batch, NodeFigures.@Nullable Builder read, boolean frozen) {
         asked = false;
         // Of an earlier epoch: read before the feed began anew, for a mirror that is no more.
         if (subscribers.isEmpty() || batch.epoch() != epoch) {
@@ -178,12 +194,16 @@ final class ObserverHub {
         servedNanos = lockLoop.nowNanos();
         mirror.apply(batch);
         noteChanges(batch);
-        if (read != null && mirror.isComplete()) {
+        if (read != null && mirror.isComplete() && !frozen) {
             sendFigures(read, servedNanos);
         }
         subscribers.values().forEach(subscriber -> subscriber.tick(servedNanos, HEARTBEAT_NANOS * 3 / 4));
         if (!batch.complete()) {
             tick();
+        } else if (frozen && read != null) {
+            addCounts(read, servedNanos);
+            subscribers.values().forEach(subscriber -> subscriber.confirmFinalState(read));
+            reportFinalStateSent();
         }
     }
 
@@ -198,12 +218,16 @@ final class ObserverHub {
         subscribers.values().forEach(subscriber -> subscriber.state.changed(key));
     }
 
-    private void sendFigures(NodeFigures.Builder read, long nowNanos) {
+    private void addCounts(NodeFigures.Builder read, long nowNanos) {
         HoldingCounts counts = HoldingCounts.of(mirror.rows(), nowNanos);
         read.setHeld(counts.held())
                 .setExpired(counts.expired())
                 .setObservers(subscribers.size())
                 .setChanges(mirror.changes());
+    }
+
+    private void sendFigures(NodeFigures.Builder read, long nowNanos) {
+        addCounts(read, nowNanos);
         for (Subscriber subscriber : subscribers.values()) {
             if (subscriber.wantsFigures(nowNanos)) {
                 subscriber.sendFigures(read, nowNanos);

@@ -1,5 +1,6 @@
 package io.ticketing.server.observer;
 
+import io.netty.util.concurrent.Promise;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoop;
@@ -34,6 +35,7 @@ public final class ObserverPort implements AutoCloseable {
     private static final int MAX_CONNECTIONS = 2 * MAX_OBSERVERS;
 
     private static final long LAST_WRITES_SECONDS = 1;
+    private static final long FINAL_STATE_SECONDS = 5;
 
     private final Transport transport;
     private final EventLoopGroup threads;
@@ -122,6 +124,16 @@ public final class ObserverPort implements AutoCloseable {
                                 .setProtocolVersion(ObserverConnection.PROTOCOL_VERSION)
                                 .setHeartbeatMillis(ObserverHub.HEARTBEAT_MILLIS),
                         log));
+    }
+
+    /**
+     * Brings observers up to date with the table, which the lock loop has been told to freeze, and tells them that it is final. Waits
+     * for that five seconds at most.
+     */
+    public void sendFinalState() {
+        Promise<Boolean> sent = thread.newPromise();
+        thread.execute(() -> hub.sendFinalState(() -> sent.trySuccess(true)));
+        sent.awaitUninterruptibly(FINAL_STATE_SECONDS, TimeUnit.SECONDS);
     }
 
     private void sayGoodbye() {

@@ -90,6 +90,16 @@ final class StateStream {
         }
     }
 
+    /** Deltas are due as soon as there are any. */
+    void sendWithoutPauses() {
+        deltasEveryNanos = 0;
+        deltaDueNanos = Long.MIN_VALUE;
+    }
+
+    boolean isSubscribed() {
+        return subscribed;
+    }
+
     /** Keys that wait to be sent. */
     int pendingCount() {
         return pending.size();

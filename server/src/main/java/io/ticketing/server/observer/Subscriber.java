@@ -1,5 +1,8 @@
 package io.ticketing.server.observer;
 
+import org.jspecify.annotations.Nullable;
+import io.ticketing.observer.proto.Role;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.Channel;
 import io.ticketing.observer.proto.Clock;
 import io.ticketing.observer.proto.NodeFigures;
@@ -27,6 +30,7 @@ final class Subscriber {
     private long figuresEveryNanos;
     private long figuresDueNanos;
     private long spokeNanos;
+    private @Nullable ChannelFuture finalFigures;
 
     Subscriber(Channel channel, Mirror mirror, EventRing ring, ConnectionNames names, Supplier<Clock> clock) {
         this.channel = channel;
@@ -83,7 +87,24 @@ final class Subscriber {
 
     void sendFigures(NodeFigures.Builder figures, long nowNanos) {
         figuresDueNanos = nowNanos + figuresEveryNanos;
-        var _ = channel.writeAndFlush(ObserverReply.newBuilder()
+        var _ = write(figures);
+    }
+
+    /** Whether it follows keys and figures, and the word that they are final has not left for it yet. */
+    boolean lacksFinalState() {
+        return state.isSubscribed() && figuresEveryNanos > 0 && (finalFigures == null || !finalFigures.isDone());
+    }
+
+    /** The mirror equals the frozen table. Says so once, when all of it has been sent. Source: {@code docs/observer.md}. */
+    void confirmFinalState(NodeFigures.Builder figures) {
+        if (finalFigures == null && lacksFinalState() && state.isUpToDate()) {
+            state.sendHeartbeat();
+            finalFigures = write(figures.setRole(Role.ROLE_STOPPED));
+        }
+    }
+
+    private ChannelFuture write(NodeFigures.Builder figures) {
+        return channel.writeAndFlush(ObserverReply.newBuilder()
                 .setFigures(figures.setClock(clock.get()))
                 .build());
     }

@@ -1,0 +1,138 @@
+package io.ticketing.app.cli;
+
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.proto.Mode;
+import io.ticketing.observer.proto.NodeFigures;
+import io.ticketing.observer.proto.Role;
+import io.ticketing.observer.proto.Welcome;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.Key;
+import io.ticketing.server.lock.Held;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * The locks of a single server, kept up to date until it ends. Source: {@code docs/observer.md}, the final state. Signals come on one
+ * thread; any may wait for the results.
+ */
+final class ServerCopy implements Consumer<ObserverSignal> {
+    private final CompletableFuture<Optional<String>> begun = new CompletableFuture<>();
+    private final CompletableFuture<Result> ended = new CompletableFuture<>();
+    private final Map<Key, ObservedKey> keys = new HashMap<>();
+    private String serverId = "";
+    private long highestToken;
+    private boolean connected;
+    private boolean followsEmptyDelta;
+
+    /**
+     * @param highestToken that was seen; a single server counts from 1, so its tokens are positive
+     * @param doubt why later grants may be missing, as a sentence; empty if the server said that there are none
+     */
+    record Result(List<Held> holders, long highestToken, Optional<String> doubt) {}
+
+    /** Waits until all keys have been read once; else tells why they cannot be, as a sentence. */
+    Optional<String> awaitSnapshot() throws InterruptedException {
+        return valueOf(begun);
+    }
+
+    /** After the snapshot: waits as long as the server runs. */
+    Result awaitEnd() throws InterruptedException {
+        return valueOf(ended);
+    }
+
+    private static <T> T valueOf(CompletableFuture<T> future) throws InterruptedException {
+        try {
+            return future.get();
+        } catch (ExecutionException impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+
+    @Override
+    public void accept(ObserverSignal signal) {
+        switch (signal) {
+            case ObserverSignal.Connected(HostPort address, Welcome welcome) -> welcomed(address, welcome);
+            case ObserverSignal.Snapshot snapshot -> {
+                keys.clear();
+                snapshot.keys().forEach(this::put);
+                begun.complete(Optional.empty());
+            }
+            case ObserverSignal.Delta delta -> {
+                delta.changed().forEach(this::put);
+                delta.gone().forEach(keys::remove);
+            }
+            case ObserverSignal.Figures told -> read(told.figures());
+            // The next attempt shows whether it was the server that ended, or only the connection.
+            case ObserverSignal.Lost _ when connected -> connected = false;
+            case ObserverSignal.Lost lost -> end(Optional.of(lost.reason()));
+            case ObserverSignal.Refused refused -> end(Optional.of(refused.sentence()));
+            default -> {}
+        }
+        followsEmptyDelta = signal instanceof ObserverSignal.Delta delta && delta.changed().isEmpty() && delta.gone().isEmpty();
+    }
+
+    private void welcomed(HostPort address, Welcome welcome) {
+        if (begun.isDone() && !welcome.getServerId().equals(serverId)) {
+            end(Optional.of("Another server has started at " + address + "; stop it."));
+        } else if (welcome.getMode() != Mode.MODE_SINGLE) {
+            end(Optional.of(address + " is a node of a cluster. Name the observer port of a single server."));
+        }
+        serverId = welcome.getServerId();
+        connected = true;
+    }
+
+    private void put(ObservedKey key) {
+        keys.put(key.key(), key);
+        if (key.holder() != null) {
+            highestToken = Math.max(highestToken, key.holder().fencingToken());
+        }
+    }
+
+    private void read(NodeFigures figures) {
+        highestToken = Math.max(highestToken, figures.getHighestToken());
+        // Figures belong to no subscription; the delta shows that this one's frames were not dropped.
+        if (figures.getRole() == Role.ROLE_STOPPED && followsEmptyDelta) {
+            end(Optional.empty());
+        }
+    }
+
+    private void end(Optional<String> doubt) {
+        begun.complete(doubt);
+        ended.complete(new Result(holders(), highestToken, doubt));
+    }
+
+    /** Each key of a set tells of the whole set. Where a copy was cut short, a set may overlap a later grant, which shows it has ended. */
+    private List<Held> holders() {
+        List<Held> grants = keys.values().stream().flatMap(ServerCopy::grantOf).sorted(Comparator.comparingLong(Held::fencingToken)).toList();
+        List<Held> holders = new ArrayList<>();
+        Set<Key> taken = new HashSet<>();
+        for (Held grant : grants.reversed()) {
+            if (Collections.disjoint(taken, grant.keys().keys())) {
+                taken.addAll(grant.keys().keys());
+                holders.add(grant);
+            }
+        }
+        return holders.reversed();
+    }
+
+    private static Stream<Held> grantOf(ObservedKey key) {
+        ObservedHolder holder = key.holder();
+        return holder == null || key.holding() != ObservedKey.Holding.HELD
+                ? Stream.empty()
+                : Stream.of(new Held(key.grantedKeys(), holder.owner(), holder.fencingToken(), holder.grantedNanos(), TimeUnit.MILLISECONDS.toNanos(holder.leaseMillis())));
+    }
+}

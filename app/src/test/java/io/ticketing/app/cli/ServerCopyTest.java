@@ -1,0 +1,94 @@
+package io.ticketing.app.cli;
+
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.proto.Mode;
+import io.ticketing.observer.proto.NodeFigures;
+import io.ticketing.observer.proto.Role;
+import io.ticketing.observer.proto.Welcome;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeySet;
+import io.ticketing.protocol.MatrixRow;
+import io.ticketing.protocol.WireVersion;
+import io.ticketing.server.lock.Held;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import static org.assertj.core.api.Assertions.assertThat;
+
+@Timeout(60)
+final class ServerCopyTest {
+    private static final ObserverSignal LOST = new ObserverSignal.Lost(HostPort.DEFAULT, "Nothing listens.", 0);
+    private static final ObserverSignal STOPPED = new ObserverSignal.Figures(NodeFigures.newBuilder().setRole(Role.ROLE_STOPPED).setHighestToken(9).build(), 0);
+
+    private final ServerCopy copy = new ServerCopy();
+
+    @Test
+    void aSetIsOneHolderAndALeaseThatHasEndedIsNone() throws InterruptedException {
+        tell(welcome("one"), snapshot(held("a", 3, "a", "b"), held("b", 3, "a", "b"), row("c", ObservedKey.Holding.EXPIRED, 2)), delta(), STOPPED);
+        assertThat(copy.awaitEnd()).isEqualTo(new ServerCopy.Result(List.of(new Held(KeySet.of(Key.of("a"), Key.of("b")), 7, 3, 500, 60_000_000_000L)), 9, Optional.empty()));
+    }
+
+    @Test
+    void aBrokenConnectionIsMadeAgainAndAllIsReadAnew() throws InterruptedException {
+        tell(welcome("one"), snapshot(held("a", 1)), LOST, welcome("one"), snapshot(held("b", 2)), delta(), STOPPED);
+        assertThat(copy.awaitEnd().holders()).extracting(Held::fencingToken).containsExactly(2L);
+        assertThat(copy.awaitEnd().doubt()).isEmpty();
+    }
+
+    @Test
+    void aServerThatIsStartedAgainDoesNotWipeTheCopy() throws InterruptedException {
+        tell(welcome("one"), snapshot(held("a", 1)), LOST, welcome("two"), snapshot(), delta(), STOPPED);
+        assertThat(copy.awaitEnd().holders()).hasSize(1);
+        assertThat(copy.awaitEnd().doubt().orElseThrow()).contains("Another server has started");
+    }
+
+    @Test
+    void aCopyThatWasCutShortIsInDoubtAndHasNoKeyTwice() throws InterruptedException {
+        tell(welcome("one"), snapshot(held("a", 1, "a", "b"), held("b", 1, "a", "b")), delta(held("b", 2)), LOST, LOST);
+        assertThat(copy.awaitEnd().holders()).extracting(Held::fencingToken).containsExactly(2L);
+        assertThat(copy.awaitEnd().highestToken()).isEqualTo(2);
+        assertThat(copy.awaitEnd().doubt()).contains("Nothing listens.");
+    }
+
+    @Test
+    void finalFiguresProveNothingWhenTheDeltaBeforeThemWasDropped() throws InterruptedException {
+        tell(welcome("one"), snapshot(), delta(), new ObserverSignal.RoundTrip(1, 0), STOPPED, LOST, LOST);
+        assertThat(copy.awaitEnd().doubt()).isPresent();
+    }
+
+    @Test
+    void aNodeOfAClusterIsNotCopied() throws InterruptedException {
+        tell(new ObserverSignal.Connected(HostPort.DEFAULT, Welcome.newBuilder().setMode(Mode.MODE_CLUSTER).build()), snapshot());
+        assertThat(copy.awaitSnapshot().orElseThrow()).contains("is a node of a cluster");
+    }
+
+    private void tell(ObserverSignal... signals) {
+        List.of(signals).forEach(copy);
+    }
+
+    private static ObserverSignal welcome(String serverId) {
+        return new ObserverSignal.Connected(HostPort.DEFAULT, Welcome.newBuilder().setServerId(serverId).build());
+    }
+
+    private static ObserverSignal snapshot(ObservedKey... keys) {
+        return new ObserverSignal.Snapshot(List.of(keys), keys.length, 0);
+    }
+
+    private static ObserverSignal delta(ObservedKey... changed) {
+        return new ObserverSignal.Delta(List.of(changed), List.of(), 0, 0, 0);
+    }
+
+    private static ObservedKey held(String key, long token, String... set) {
+        return row(key, ObservedKey.Holding.HELD, token, set);
+    }
+
+    private static ObservedKey row(String key, ObservedKey.Holding holding, long token, String... set) {
+        ObservedHolder holder = new ObservedHolder(token, 7, 0, "", 60_000, 0, 500, WireVersion.V0_4);
+        return new ObservedKey(Key.of(key), holding, holder, 0, 0, 0, MatrixRow.A1, List.of(), Stream.of(set).map(Key::of).toList());
+    }
+}

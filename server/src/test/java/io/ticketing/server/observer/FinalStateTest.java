@@ -1,0 +1,86 @@
+package io.ticketing.server.observer;
+
+import io.ticketing.observer.proto.ObserverReply;
+import io.ticketing.observer.proto.Role;
+import io.ticketing.observer.proto.StateFilter;
+import io.ticketing.observer.proto.Subscribe;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** What observers are told by a single server that stops. */
+final class FinalStateTest {
+    private final Bench bench = new Bench();
+    private final Observer observer = bench.observer();
+    private boolean sent;
+
+    @BeforeEach
+    void followKeysAndFigures() {
+        observer.subscribe(Subscribe.newBuilder().setState(StateFilter.newBuilder()).setDeltasEveryMillis(60_000).setFiguresEveryMillis(60_000));
+        bench.tick();
+    }
+
+    @AfterEach
+    void close() {
+        bench.close();
+    }
+
+    @Test
+    void moreChangesThanOneReadingTakesAllComeBeforeTheWordThatTheyAreFinal() {
+        int count = 2 * StateFeed.SLICE_KEYS + 1;
+        for (int i = 0; i < count; i++) {
+            bench.hold(1, 60, "key-" + i);
+        }
+        stop();
+        assertFinalWith(count);
+    }
+
+    @Test
+    void aReadingFromBeforeTheStopIsNotCalledFinal() {
+        bench.holdAnswers();
+        bench.tick();
+        bench.hold(1, 60, "late");
+        stop();
+        bench.letAnswersArrive();
+        assertThat(sent).isFalse();
+        bench.tick();
+        assertFinalWith(1);
+    }
+
+    @Test
+    void anObserverThatIsBehindIsToldOnlyWhenItHasCaughtUp() {
+        observer.reads(false);
+        bench.hold(1, 60, "late");
+        stop();
+        assertThat(sent).isFalse();
+        observer.reads(true);
+        bench.tick();
+        assertFinalWith(1);
+    }
+
+    @Test
+    void anObserverWithoutKeysIsNotWaitedFor() {
+        observer.subscribe(Subscribe.newBuilder().setFiguresEveryMillis(100));
+        observer.reads(false);
+        stop();
+        assertThat(sent).isTrue();
+    }
+
+    private void stop() {
+        bench.loop.execute(bench.loop::stop);
+        bench.hub.sendFinalState(() -> sent = true);
+        bench.time.runTasks();
+    }
+
+    private void assertFinalWith(int grants) {
+        List<ObserverReply> newestFirst = observer.read().reversed();
+        assertThat(sent).isTrue();
+        assertThat(observer.keys).hasSize(grants);
+        assertThat(newestFirst.get(0).getFigures().getRole()).isEqualTo(Role.ROLE_STOPPED);
+        assertThat(newestFirst.get(0).getFigures().getHighestToken()).isEqualTo(grants);
+        assertThat(newestFirst.get(1).hasDelta()).isTrue();
+        assertThat(newestFirst.get(1).getDelta().getChangedList()).isEmpty();
+    }
+}
