@@ -1,5 +1,6 @@
 package io.ticketing.app.localcluster;
 
+import java.util.stream.IntStream;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.IdentityFingerprint;
 import io.ticketing.protocol.WireVersion;
@@ -37,7 +38,7 @@ public final class FreePorts {
 
     private static ClusterPlan planOn(List<WireVersion> wires, Path directory, UnaryOperator<ClusterPlan> change) {
         for (int i = 0; i < STEPS; i++) {
-            int port = FIRST + (int) ((OFFSET + i) % STEPS) * STEP;
+            int port = firstPortAt(i);
             ClusterPlan plan = change.apply(
                     new ClusterPlan(3, wires, port, directory, IdentityFingerprint.parse("cd".repeat(32))));
             if (plan.addresses().allMatch(FreePorts::isFree)) {
@@ -45,6 +46,19 @@ public final class FreePorts {
             }
         }
         throw new IllegalStateException("No free ports from " + FIRST + " on.");
+    }
+
+    /** What to add to these ports, the lowest first, so that all are free on loopback now. */
+    public static int offsetFor(List<Integer> ports) {
+        return IntStream.range(0, STEPS)
+                .map(i -> firstPortAt(i) - ports.getFirst())
+                .filter(offset -> ports.stream().allMatch(port -> isFree(HostPort.DEFAULT.withPort(port + offset))))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static int firstPortAt(int step) {
+        return FIRST + (int) ((OFFSET + step) % STEPS) * STEP;
     }
 
     private static boolean isFree(HostPort address) {

@@ -1,0 +1,89 @@
+package io.ticketing.app.cli;
+
+import io.ticketing.client.AcquireOutcome;
+import io.ticketing.client.AcquireRequest;
+import io.ticketing.client.ClientOptions;
+import io.ticketing.client.NettyTicketingClient;
+import io.ticketing.client.ReleaseOutcome;
+import io.ticketing.client.ReleaseRequest;
+import io.ticketing.client.TicketingClient;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeySet;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Gatherers;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+/** A client that takes new keys for an hour each, one after the other, and remembers every grant. Thread-safe. */
+final class HeldLocks implements AutoCloseable {
+    private static final int LEASE_SECONDS = 3_600;
+
+    private final ScheduledExecutorService load = Executors.newSingleThreadScheduledExecutor();
+    private final List<ReleaseRequest> grants = new ArrayList<>();
+    private List<HostPort> addresses;
+    private TicketingClient client;
+    private long requests;
+
+    HeldLocks(List<HostPort> addresses) {
+        this.addresses = addresses;
+        this.client = clientOf(addresses);
+    }
+
+    private static TicketingClient clientOf(List<HostPort> addresses) {
+        return NettyTicketingClient.open(ClientOptions.to(addresses.getFirst()).withAddresses(addresses));
+    }
+
+    synchronized void use(List<HostPort> peers) {
+        if (!peers.equals(addresses)) {
+            client.close();
+            addresses = peers;
+            client = clientOf(peers);
+        }
+    }
+
+    /** Goes on taking keys in the background, faster than observers are told of them. */
+    void keepTaking() {
+        var _ = load.scheduleWithFixedDelay(this::tryOne, 0, 10, TimeUnit.MILLISECONDS);
+    }
+
+    /** Takes one more, as soon as that is possible, and returns its token. */
+    long take() {
+        return await().atMost(RunningCommand.PATIENCE).until(this::tryOne, OptionalLong::isPresent).orElseThrow();
+    }
+
+    private synchronized OptionalLong tryOne() {
+        KeySet key = KeySet.of(Key.of(UUID.randomUUID().toString()));
+        if (acquire(key) instanceof AcquireOutcome.Granted(long token)) {
+            grants.add(new ReleaseRequest(key, token));
+            return OptionalLong.of(token);
+        }
+        return OptionalLong.empty();
+    }
+
+    private synchronized AcquireOutcome acquire(KeySet key) {
+        return client.acquire(new AcquireRequest(key, 1, LEASE_SECONDS, ++requests)).join();
+    }
+
+    /** Tokens have risen, the oldest key goes to nobody else, and each key is released by the token that it was granted with. */
+    void assertAllStillHeld() {
+        load.close();
+        take();
+        assertThat(grants.stream().map(ReleaseRequest::fencingToken)).isSorted().doesNotHaveDuplicates();
+        assertThat(acquire(grants.getFirst().keys())).isEqualTo(new AcquireOutcome.TimedOut());
+        grants.stream().gather(Gatherers.windowFixed(32)).forEach(some -> assertThat(some.stream().map(client::release).toList()).as("%s", some).extracting(CompletableFuture::join).containsOnly(new ReleaseOutcome.Released()));
+    }
+
+    @Override
+    public void close() {
+        load.close();
+        client.close();
+    }
+}
