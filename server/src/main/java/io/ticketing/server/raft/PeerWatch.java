@@ -95,22 +95,28 @@ final class PeerWatch {
         latest = surveyor.ask(members.keySet().stream().filter(this::isOther).toList());
         learnGrantTimes(term);
         if (takesItselfForMember) {
-            Removal.of(cluster.slot(), term, latest)
-                    .or(() -> replaced(term, members))
+            // The leader may have joined while this node was away, even as its successor.
+            Survey others = latest.leader().isEmpty() && cluster.logsVia().isEmpty() && isOutOfTouch() ? surveyor.withNewMembers(latest, members) : latest;
+            Removal.of(cluster.slot(), term, others)
+                    .or(() -> replaced(term, members, others))
                     .ifPresent(end::removed);
         }
     }
 
     /** One that a leader has just reached is the member, whatever its address is called. */
-    private Optional<String> replaced(long term, Map<Integer, RaftPeer> members) {
+    private Optional<String> replaced(long term, Map<Integer, RaftPeer> members, Survey others) {
         RaftPeer self = members.get(cluster.slot());
-        return self == null || !cluster.logsVia().isEmpty() || participation.behindNanos() < 5 * EVERY_NANOS
+        return self == null || !cluster.logsVia().isEmpty() || !isOutOfTouch()
                 ? Optional.empty()
                 : Removal.ofReplaced(
                         cluster.slot(),
                         term,
                         List.of(self.getAddress(), cluster.self().raft().toString()),
-                        latest);
+                        others);
+    }
+
+    private boolean isOutOfTouch() {
+        return participation.behindNanos() >= 5 * EVERY_NANOS;
     }
 
     private boolean isOther(int slot) {

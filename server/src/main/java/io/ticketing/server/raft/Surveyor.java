@@ -1,5 +1,6 @@
 package io.ticketing.server.raft;
 
+import org.apache.ratis.protocol.RaftPeer;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.server.raft.rpc.NodeInfo;
 import io.ticketing.server.raft.rpc.PeerMap;
@@ -57,6 +58,26 @@ final class Surveyor {
         });
         return new Survey(Stream.concat(first.nodes().stream(), ask(elsewhere).nodes().stream())
                 .toList());
+    }
+
+    /** With the answers of the members that it tells of and that are not among the known ones, by slot and address. */
+    Survey withNewMembers(Survey survey, Map<Integer, RaftPeer> known) {
+        List<NodeState> nodes = new ArrayList<>(survey.nodes());
+        survey.members().forEach((slot, member) -> {
+            RaftPeer before = known.get(slot);
+            if (before == null || !before.getAddress().equals(member.getAddress())) {
+                askAt(member).ifPresent(nodes::add);
+            }
+        });
+        return new Survey(List.copyOf(nodes));
+    }
+
+    private Optional<NodeState> askAt(RaftPeer member) {
+        try {
+            return Optional.of(NodeState.of(peers.infoAt(member, group, PATIENCE_MILLIS), nanoTime.getAsLong()));
+        } catch (IOException noAnswer) {
+            return Optional.empty();
+        }
     }
 
     private Optional<NodeState> ask(int slot) {

@@ -78,8 +78,18 @@ public final class PeerMap implements Closeable {
      * @throws IOException if no node of this group answers in time
      */
     public NodeInfo info(RaftPeerId id, RaftGroupId group, int patienceMillis) throws IOException {
-        GroupInfoRequest request = new GroupInfoRequest(ClientId.emptyClientId(), id, group, 0);
-        return NodeInfo.of(ask(id, SocketClientRpc.envelope(request), patienceMillis));
+        return NodeInfo.of(ask(id, infoRequest(id, group), patienceMillis));
+    }
+
+    /** The same at the address that is given, which is not kept. */
+    public NodeInfo infoAt(RaftPeer node, RaftGroupId group, int patienceMillis) throws IOException {
+        try (Peer once = new Peer(addressOf(node), security)) {
+            return NodeInfo.of(once.ask(infoRequest(node.getId(), group), patienceMillis));
+        }
+    }
+
+    private static RaftNettyServerRequestProto infoRequest(RaftPeerId id, RaftGroupId group) throws IOException {
+        return SocketClientRpc.envelope(new GroupInfoRequest(ClientId.emptyClientId(), id, group, 0));
     }
 
     RaftNettyServerReplyProto ask(RaftPeerId id, RaftNettyServerRequestProto request, int patienceMillis)
