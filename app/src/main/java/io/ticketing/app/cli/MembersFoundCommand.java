@@ -12,9 +12,9 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine;
 
 /** {@code ticketing members found}. */
 @CommandLine.Command(
@@ -23,13 +23,17 @@ import picocli.CommandLine;
                 "Begin a cluster on this node, which is stopped and has no data: without waiting for all the others, or"
                         + " with the locks of a single server. Nodes that all start empty need no command.",
         footerHeading = "%nExamples:%n",
-        footer = {"  ticketing members found --config server.yaml", "  ticketing members found --config server.yaml --from 127.0.0.1:5325"})
+        footer = {
+            "  ticketing members found --config server.yaml",
+            "  ticketing members found --config server.yaml --from 127.0.0.1:5325"
+        })
 final class MembersFoundCommand extends NewHistoryCommand {
     /** Far more than a server grants between its last word to an observer and its end. */
     private static final long UNSEEN_TOKENS = 1_000_000_000L;
 
-    private static final String LOSS = "every lock that a node which does not answer may know of. If this cluster has served before,"
-            + " start it no sooner than the longest lease after it stopped.";
+    private static final String LOSS =
+            "every lock that a node which does not answer may know of. If this cluster has served before,"
+                    + " start it no sooner than the longest lease after it stopped.";
 
     @Option(
             names = "--from",
@@ -54,20 +58,24 @@ final class MembersFoundCommand extends NewHistoryCommand {
 
     private ObserverOptions observerAt(String address, ObserverToken token) {
         try {
-            return ObserverOptions.to(AddressText.observer(address, HostPort.DEFAULT), "ticketing members found").withObserverToken(token).withTls(tls.tls());
+            return ObserverOptions.to(AddressText.observer(address, HostPort.DEFAULT), "ticketing members found")
+                    .withObserverToken(token)
+                    .withTls(tls.tls());
         } catch (IllegalArgumentException unreadable) {
             throw wrong("--from: " + unreadable.getMessage());
         }
     }
 
-    private ExitCode follow(ObserverOptions server, ClusterConfig node, NewHistory history) throws IOException, InterruptedException {
+    private ExitCode follow(ObserverOptions server, ClusterConfig node, NewHistory history)
+            throws IOException, InterruptedException {
         ServerCopy copy = new ServerCopy();
         try (var _ = ObserverClient.open(server, ObserverSubscription.EVERYTHING.withoutEvents(), copy)) {
             Optional<String> problem = copy.awaitSnapshot();
             if (problem.isPresent()) {
                 return fail(ExitCode.NO_CONNECTION, problem.get() + " Nothing was changed.");
             }
-            words().line("Following the locks of " + server.address() + ". Stop that server now, with SIGTERM or Ctrl-C, and see that nothing starts it again.");
+            words().line("Following the locks of " + server.address()
+                    + ". Stop that server now, with SIGTERM or Ctrl-C, and see that nothing starts it again.");
             return beginWith(copy.awaitEnd(), node, history);
         }
     }
@@ -77,18 +85,23 @@ final class MembersFoundCommand extends NewHistoryCommand {
         words().line("Kept: the server's " + (doubt.isEmpty() ? "final state" : "state as last seen") + "; holders: "
                 + copy.holders().size() + "; highest fencing token: " + copy.highestToken() + ".");
         try {
-            ExitCode done = begin(node, history, copy.holders(), copy.highestToken() + (doubt.isEmpty() ? 0 : UNSEEN_TOKENS));
+            ExitCode done =
+                    begin(node, history, copy.holders(), copy.highestToken() + (doubt.isEmpty() ? 0 : UNSEEN_TOKENS));
             return doubt.map(this::unconfirmed).orElse(done);
         } catch (IOException failed) {
-            throw new IOException("The server's locks cannot be written to " + node.dataDirectory() + " (" + failed.getMessage()
-                    + "), and are lost. Found the cluster without --from, no sooner than the longest lease from now.", failed);
+            throw new IOException(
+                    "The server's locks cannot be written to " + node.dataDirectory() + " (" + failed.getMessage()
+                            + "), and are lost. Found the cluster without --from, no sooner than the longest lease from now.",
+                    failed);
         }
     }
 
     private ExitCode unconfirmed(String doubt) {
-        return fail(ExitCode.UNCHECKED, "The server did not confirm its final state, so its last grants and releases may be missing. " + doubt
-                + "\nIf it still runs, empty this node's data directory and do this again."
-                + "\nIf no client could reach it since this command began, nothing is missing."
-                + "\nOtherwise start this node no sooner than the longest lease after the server ended.");
+        return fail(
+                ExitCode.UNCHECKED,
+                "The server did not confirm its final state, so its last grants and releases may be missing. " + doubt
+                        + "\nIf it still runs, empty this node's data directory and do this again."
+                        + "\nIf no client could reach it since this command began, nothing is missing."
+                        + "\nOtherwise start this node no sooner than the longest lease after the server ended.");
     }
 }

@@ -68,10 +68,12 @@ abstract class NewHistoryCommand extends Command {
                     yield ExitCode.USAGE;
                 }
                 case ConfigOutcome.Valid valid ->
-                    run(valid.config()
-                            .cluster()
-                            .orElseThrow(() ->
-                                    wrong("Name the node as for serve: with --config, or with --self and --peers.")), valid.config().observerToken());
+                    run(
+                            valid.config()
+                                    .cluster()
+                                    .orElseThrow(() -> wrong(
+                                            "Name the node as for serve: with --config, or with --self and --peers.")),
+                            valid.config().observerToken());
             };
         } catch (IOException failed) {
             return fail(ExitCode.USAGE, String.valueOf(failed.getMessage()));
@@ -93,7 +95,8 @@ abstract class NewHistoryCommand extends Command {
     }
 
     /** Writes the history, whose tokens also lie above {@code highestToken}, and says what to do next. */
-    final ExitCode begin(ClusterConfig node, NewHistory history, List<Held> holders, long highestToken) throws IOException {
+    final ExitCode begin(ClusterConfig node, NewHistory history, List<Held> holders, long highestToken)
+            throws IOException {
         history.write(holders, Math.max(highestToken, aboveToken))
                 .ifPresent(kept -> words().line("The data of before are kept in " + kept + "."));
         words().line("The node at slot " + node.slot() + " is the cluster's only member now. Start it, start the others"

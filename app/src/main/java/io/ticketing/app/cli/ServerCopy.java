@@ -82,7 +82,9 @@ final class ServerCopy implements Consumer<ObserverSignal> {
             case ObserverSignal.Refused refused -> end(Optional.of(refused.sentence()));
             default -> {}
         }
-        followsEmptyDelta = signal instanceof ObserverSignal.Delta delta && delta.changed().isEmpty() && delta.gone().isEmpty();
+        followsEmptyDelta = signal instanceof ObserverSignal.Delta delta
+                && delta.changed().isEmpty()
+                && delta.gone().isEmpty();
     }
 
     private void welcomed(HostPort address, Welcome welcome) {
@@ -117,7 +119,10 @@ final class ServerCopy implements Consumer<ObserverSignal> {
 
     /** Each key of a set tells of the whole set. Where a copy was cut short, a set may overlap a later grant, which shows it has ended. */
     private List<Held> holders() {
-        List<Held> grants = keys.values().stream().flatMap(ServerCopy::grantOf).sorted(Comparator.comparingLong(Held::fencingToken)).toList();
+        List<Held> grants = keys.values().stream()
+                .flatMap(ServerCopy::grantOf)
+                .sorted(Comparator.comparingLong(Held::fencingToken))
+                .toList();
         List<Held> holders = new ArrayList<>();
         Set<Key> taken = new HashSet<>();
         for (Held grant : grants.reversed()) {
@@ -133,6 +138,11 @@ final class ServerCopy implements Consumer<ObserverSignal> {
         ObservedHolder holder = key.holder();
         return holder == null || key.holding() != ObservedKey.Holding.HELD
                 ? Stream.empty()
-                : Stream.of(new Held(key.grantedKeys(), holder.owner(), holder.fencingToken(), holder.grantedNanos(), TimeUnit.MILLISECONDS.toNanos(holder.leaseMillis())));
+                : Stream.of(new Held(
+                        key.grantedKeys(),
+                        holder.owner(),
+                        holder.fencingToken(),
+                        holder.grantedNanos(),
+                        TimeUnit.MILLISECONDS.toNanos(holder.leaseMillis())));
     }
 }

@@ -1,5 +1,7 @@
 package io.ticketing.app.cli;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +14,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** Follows {@code docs/clusters.md} to the letter, with real processes and with locks held. */
 @Tag("failures")
@@ -93,9 +94,11 @@ final class ClusterManualTest {
         kill(5227);
         follow("Which cluster", 0);
         follow("Replacing a dead machine", 0);
-        shell.run("cluster_peers=$before start 5227 || true");
-        assertEnds(5227, "This node was");
         assertThreeMembersWithAllLocks();
+
+        // Its own successor leads, which it has never heard of.
+        shell.run("cluster_peers=$before start 5227 || true");
+        assertEnds(5227, "This node was replaced");
     }
 
     @Test
@@ -138,7 +141,10 @@ final class ClusterManualTest {
         assertThat(locks.take()).isGreaterThan(unknownToBackup);
         assertThreeMembersWithAllLocks();
 
-        List<String> files = shell.run("stop 5225; ls data-5225; ls data-5225/raft/*").lines().map(name -> "`" + name.replaceFirst("\\d+$", "…") + "`").toList();
+        List<String> files = shell.run("stop 5225; ls data-5225; ls data-5225/raft/*")
+                .lines()
+                .map(name -> "`" + name.replaceFirst("\\d+$", "…") + "`")
+                .toList();
         assertThat(Files.readString(ManualShell.PAGE)).contains(files);
     }
 
@@ -157,7 +163,9 @@ final class ClusterManualTest {
                 }
             }
             assertThat(locks.take()).isGreaterThan(ABOVE_COUNTED_TOKENS);
-            assertThat(shell.run("curl -fs http://127.0.0.1:5527/health/ready").contains("warnings")).as("whether the new release answers").isEqualTo(block == 0);
+            assertThat(shell.run("curl -fs http://127.0.0.1:5527/health/ready").contains("warnings"))
+                    .as("whether the new release answers")
+                    .isEqualTo(block == 0);
         }
         assertThreeMembersWithAllLocks();
     }
@@ -200,11 +208,16 @@ final class ClusterManualTest {
     }
 
     private void assertEnds(int node, String words) throws IOException {
-        assertThat(shell.run("wait $(cat " + node + ".pid) || cat " + node + ".out")).contains(words);
+        assertThat(shell.run("wait $(cat " + node + ".pid) || cat " + node + ".out"))
+                .contains(words);
     }
 
     private static long[] termAndEntry(String printed) {
-        MatchResult kept = Pattern.compile("term (\\d+), entry (\\d+)").matcher(printed).results().findFirst().orElseThrow();
+        MatchResult kept = Pattern.compile("term (\\d+), entry (\\d+)")
+                .matcher(printed)
+                .results()
+                .findFirst()
+                .orElseThrow();
         return new long[] {Long.parseLong(kept.group(1)), Long.parseLong(kept.group(2))};
     }
 
@@ -215,7 +228,9 @@ final class ClusterManualTest {
 
     private void assertMembersAndLetTheLastLead(int members) throws IOException {
         letLead(members - 1);
-        assertThat(shell.run("ticketing members list").lines()).hasSize(members).allMatch(line -> line.matches("slot .*(leader|follower)"));
+        assertThat(shell.run("ticketing members list").lines())
+                .hasSize(members)
+                .allMatch(line -> line.matches("slot .*(leader|follower)"));
     }
 
     /** The node that came last is asked, since it has the locks from the others. */

@@ -1,5 +1,8 @@
 package io.ticketing.app.cli;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.ClientOptions;
@@ -19,8 +22,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Gatherers;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 /** A client that takes new keys for an hour each, one after the other, and remembers every grant. Thread-safe. */
 final class HeldLocks implements AutoCloseable {
@@ -56,7 +57,9 @@ final class HeldLocks implements AutoCloseable {
 
     /** Takes one more, as soon as that is possible, and returns its token. */
     long take() {
-        return await().atMost(RunningCommand.PATIENCE).until(this::tryOne, OptionalLong::isPresent).orElseThrow();
+        return await().atMost(RunningCommand.PATIENCE)
+                .until(this::tryOne, OptionalLong::isPresent)
+                .orElseThrow();
     }
 
     private synchronized OptionalLong tryOne() {
@@ -69,7 +72,8 @@ final class HeldLocks implements AutoCloseable {
     }
 
     private synchronized AcquireOutcome acquire(KeySet key) {
-        return client.acquire(new AcquireRequest(key, 1, LEASE_SECONDS, ++requests)).join();
+        return client.acquire(new AcquireRequest(key, 1, LEASE_SECONDS, ++requests))
+                .join();
     }
 
     /** Tokens have risen, the oldest key goes to nobody else, and each key is released by the token that it was granted with. */
@@ -78,7 +82,11 @@ final class HeldLocks implements AutoCloseable {
         take();
         assertThat(grants.stream().map(ReleaseRequest::fencingToken)).isSorted().doesNotHaveDuplicates();
         assertThat(acquire(grants.getFirst().keys())).isEqualTo(new AcquireOutcome.TimedOut());
-        grants.stream().gather(Gatherers.windowFixed(32)).forEach(some -> assertThat(some.stream().map(client::release).toList()).as("%s", some).extracting(CompletableFuture::join).containsOnly(new ReleaseOutcome.Released()));
+        grants.stream().gather(Gatherers.windowFixed(32)).forEach(some -> assertThat(
+                        some.stream().map(client::release).toList())
+                .as("%s", some)
+                .extracting(CompletableFuture::join)
+                .containsOnly(new ReleaseOutcome.Released()));
     }
 
     @Override

@@ -1,7 +1,10 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.server.lock.KeyView;
-import java.util.concurrent.CompletableFuture;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.awaitility.Awaitility.await;
+
 import io.ticketing.app.localcluster.ClusterPlan;
 import io.ticketing.app.localcluster.FreePorts;
 import io.ticketing.client.AcquireRequest;
@@ -25,6 +28,7 @@ import io.ticketing.server.config.ServerConfig;
 import io.ticketing.server.config.ServerConfigReader;
 import io.ticketing.server.config.ServerFlags;
 import io.ticketing.server.lock.Held;
+import io.ticketing.server.lock.KeyView;
 import io.ticketing.server.loop.Clocks;
 import io.ticketing.server.raft.NewHistory;
 import io.ticketing.server.replica.Replica;
@@ -38,6 +42,7 @@ import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
@@ -47,10 +52,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.tuple;
-import static org.awaitility.Awaitility.await;
 
 /** What {@code members found} and {@code members recover} say, ask and write. */
 final class NewHistoryCommandsTest {
@@ -80,7 +81,9 @@ final class NewHistoryCommandsTest {
         answer("Yes \n");
         RunningCommand found = members("found").endedWith(0);
         assertThat(found.err()).contains("Type yes to go on:");
-        assertThat(found.out()).contains("Lost: every lock", "members add 1 " + plan.raft(1), "members add 2 " + plan.raft(2)).doesNotContain("members add 0");
+        assertThat(found.out())
+                .contains("Lost: every lock", "members add 1 " + plan.raft(1), "members add 2 " + plan.raft(2))
+                .doesNotContain("members add 0");
         assertThat(members("found", "--yes").endedWith(2).err()).contains("has data of a cluster already");
     }
 
@@ -97,7 +100,12 @@ final class NewHistoryCommandsTest {
         members("found", "--yes", "--above", "41").endedWith(0);
         answer("no\n");
         String declined = members("recover", "--above", "99").endedWith(8).out();
-        assertThat(declined).contains("Kept: the log up to term 1000000000", "highest fencing token: 41.", "Lost: every grant and release after");
+        assertThat(declined)
+                .contains(
+                        "Kept: the log up to term ",
+                        ", entry 1; holders: 0",
+                        "highest fencing token: 41.",
+                        "Lost: every grant and release after");
 
         RunningCommand confirmed = members("recover", "--above", "99", "--yes").endedWith(0);
         assertThat(confirmed.out()).startsWith(declined).contains("kept in " + directory.resolve("given-up-"));
@@ -107,7 +115,10 @@ final class NewHistoryCommandsTest {
 
     @Test
     void wrongValuesAreNamed() {
-        assertThat(members("found", "--above", "9223372036854775808").endedWith(2).err()).contains("below 2^63");
+        assertThat(members("found", "--above", "9223372036854775808")
+                        .endedWith(2)
+                        .err())
+                .contains("below 2^63");
         assertThat(members("found", "--from", "127.0.0.1:x").endedWith(2).err()).contains("--from: A port is a number");
         assertThat(new RunningCommand("members", "recover").endedWith(2).err()).contains("Name the node as for serve");
     }
@@ -119,26 +130,41 @@ final class NewHistoryCommandsTest {
         List<Long> owners;
         long beforeNanos = System.nanoTime();
         try (TicketingServer server = serverWithToken("secret");
-                TicketingClient client = NettyTicketingClient.open(ClientOptions.to(server.addresses().getFirst().address()))) {
+                TicketingClient client = NettyTicketingClient.open(
+                        ClientOptions.to(server.addresses().getFirst().address()))) {
             client.acquire(new AcquireRequest(PAIR, 60, 250, 7)).join();
             jumpedNanos.set(USED_NANOS);
             found = following(server.observerAddress().orElseThrow(), "--observer-token-file=" + token);
-            client.acquire(new AcquireRequest(KeySet.of(Key.of("late")), 60, 200, 8)).join();
-            client.acquire(new AcquireRequest(KeySet.of(Key.of("released")), 60, 200, 9)).join();
+            client.acquire(new AcquireRequest(KeySet.of(Key.of("late")), 60, 200, 8))
+                    .join();
+            client.acquire(new AcquireRequest(KeySet.of(Key.of("released")), 60, 200, 9))
+                    .join();
             client.release(new ReleaseRequest(KeySet.of(Key.of("released")), 3)).join();
             owners = List.of(ownerAt(server, "a"), ownerAt(server, "late"));
         }
 
-        assertThat(found.endedWith(0).out()).contains("the server's final state; holders: 2; highest fencing token: 3.");
+        assertThat(found.endedWith(0).out())
+                .contains("the server's final state; holders: 2; highest fencing token: 3.");
         Replica.Copy written = written();
         assertThat(written.standing().highestToken()).isEqualTo(3);
-        assertThat(written.holders()).extracting(Held::keys, Held::owner, Held::fencingToken, Held::leaseNanos).containsExactlyInAnyOrder(tuple(PAIR, owners.getFirst(), 1L, 250_000_000_000L), tuple(KeySet.of(Key.of("late")), owners.getLast(), 2L, 200_000_000_000L));
-        assertThat(written.holders().stream().mapToLong(Held::grantedNanos).min().orElseThrow() + USED_NANOS).isBetween(beforeNanos, System.nanoTime());
+        assertThat(written.holders())
+                .extracting(Held::keys, Held::owner, Held::fencingToken, Held::leaseNanos)
+                .containsExactlyInAnyOrder(
+                        tuple(PAIR, owners.getFirst(), 1L, 250_000_000_000L),
+                        tuple(KeySet.of(Key.of("late")), owners.getLast(), 2L, 200_000_000_000L));
+        assertThat(written.holders().stream()
+                                .mapToLong(Held::grantedNanos)
+                                .min()
+                                .orElseThrow()
+                        + USED_NANOS)
+                .isBetween(beforeNanos, System.nanoTime());
     }
 
     @Test
     void aServerThatIsKilledLeavesWhatWasSeenAWarningAndExitCode13() throws IOException {
-        Process server = TicketingProcess.of("serve", "--listen", "0.3=" + self()).redirectError(ProcessBuilder.Redirect.DISCARD).start();
+        Process server = TicketingProcess.of("serve", "--listen", "0.3=" + self())
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
         RunningCommand found;
         try {
             assertThat(server.inputReader().readLine()).startsWith("serving");
@@ -147,7 +173,8 @@ final class NewHistoryCommandsTest {
         } finally {
             server.destroyForcibly();
         }
-        assertThat(found.endedWith(13).err()).contains("last grants and releases may be missing", "no sooner than the longest lease");
+        assertThat(found.endedWith(13).err())
+                .contains("last grants and releases may be missing", "no sooner than the longest lease");
         assertThat(written().holders()).hasSize(1);
         assertThat(written().standing().highestToken()).isEqualTo(1_000_000_001L);
     }
@@ -156,19 +183,35 @@ final class NewHistoryCommandsTest {
     void aServerThatCannotBeReadFoundsNothing() {
         members("found", "--yes", "--from=" + plan.observer(0)).endedWith(6);
         try (TicketingServer server = serverWithToken("another")) {
-            assertThat(members("found", "--yes", "--from=" + server.observerAddress().orElseThrow()).endedWith(6).err()).contains("observer token", "Nothing was changed.");
+            assertThat(members(
+                                    "found",
+                                    "--yes",
+                                    "--from=" + server.observerAddress().orElseThrow())
+                            .endedWith(6)
+                            .err())
+                    .contains("observer token", "Nothing was changed.");
         }
         assertThatThrownBy(this::written).hasMessageContaining("no data");
     }
 
     /** Wire 0.4 does not carry the owner that a request names. */
     private static long ownerAt(TicketingServer server, String key) {
-        return CompletableFuture.supplyAsync(() -> server.loop().state().view(Key.of(key)), server.loop()::execute).join().map(KeyView::holder).orElseThrow().owner();
+        return CompletableFuture.supplyAsync(() -> server.loop().state().view(Key.of(key)), server.loop()::execute)
+                .join()
+                .map(KeyView::holder)
+                .orElseThrow()
+                .owner();
     }
 
     private TicketingServer serverWithToken(String observerToken) {
         HostPort free = HostPort.DEFAULT.withPort(0);
-        ServerConfig config = new ServerConfig(List.of(new Listener(WireVersion.V0_4, free)), Optional.of(free), LockLimits.DEFAULT, ClientToken.NONE, false).withObserverToken(ObserverToken.of(observerToken));
+        ServerConfig config = new ServerConfig(
+                        List.of(new Listener(WireVersion.V0_4, free)),
+                        Optional.of(free),
+                        LockLimits.DEFAULT,
+                        ClientToken.NONE,
+                        false)
+                .withObserverToken(ObserverToken.of(observerToken));
         long startNanos = System.nanoTime();
         Clocks clocks = new Clocks(() -> System.nanoTime() - startNanos + jumpedNanos.get(), InstantSource.system());
         return ((StartOutcome.Started) TicketingServer.start(config, clocks, new SecureRandom())).server();
@@ -176,12 +219,24 @@ final class NewHistoryCommandsTest {
 
     private RunningCommand following(HostPort observer, String flag) {
         RunningCommand found = members("found", "--yes", "--from=" + observer, flag);
-        await().atMost(RunningCommand.PATIENCE).untilAsserted(() -> assertThat(found.out()).as(found.err()).contains("Stop that server now"));
+        await().atMost(RunningCommand.PATIENCE)
+                .untilAsserted(() -> assertThat(found.out()).as(found.err()).contains("Stop that server now"));
         return found;
     }
 
     private RunningCommand members(String action, String... flags) {
-        return new RunningCommand(Stream.concat(Stream.of("members", action, "--self", self(), "--peers", plan.addressList(), "--data-dir", directory.toString()), Stream.of(flags)).toArray(String[]::new));
+        return new RunningCommand(Stream.concat(
+                        Stream.of(
+                                "members",
+                                action,
+                                "--self",
+                                self(),
+                                "--peers",
+                                plan.addressList(),
+                                "--data-dir",
+                                directory.toString()),
+                        Stream.of(flags))
+                .toArray(String[]::new));
     }
 
     private String self() {
@@ -189,8 +244,16 @@ final class NewHistoryCommandsTest {
     }
 
     private Replica.Copy written() throws IOException {
-        ClusterFlags node = new ClusterFlags(Optional.of(self()), List.of(plan.addressList()), Optional.empty(), Optional.empty(), Optional.of(directory.toString()), Optional.empty(), Optional.empty());
-        var read = (ConfigOutcome.Valid) ServerConfigReader.read(Optional.empty(), System.getenv(), ServerFlags.NONE.withCluster(node));
+        ClusterFlags node = new ClusterFlags(
+                Optional.of(self()),
+                List.of(plan.addressList()),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(directory.toString()),
+                Optional.empty(),
+                Optional.empty());
+        var read = (ConfigOutcome.Valid)
+                ServerConfigReader.read(Optional.empty(), System.getenv(), ServerFlags.NONE.withCluster(node));
         try (NewHistory history = NewHistory.recovering(read.config().cluster().orElseThrow())) {
             return history.known();
         }

@@ -1,5 +1,7 @@
 package io.ticketing.app.cli;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObserverSignal;
@@ -18,19 +20,31 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import static org.assertj.core.api.Assertions.assertThat;
 
 @Timeout(60)
 final class ServerCopyTest {
     private static final ObserverSignal LOST = new ObserverSignal.Lost(HostPort.DEFAULT, "Nothing listens.", 0);
-    private static final ObserverSignal STOPPED = new ObserverSignal.Figures(NodeFigures.newBuilder().setRole(Role.ROLE_STOPPED).setHighestToken(9).build(), 0);
+    private static final ObserverSignal STOPPED = new ObserverSignal.Figures(
+            NodeFigures.newBuilder()
+                    .setRole(Role.ROLE_STOPPED)
+                    .setHighestToken(9)
+                    .build(),
+            0);
 
     private final ServerCopy copy = new ServerCopy();
 
     @Test
     void aSetIsOneHolderAndALeaseThatHasEndedIsNone() throws InterruptedException {
-        tell(welcome("one"), snapshot(held("a", 3, "a", "b"), held("b", 3, "a", "b"), row("c", ObservedKey.Holding.EXPIRED, 2)), delta(), STOPPED);
-        assertThat(copy.awaitEnd()).isEqualTo(new ServerCopy.Result(List.of(new Held(KeySet.of(Key.of("a"), Key.of("b")), 7, 3, 500, 60_000_000_000L)), 9, Optional.empty()));
+        tell(
+                welcome("one"),
+                snapshot(held("a", 3, "a", "b"), held("b", 3, "a", "b"), row("c", ObservedKey.Holding.EXPIRED, 2)),
+                delta(),
+                STOPPED);
+        assertThat(copy.awaitEnd())
+                .isEqualTo(new ServerCopy.Result(
+                        List.of(new Held(KeySet.of(Key.of("a"), Key.of("b")), 7, 3, 500, 60_000_000_000L)),
+                        9,
+                        Optional.empty()));
     }
 
     @Test
@@ -63,7 +77,11 @@ final class ServerCopyTest {
 
     @Test
     void aNodeOfAClusterIsNotCopied() throws InterruptedException {
-        tell(new ObserverSignal.Connected(HostPort.DEFAULT, Welcome.newBuilder().setMode(Mode.MODE_CLUSTER).build()), snapshot());
+        tell(
+                new ObserverSignal.Connected(
+                        HostPort.DEFAULT,
+                        Welcome.newBuilder().setMode(Mode.MODE_CLUSTER).build()),
+                snapshot());
         assertThat(copy.awaitSnapshot().orElseThrow()).contains("is a node of a cluster");
     }
 
@@ -72,7 +90,8 @@ final class ServerCopyTest {
     }
 
     private static ObserverSignal welcome(String serverId) {
-        return new ObserverSignal.Connected(HostPort.DEFAULT, Welcome.newBuilder().setServerId(serverId).build());
+        return new ObserverSignal.Connected(
+                HostPort.DEFAULT, Welcome.newBuilder().setServerId(serverId).build());
     }
 
     private static ObserverSignal snapshot(ObservedKey... keys) {
@@ -89,6 +108,15 @@ final class ServerCopyTest {
 
     private static ObservedKey row(String key, ObservedKey.Holding holding, long token, String... set) {
         ObservedHolder holder = new ObservedHolder(token, 7, 0, "", 60_000, 0, 500, WireVersion.V0_4);
-        return new ObservedKey(Key.of(key), holding, holder, 0, 0, 0, MatrixRow.A1, List.of(), Stream.of(set).map(Key::of).toList());
+        return new ObservedKey(
+                Key.of(key),
+                holding,
+                holder,
+                0,
+                0,
+                0,
+                MatrixRow.A1,
+                List.of(),
+                Stream.of(set).map(Key::of).toList());
     }
 }

@@ -1,6 +1,5 @@
 package io.ticketing.app.localcluster;
 
-import java.util.stream.IntStream;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.IdentityFingerprint;
 import io.ticketing.protocol.WireVersion;
@@ -10,6 +9,7 @@ import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /** Finds room for a whole cluster among the ports of this machine. */
 public final class FreePorts {

@@ -1,6 +1,5 @@
 package io.ticketing.server.observer;
 
-import io.netty.util.concurrent.Promise;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoop;
@@ -8,6 +7,7 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.util.concurrent.GlobalEventExecutor;
+import io.netty.util.concurrent.Promise;
 import io.ticketing.observer.ObserverFrames;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.observer.proto.ObserverRequest;

@@ -1,19 +1,19 @@
 package io.ticketing.server.observer;
 
-import org.jspecify.annotations.Nullable;
-import io.ticketing.observer.proto.Role;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
 import io.ticketing.observer.proto.Clock;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.ObserverReply;
 import io.ticketing.observer.proto.Pong;
+import io.ticketing.observer.proto.Role;
 import io.ticketing.observer.proto.Subscribe;
 import io.ticketing.observer.proto.WatchQueues;
 import io.ticketing.protocol.Key;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** One welcomed observer. On the observers' loop only. */
 final class Subscriber {

@@ -96,7 +96,9 @@ final class PeerWatch {
         learnGrantTimes(term);
         if (takesItselfForMember) {
             // The leader may have joined while this node was away, even as its successor.
-            Survey others = latest.leader().isEmpty() && cluster.logsVia().isEmpty() && isOutOfTouch() ? surveyor.withNewMembers(latest, members) : latest;
+            Survey others = latest.leader().isEmpty() && cluster.logsVia().isEmpty() && isOutOfTouch()
+                    ? surveyor.withNewMembers(latest, members)
+                    : latest;
             Removal.of(cluster.slot(), term, others)
                     .or(() -> replaced(term, members, others))
                     .ifPresent(end::removed);

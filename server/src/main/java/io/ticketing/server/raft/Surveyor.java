@@ -1,6 +1,5 @@
 package io.ticketing.server.raft;
 
-import org.apache.ratis.protocol.RaftPeer;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.server.raft.rpc.NodeInfo;
 import io.ticketing.server.raft.rpc.PeerMap;
@@ -16,6 +15,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
 
 /** Asks nodes how they stand, all at once. Thread-safe. */
 final class Surveyor {

@@ -1,5 +1,7 @@
 package io.ticketing.server.observer;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.ticketing.observer.proto.ObserverReply;
 import io.ticketing.observer.proto.Role;
 import io.ticketing.observer.proto.StateFilter;
@@ -8,7 +10,6 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** What observers are told by a single server that stops. */
 final class FinalStateTest {
@@ -18,7 +19,10 @@ final class FinalStateTest {
 
     @BeforeEach
     void followKeysAndFigures() {
-        observer.subscribe(Subscribe.newBuilder().setState(StateFilter.newBuilder()).setDeltasEveryMillis(60_000).setFiguresEveryMillis(60_000));
+        observer.subscribe(Subscribe.newBuilder()
+                .setState(StateFilter.newBuilder())
+                .setDeltasEveryMillis(60_000)
+                .setFiguresEveryMillis(60_000));
         bench.tick();
     }
 
