@@ -28,7 +28,7 @@ public enum ExitCode {
     VIOLATED(11),
     /** A threshold was passed while it was watched. */
     ALARM(12),
-    /** A drill or a check found nothing wrong, but could not look at everything. */
+    /** A drill or a check found nothing wrong, but could not look at everything; or a copy of locks may be incomplete. */
     UNCHECKED(13);
 
     private final int number;

@@ -36,7 +36,7 @@ final class ClusterManualTest {
     private HeldLocks locks;
 
     @BeforeEach
-    void openTheShell() throws IOException {
+    void openTheShell() throws IOException, InterruptedException {
         shell = new ManualShell(directory);
         shell.run(ManualShell.blocksUnder(PRACTICE).getFirst());
         // Locks are to be found afterwards, not waited out.

@@ -2,13 +2,11 @@ package io.ticketing.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.ticketing.app.boot.Main;
 import io.ticketing.app.localcluster.FreePorts;
 import io.ticketing.protocol.AddressText;
 import io.ticketing.protocol.HostPort;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,56 +26,34 @@ final class ManualShell implements AutoCloseable {
             .boxed()
             .toList());
     private final Path directory;
-    private final Path transcript;
+    private final Shell shell;
     private final Process bash;
     private int commands;
 
     /** With this build as {@code new/ticketing}, which is on the path. */
-    ManualShell(Path directory) throws IOException {
-        for (String tool : List.of("bash", "curl", "openssl", "tar")) {
-            assumeInstalled(tool);
-        }
+    ManualShell(Path directory) throws IOException, InterruptedException {
         this.directory = directory;
-        this.transcript = directory.resolve("shell.log");
-        install("new", System.getProperty("java.class.path"));
-        ProcessBuilder builder = new ProcessBuilder("bash")
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(transcript.toFile());
-        builder.environment().clear();
-        builder.environment().put("PATH", directory.resolve("new") + ":" + System.getenv("PATH"));
-        // Processes that start beside the nodes shall cause no elections on a small machine.
-        builder.environment().put("cluster_election_timeout_ms", "1000");
-        this.bash = builder.start();
-        run("trap 'echo \"FAILED with $?: $BASH_COMMAND\"' ERR");
-    }
-
-    static void assumeInstalled(String tool) {
-        boolean found = Pattern.compile(File.pathSeparator)
-                .splitAsStream(System.getenv("PATH"))
-                .anyMatch(folder -> Files.isExecutable(Path.of(folder, tool)));
-        assume(found, tool + " is not installed.");
-    }
-
-    static void assume(boolean given, String otherwise) {
-        if (!given) {
-            System.err.println("Skipped: " + otherwise);
+        this.shell = new Shell(directory);
+        for (String tool : List.of("bash", "curl", "openssl", "tar")) {
+            shell.needs(tool);
         }
-        assumeTrue(given, otherwise);
+        install("new", System.getProperty("java.class.path"));
+        // Processes that start beside the nodes shall cause no elections on a small machine.
+        this.bash = shell.start("export PATH=\"$PWD/new:$PATH\" cluster_election_timeout_ms=1000; exec bash");
+        run("trap 'echo \"FAILED with $?: $BASH_COMMAND\"' ERR");
     }
 
     /** Makes {@code folder/ticketing}. */
     void install(String folder, String classPath) throws IOException {
-        Path launcher = Files.createDirectory(directory.resolve(folder)).resolve("ticketing");
-        Files.writeString(
-                launcher,
-                "#!/bin/sh\nexec '%s/bin/java' '@%s' -XX:TieredStopAtLevel=1 -cp '%s' %s \"$@\"\n"
+        Files.createDirectory(directory.resolve(folder));
+        shell.program(
+                folder + "/ticketing",
+                "exec '%s/bin/java' '@%s' -XX:TieredStopAtLevel=1 -cp '%s' %s \"$@\""
                         .formatted(
                                 System.getProperty("java.home"),
                                 Path.of("../.mvn/ticketing.jvm").toAbsolutePath(),
                                 classPath,
                                 Main.class.getName()));
-        assertThat(launcher.toFile().setExecutable(true)).isTrue();
     }
 
     static List<String> blocksUnder(String heading) throws IOException {
@@ -115,11 +91,11 @@ final class ManualShell implements AutoCloseable {
     }
 
     String printed() throws IOException {
-        return Files.readString(transcript);
+        return shell.output();
     }
 
     private String logs() throws IOException {
-        StringBuilder logs = new StringBuilder();
+        StringBuilder logs = new StringBuilder(printed());
         try (var files = Files.newDirectoryStream(directory, "*.log")) {
             for (Path file : files) {
                 logs.append(file.getFileName()).append(":\n").append(Files.readString(file));

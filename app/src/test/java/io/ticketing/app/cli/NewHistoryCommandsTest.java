@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
+import io.netty.pkitesting.CertificateBuilder;
+import io.netty.pkitesting.X509Bundle;
 import io.ticketing.app.localcluster.ClusterPlan;
 import io.ticketing.app.localcluster.FreePorts;
 import io.ticketing.client.AcquireRequest;
@@ -27,6 +29,7 @@ import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.config.ServerConfig;
 import io.ticketing.server.config.ServerConfigReader;
 import io.ticketing.server.config.ServerFlags;
+import io.ticketing.server.config.TlsFiles;
 import io.ticketing.server.lock.Held;
 import io.ticketing.server.lock.KeyView;
 import io.ticketing.server.loop.Clocks;
@@ -180,6 +183,25 @@ final class NewHistoryCommandsTest {
     }
 
     @Test
+    void aServerWithTlsIsFollowedToItsEnd() throws Exception {
+        X509Bundle bundle = new CertificateBuilder()
+                .ecp256()
+                .subject("CN=server")
+                .addSanIpAddress("127.0.0.1")
+                .setIsCertificateAuthority(true)
+                .buildSelfSigned();
+        Path pem = Files.writeString(directory.resolve("cert.pem"), bundle.getCertificatePathPEM());
+        TlsFiles tls = new TlsFiles(pem, Files.writeString(directory.resolve("key.pem"), bundle.getPrivateKeyPEM()));
+        RunningCommand found;
+        try (TicketingServer server = ((StartOutcome.Started)
+                        TicketingServer.start(ServerConfig.sandbox().withTls(tls)))
+                .server()) {
+            found = following(server.observerAddress().orElseThrow(), "--tls-ca=" + pem);
+        }
+        assertThat(found.endedWith(0).out()).contains("the server's final state");
+    }
+
+    @Test
     void aServerThatCannotBeReadFoundsNothing() {
         members("found", "--yes", "--from=" + plan.observer(0)).endedWith(6);
         try (TicketingServer server = serverWithToken("another")) {
@@ -196,7 +218,7 @@ final class NewHistoryCommandsTest {
 
     /** Wire 0.4 does not carry the owner that a request names. */
     private static long ownerAt(TicketingServer server, String key) {
-        return CompletableFuture.supplyAsync(() -> server.loop().state().view(Key.of(key)), server.loop()::execute)
+        return CompletableFuture.supplyAsync(() -> server.loop().state().view(Key.of(key)), server.loop())
                 .join()
                 .map(KeyView::holder)
                 .orElseThrow()
