@@ -28,7 +28,7 @@ final class CommandHelp {
     /** Never wrapped: an example has to survive being copied. */
     private static String footer(Help help) {
         return Stream.of(help.commandSpec().usageMessage().footer())
-                .map(line -> String.format(line + "%n"))
+                .map(line -> line.replace("%n", System.lineSeparator()).replace("%%", "%") + System.lineSeparator())
                 .collect(Collectors.joining());
     }
 

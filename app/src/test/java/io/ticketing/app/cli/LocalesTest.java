@@ -1,5 +1,6 @@
 package io.ticketing.app.cli;
 
+import java.net.InetAddress;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -102,7 +103,7 @@ class LocalesTest {
         assertThat(shell.run(chosen + "ticketing serve --observer off --listen 0.3=" + address))
                 .contains("the port is in use");
         try (Socket notListening = new Socket()) {
-            notListening.bind(new InetSocketAddress("127.0.0.1", 0));
+            notListening.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             String closed = "127.0.0.1:" + notListening.getLocalPort();
             assertThat(shell.run(chosen + "ticketing doctor " + closed + " --observer " + closed))
                     .contains("Nothing listens", "Start the server there");
