@@ -137,7 +137,7 @@ final class ForceReleaseCommand extends Command {
                 : List.of("yes");
         errors().line(String.join(
                 " ",
-                "Release " + words(seen) + " held by " + holder.address() + " (owner "
+                "Release " + words(seen) + " held by " + who(holder) + " (owner "
                         + Long.toUnsignedString(holder.owner()) + ") with token "
                         + Long.toUnsignedString(holder.fencingToken()) + "?",
                 look.isCopy() ? "Who waits for it is not known." : nextWords(seen),
@@ -150,6 +150,11 @@ final class ForceReleaseCommand extends Command {
             var _ = look.next(POLL_MILLIS);
         }
         return accepted.stream().anyMatch(expected -> expected.equals(answer.join()));
+    }
+
+    /** Addresses are not replicated: a follower or a new leader has none. */
+    private static String who(ObservedHolder holder) {
+        return holder.address().isEmpty() ? "a client of unknown address" : holder.address();
     }
 
     /** The key, or the whole set that goes with it. */
@@ -181,7 +186,7 @@ final class ForceReleaseCommand extends Command {
         return next.isEmpty()
                 ? tellReleased("released " + key + "; nobody holds it now", "")
                 : tellReleased(
-                        "released " + key + " and handed to " + next.get().address() + " with token "
+                        "released " + key + " and handed to " + who(next.get()) + " with token "
                                 + Long.toUnsignedString(next.get().fencingToken()),
                         Long.toUnsignedString(next.get().fencingToken()));
     }
@@ -209,7 +214,7 @@ final class ForceReleaseCommand extends Command {
             return notCurrent("Who holds it now is not yet known.");
         }
         return notCurrent(seen.flatMap(state -> Optional.ofNullable(state.holder()))
-                .map(holder -> holder.address() + " holds " + key + " now with token "
+                .map(holder -> who(holder) + " holds " + key + " now with token "
                         + Long.toUnsignedString(holder.fencingToken()) + ".")
                 .orElseGet(() -> "Nobody holds " + key + " now."));
     }

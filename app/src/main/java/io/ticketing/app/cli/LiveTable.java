@@ -63,12 +63,13 @@ final class LiveTable {
     private void waitForFrame(TableScreen screen) throws InterruptedException, IOException {
         long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(FRAME_MILLIS);
         while (!quit && System.nanoTime() - end < 0) {
+            // A terminal takes a tenth of a second to say that no key was pressed; nodes report more often.
+            look.catchUp();
             OptionalInt pressed = screen.pressed(1);
             if (pressed.isPresent()) {
                 pressed((char) pressed.getAsInt());
                 return;
             }
-            var _ = look.next(20);
         }
     }
 

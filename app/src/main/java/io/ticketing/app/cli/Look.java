@@ -37,6 +37,8 @@ import java.util.stream.Stream;
 final class Look implements AutoCloseable {
     private static final int MAX_PENDING = 8;
     private static final long POLL_MILLIS = 50;
+    private static final long QUIET_MILLIS = 10;
+    private static final long CATCH_UP_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     /** Longer than an election takes. */
     private static final long LEADER_PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -157,9 +159,22 @@ final class Look implements AutoCloseable {
     /** Takes the next signal in, if one comes within the time; its events, if it has any. */
     Optional<Told> next(long millis) throws InterruptedException {
         Pending next = pending.poll(millis, TimeUnit.MILLISECONDS);
-        if (next == null) {
-            return Optional.empty();
+        return next == null ? Optional.empty() : take(next);
+    }
+
+    /** Takes in all signals that have piled up; returns after a tenth of a second even if more keep coming. */
+    void catchUp() throws InterruptedException {
+        long end = nanoTime.getAsLong() + CATCH_UP_NANOS;
+        while (nanoTime.getAsLong() - end < 0) {
+            Pending next = pending.poll(QUIET_MILLIS, TimeUnit.MILLISECONDS);
+            if (next == null) {
+                return;
+            }
+            var _ = take(next);
         }
+    }
+
+    private Optional<Told> take(Pending next) {
         next.store().accept(next.signal());
         problem = nodes().link().isLive() ? "" : LinkProblem.of(nodes()).orElse(problem);
         chooseFollower();

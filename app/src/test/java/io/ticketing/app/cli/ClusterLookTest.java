@@ -138,6 +138,18 @@ class ClusterLookTest {
     }
 
     @Test
+    void aTableThatLooksSeldomCatchesUpAtOnce() throws InterruptedException {
+        join(1, leads(1, 1, 5));
+        answerWith(1, COPY);
+        List.of(Observations.gone(KEY), says(leads(1, 1, 6), nowNanos), Observations.shows(CONTENDED))
+                .forEach(Objects.requireNonNull(sessions.get(observer(1))));
+
+        look.catchUp();
+
+        assertThat(look.keys()).containsExactly(CONTENDED);
+    }
+
+    @Test
     void whenNoNodeAnswersEachIsNamed() throws InterruptedException {
         for (int slot = 0; slot < 3; slot++) {
             report(slot, lost(slot, nowNanos));

@@ -68,6 +68,8 @@ class WholeClusterCommandsTest {
                         () -> watch.err().contains("leads now") && record.err().contains("leads now"));
                 new RunningCommand("acquire", "other", "-s", plan.addressList()).endedWith(0);
                 waitersAreSeenAndTheKeyHandedOver(plan, leaderFirst, "look:after");
+                assertThat(questionOfForceRelease(follower, "look:before"))
+                        .contains("held by a client of unknown address (owner 2)");
 
                 SOON.untilAsserted(
                         () -> assertThat(watch.out()).contains("look:after").doesNotContain("other"));
