@@ -1,5 +1,6 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.recording.NoRecording;
 import io.ticketing.app.compare.Comparison;
 import io.ticketing.app.compare.KeyFigures;
 import io.ticketing.app.compare.KeyPair;
@@ -103,6 +104,7 @@ final class ReplayCommand extends Command {
         } catch (NoSuchFileException _) {
             throw wrong("There is no file " + file + ".");
         } catch (UncheckedIOException changed) {
+if (changed.getCause() instanceof NoRecording none) { throw wrong(String.valueOf(none.getMessage())); }
             throw wrong("Cannot read on: "
                     + Objects.requireNonNull(changed.getCause()).getMessage()
                     + ". Do not write to a recording that is read.");

@@ -144,6 +144,17 @@ public final class Recording implements AutoCloseable {
                 .orElse(startNanos());
     }
 
+    /**
+     * For whoever needs a state of the keys, which there is only of a node.
+     *
+     * @throws UncheckedIOException if too little is left of the file to name one
+     */
+    public void requireNodes() {
+        if (nodes().isEmpty()) {
+            throw new UncheckedIOException(new NoRecording(path, new NoRecording.Why.DamagedBeginning()));
+        }
+    }
+
     /** The nodes that are looked at from the beginning, by their observer addresses. */
     public List<HostPort> nodes() {
         List<HostPort> known = nodes;

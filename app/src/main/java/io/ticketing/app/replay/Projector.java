@@ -42,6 +42,7 @@ public final class Projector {
      * @param mostBytes of the file: what is further away than that is not read on the way to an instant
      */
     Projector(Recording recording, long historyNanos, long mostBytes) {
+        recording.requireNodes();
         this.recording = recording;
         this.historyNanos = historyNanos;
         this.mostBytes = mostBytes;
