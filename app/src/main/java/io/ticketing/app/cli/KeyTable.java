@@ -12,37 +12,53 @@ import java.util.Map;
 
 /** Keys as lines of a table, and as JSON. */
 final class KeyTable {
-    private static final String FORMAT = "%s %-9s %9s %8s %9s %20s %s %s";
+    private static final String FORMAT = "%s %-9s %9s %8s %9s %s";
 
     private static final int KEY_COLUMNS = 32;
+    private static final int LEAST_KEY_COLUMNS = 8;
+    private static final int TOKEN_COLUMNS = 20;
     private static final int ADDRESS_COLUMNS = 21;
 
     /** A longer key moves the rest of its own line, not of all lines. */
     static final int MOST_KEY_COLUMNS = 80;
 
     private final int keyColumns;
+    private final int tokenColumns;
+    private final boolean hasHolder;
     private final boolean cuts;
 
-    private KeyTable(int keyColumns, boolean cuts) {
+    private KeyTable(int keyColumns, int tokenColumns, boolean hasHolder, boolean cuts) {
         this.keyColumns = keyColumns;
+        this.tokenColumns = tokenColumns;
+        this.hasHolder = hasHolder;
         this.cuts = cuts;
     }
 
     /** Prints the table with nothing cut, so that a key can be searched for and copied. */
     static void print(Printer out, List<ObservedKey> keys, long nowNanos) {
-        KeyTable table = new KeyTable(keyColumns(keys, MOST_KEY_COLUMNS), false);
+        KeyTable table = new KeyTable(keyColumns(keys, KEY_COLUMNS, MOST_KEY_COLUMNS), TOKEN_COLUMNS, true, false);
         out.line(table.header());
         keys.forEach(key -> out.line(table.line(key, nowNanos)));
     }
 
-    /** For a screen of so many columns: keys get the room that the other columns leave, and are cut there. */
+    /**
+     * For a screen of so many columns: keys get the room that the other columns leave, and are cut there. A narrow screen
+     * does without holder and row, so that tokens stay whole.
+     */
     static KeyTable fitting(List<ObservedKey> keys, int columns) {
-        int spare = columns - new KeyTable(KEY_COLUMNS, true).header().length();
-        return new KeyTable(keyColumns(keys, KEY_COLUMNS + spare), true);
+        int tokens = Columns.widest(keys.stream().map(KeyTable::token), "TOKEN".length(), TOKEN_COLUMNS);
+        boolean hasHolder = columns - besideKey(tokens, true) >= keyColumns(keys, LEAST_KEY_COLUMNS, KEY_COLUMNS);
+        int room = columns - besideKey(tokens, hasHolder);
+        return new KeyTable(
+                keyColumns(keys, Math.clamp(room, LEAST_KEY_COLUMNS, KEY_COLUMNS), room), tokens, hasHolder, true);
     }
 
-    private static int keyColumns(List<ObservedKey> keys, int most) {
-        return Columns.widest(keys.stream().map(key -> KeyText.escaped(key.key())), KEY_COLUMNS, most);
+    private static int besideKey(int tokenColumns, boolean hasHolder) {
+        return new KeyTable(KEY_COLUMNS, tokenColumns, hasHolder, true).header().length() - KEY_COLUMNS;
+    }
+
+    private static int keyColumns(List<ObservedKey> keys, int least, int most) {
+        return Columns.widest(keys.stream().map(key -> KeyText.escaped(key.key())), least, most);
     }
 
     private String cell(String text, int columns) {
@@ -52,14 +68,12 @@ final class KeyTable {
     String header() {
         return String.format(
                 FORMAT,
-                Columns.left("KEY", keyColumns),
+                cell("KEY", keyColumns),
                 "STATE",
                 "LEFT",
                 "WAITERS",
                 "WAITING",
-                "TOKEN",
-                Columns.left("HOLDER", ADDRESS_COLUMNS),
-                "ROW");
+                lastCells("TOKEN", "HOLDER", "ROW"));
     }
 
     String line(ObservedKey key, long nowNanos) {
@@ -72,9 +86,17 @@ final class KeyTable {
                 holder == null ? "-" : seconds(Math.max(0, holder.leaseEndsNanos() - nowNanos)),
                 key.waiters(),
                 key.waiters() == 0 ? "-" : seconds(nowNanos - key.oldestWaiterSinceNanos()),
-                holder == null ? "-" : Long.toUnsignedString(holder.fencingToken()),
-                cell(holder == null ? "-" : holder.address(), ADDRESS_COLUMNS),
-                key.lastRow());
+                lastCells(token(key), holder == null ? "-" : holder.address(), String.valueOf(key.lastRow())));
+    }
+
+    private String lastCells(String token, String address, String row) {
+        String aligned = " ".repeat(tokenColumns - token.length()) + token;
+        return hasHolder ? String.join(" ", aligned, cell(address, ADDRESS_COLUMNS), row) : aligned;
+    }
+
+    private static String token(ObservedKey key) {
+        ObservedHolder holder = key.holder();
+        return holder == null ? "-" : Long.toUnsignedString(holder.fencingToken());
     }
 
     private static String seconds(long nanos) {

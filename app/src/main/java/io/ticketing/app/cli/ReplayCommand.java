@@ -1,12 +1,12 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.recording.NoRecording;
 import io.ticketing.app.compare.Comparison;
 import io.ticketing.app.compare.KeyFigures;
 import io.ticketing.app.compare.KeyPair;
 import io.ticketing.app.compare.Moment;
 import io.ticketing.app.export.Instants;
 import io.ticketing.app.recording.Entry;
+import io.ticketing.app.recording.NoRecording;
 import io.ticketing.app.recording.Recording;
 import io.ticketing.app.replay.KeysThen;
 import io.ticketing.app.time.TimeText;
@@ -104,7 +104,9 @@ final class ReplayCommand extends Command {
         } catch (NoSuchFileException _) {
             throw wrong("There is no file " + file + ".");
         } catch (UncheckedIOException changed) {
-if (changed.getCause() instanceof NoRecording none) { throw wrong(String.valueOf(none.getMessage())); }
+            if (changed.getCause() instanceof NoRecording none) {
+                throw wrong(String.valueOf(none.getMessage()));
+            }
             throw wrong("Cannot read on: "
                     + Objects.requireNonNull(changed.getCause()).getMessage()
                     + ". Do not write to a recording that is read.");

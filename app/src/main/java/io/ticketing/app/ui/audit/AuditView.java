@@ -8,6 +8,7 @@ import io.ticketing.app.ui.kit.Languages;
 import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.ui.kit.Sentences;
 import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.ui.kit.WholeNumbers;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
@@ -107,8 +108,8 @@ public final class AuditView extends BorderPane {
         column(table, "node", 130, row -> row.asked().node());
         column(table, "action", 100, row -> Sentences.said(row.asked().action()));
         column(table, "key", 160, row -> row.asked().key());
-        column(table, "seen", 110, row -> row.asked().tokenSeen());
-        column(table, "after", 110, row -> row.last().tokenAfter());
+        WholeNumbers.fit(table, column(table, "seen", 110, row -> row.asked().tokenSeen()));
+        WholeNumbers.fit(table, column(table, "after", 110, row -> row.last().tokenAfter()));
         column(
                 table,
                 "outcome",

@@ -35,6 +35,7 @@ final class HolderFacts extends GridPane {
         getStyleClass().add("facts");
         managedProperty().bind(visibleProperty());
         leaseBar.setMaxWidth(Double.MAX_VALUE);
+        token.setMinWidth(USE_PREF_SIZE);
         addColumns();
         add("owner", owner);
         add("address", address);

@@ -5,11 +5,12 @@ import io.ticketing.app.ui.kit.Formats;
 import io.ticketing.app.ui.kit.Texts;
 import io.ticketing.observer.ObservedEvent;
 import java.util.List;
+import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
+import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 /** The last events of the key, newest first, each with its row, its token and what happened. */
@@ -35,11 +36,18 @@ final class LastEvents extends VBox {
         time.getStyleClass().add("event-time");
         Label row = new Label(words.row(event));
         row.getStyleClass().add("row-badge");
-        Label what = new Label(words.what(event) + "  " + words.token(event));
+        Label what = new Label(words.what(event));
         what.setMinWidth(0);
         what.setTooltip(new Tooltip(words.line(event)));
-        HBox.setHgrow(what, Priority.ALWAYS);
-        HBox line = new HBox(6, time, row, what);
+        HBox happened = new HBox(6, time, row, what);
+        happened.maxWidthProperty().bind(widthProperty());
+        // A token that does not fit goes to the next line in one piece.
+        FlowPane line = new FlowPane(6, 0, happened);
+        line.setMinWidth(0);
+        Stream.of(words.token(event).split("(?=→)", -1))
+                .filter(token -> !token.isEmpty())
+                .map(Label::new)
+                .forEach(line.getChildren()::add);
         line.getStyleClass().add("event-row");
         return line;
     }

@@ -5,6 +5,7 @@ import io.ticketing.app.ui.kit.Clipboards;
 import io.ticketing.app.ui.kit.Formats;
 import io.ticketing.app.ui.kit.Subjects;
 import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.ui.kit.WholeNumbers;
 import io.ticketing.observer.ObservedEvent;
 import java.util.function.Function;
 import java.util.function.LongFunction;
@@ -50,8 +51,8 @@ final class EventTable extends TableView<EventLine> {
         add("time", timeWidth, "mono", event -> time.apply(event.wallMillis()));
         add("row", 48, "row-cell", words::row);
         add("key", 170, "plain", words::keys);
-        add("token", 90, "mono", words::token);
-        add("what", 300, "plain", words::what);
+        WholeNumbers.fit(this, add("token", 90, "mono", words::token));
+        WholeNumbers.fit(this, add("what", 300, "plain", words::what));
         column("owner", 72, line -> owner(line, Formats::shortOwner), OwnerCell::new);
         add("address", 140, "plain", ObservedEvent::address);
     }
@@ -62,8 +63,9 @@ final class EventTable extends TableView<EventLine> {
         return this;
     }
 
-    private void add(String name, double width, String styleClass, Function<ObservedEvent, String> value) {
-        column(name, width, styleClass, line -> switch (line) {
+    private TableColumn<EventLine, String> add(
+            String name, double width, String styleClass, Function<ObservedEvent, String> value) {
+        return column(name, width, styleClass, line -> switch (line) {
             case EventLine.Happened(ObservedEvent event, var _) -> value.apply(event);
             case EventLine.Gap _, EventLine.Source _, EventLine.Began _ -> name.equals("what") ? words.line(line) : "";
         });
@@ -75,11 +77,12 @@ final class EventTable extends TableView<EventLine> {
                 : "";
     }
 
-    private void column(String name, double width, String styleClass, Function<EventLine, String> value) {
-        column(name, width, value, () -> new EventCell(styleClass));
+    private TableColumn<EventLine, String> column(
+            String name, double width, String styleClass, Function<EventLine, String> value) {
+        return column(name, width, value, () -> new EventCell(styleClass));
     }
 
-    private void column(
+    private TableColumn<EventLine, String> column(
             String name, double width, Function<EventLine, String> value, Supplier<? extends EventCell> cell) {
         TableColumn<EventLine, String> column = new TableColumn<>(texts.text("column." + name));
         column.setPrefWidth(width);
@@ -87,6 +90,7 @@ final class EventTable extends TableView<EventLine> {
         column.setCellValueFactory(features -> new ReadOnlyStringWrapper(value.apply(features.getValue())));
         column.setCellFactory(_ -> cell.get());
         getColumns().add(column);
+        return column;
     }
 
     void copySelected() {

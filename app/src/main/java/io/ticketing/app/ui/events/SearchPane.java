@@ -5,6 +5,7 @@ import io.ticketing.app.ui.kit.Ems;
 import io.ticketing.app.ui.kit.FieldChecks;
 import io.ticketing.app.ui.kit.ListWords;
 import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.ui.kit.WholeNumbers;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.protocol.MatrixRow;
 import java.util.ArrayList;
@@ -58,6 +59,9 @@ final class SearchPane extends FlowPane {
         typed.textProperty().bindBidirectional(form.typed(field));
         Ems.prefWidth(typed, width);
         checks.check(typed, () -> form.problemOf(field).map(problem -> texts.text("problem." + problem)));
+        if (field == Field.TOKEN || field == Field.OWNER) {
+            WholeNumbers.fit(typed);
+        }
         if (field == Field.FROM || field == Field.UNTIL) {
             typed.setPromptText(texts.text("search.time"));
         }

@@ -2,6 +2,7 @@ package io.ticketing.app.ui.keys;
 
 import io.ticketing.app.ui.kit.LiveCells;
 import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.ui.kit.WholeNumbers;
 import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -52,7 +53,14 @@ final class KeysTable extends TableView<KeyRow> {
             tableColumn.setCellFactory(_ -> factory.of(column));
             tableColumn.setComparator((_, _) -> 0);
             tableColumn.visibleProperty().addListener((_, _, visible) -> choice.setVisible(column, visible));
-            tableColumn.widthProperty().addListener((_, _, width) -> choice.setWidth(column, width.doubleValue()));
+            tableColumn.widthProperty().addListener((_, _, width) -> {
+                if (!WholeNumbers.isFitted(tableColumn)) {
+                    choice.setWidth(column, width.doubleValue());
+                }
+            });
+            if (column == KeyColumn.TOKEN) {
+                WholeNumbers.fit(this, tableColumn);
+            }
             getColumns().add(tableColumn);
         }
     }

@@ -64,9 +64,9 @@ final class LeaderChangesList extends BorderPane {
     private final class ChangeCell extends ListCell<LeaderChange> {
         private final Label at = label("event-time", 92);
         private final Label what = label("node-top", 64);
-        private final Label term = label("plain", 52);
+        private final Label term = label("plain", USE_PREF_SIZE);
         private final Label gap = label("muted", 0);
-        private final HBox box = new HBox(8, at, what, term, gap);
+        private final VBox box = new VBox(new HBox(8, at, what, term), gap);
 
         ChangeCell() {
             box.setAlignment(Pos.CENTER_LEFT);

@@ -3,6 +3,7 @@ package io.ticketing.app.ui.nodes;
 import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.ui.kit.LiveCell;
 import io.ticketing.app.ui.kit.LiveCells;
+import io.ticketing.app.ui.kit.WholeNumbers;
 import java.util.Locale;
 import javafx.geometry.Pos;
 import javafx.scene.control.Label;
@@ -13,7 +14,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
 /** Two lines about a node. */
-final class NodeCell extends LiveCell<NodeLine> {
+final class NodeCell extends LiveCell<NodeLine> implements WholeNumbers.InLabel {
     private final NodeColumn column;
     private final NodeWords words;
     private final FontIcon icon = Icons.of(MaterialDesignC.CHECK_CIRCLE);
@@ -29,6 +30,11 @@ final class NodeCell extends LiveCell<NodeLine> {
         top.getStyleClass().add("node-top");
         bottom.getStyleClass().add("node-bottom");
         box.setAlignment(Pos.CENTER_LEFT);
+    }
+
+    @Override
+    public Label numberLabel() {
+        return bottom;
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.ticketing.app.ui.nodes;
 
 import io.ticketing.app.ui.kit.LiveCells;
 import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.ui.kit.WholeNumbers;
 import io.ticketing.protocol.HostPort;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -53,6 +54,9 @@ final class NodesTable extends TableView<NodeLine> {
         added.setReorderable(false);
         added.setCellValueFactory(features -> features.getValue().self());
         added.setCellFactory(_ -> new NodeCell(column, words, cells));
+        if (column == NodeColumn.ROLE) {
+            WholeNumbers.fit(this, added);
+        }
         getColumns().add(added);
     }
 

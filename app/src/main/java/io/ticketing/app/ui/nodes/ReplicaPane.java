@@ -6,10 +6,12 @@ import io.ticketing.app.ui.kit.EmptyView;
 import io.ticketing.app.ui.kit.Formats;
 import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.ui.kit.WholeNumbers;
 import io.ticketing.protocol.KeyText;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
@@ -100,14 +102,21 @@ final class ReplicaPane extends StackPane {
         table.getColumns()
                 .setAll(List.of(
                         column("key", 150, "plain", row -> KeyText.escaped(row.key())),
-                        column("here", 90, "figure", row -> words.token(row.here())),
-                        column("atleader", 90, "figure", row -> words.token(row.leader())),
+                        tokenColumn("here", ReplicaRow::here),
+                        tokenColumn("atleader", ReplicaRow::leader),
                         column("difference", 180, "plain", words::difference)));
         EmptyView empty = new EmptyView(MaterialDesignT.TABLE_LARGE, "", () -> {});
         empty.say(texts.text("replica.empty.title"), texts.text("replica.empty.text"));
         table.setPlaceholder(empty);
         table.accessibleTextProperty().bind(title.textProperty());
         return table;
+    }
+
+    private TableColumn<ReplicaRow, ReplicaRow> tokenColumn(String name, ToLongFunction<ReplicaRow> token) {
+        TableColumn<ReplicaRow, ReplicaRow> column =
+                column(name, 90, "figure", row -> words.token(token.applyAsLong(row)));
+        WholeNumbers.fit(table, column);
+        return column;
     }
 
     private TableColumn<ReplicaRow, ReplicaRow> column(

@@ -3,6 +3,7 @@ package io.ticketing.app.ui.recordings;
 import io.ticketing.app.compare.KeyPair;
 import io.ticketing.app.ui.kit.Formats;
 import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.ui.kit.WholeNumbers;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.protocol.KeyText;
 import java.util.Optional;
@@ -35,10 +36,12 @@ final class MomentTable extends TableView<KeyPair> {
         both.getColumns().add(column("column.state", 80, pair -> side.apply(pair)
                 .map(key -> texts.text("state." + key.holding()))
                 .orElse(texts.text("state.none"))));
-        both.getColumns().add(column("column.token", 110, pair -> side.apply(pair)
+        TableColumn<KeyPair, String> token = column("column.token", 110, pair -> side.apply(pair)
                 .flatMap(key -> Optional.ofNullable(key.holder()))
                 .map(holder -> Formats.unsigned(holder.fencingToken()))
-                .orElse("")));
+                .orElse(""));
+        WholeNumbers.fit(this, token);
+        both.getColumns().add(token);
         both.getColumns().add(column("column.waiters", 70, pair -> side.apply(pair)
                 .map(key -> Formats.count(key.waiters()))
                 .orElse("")));

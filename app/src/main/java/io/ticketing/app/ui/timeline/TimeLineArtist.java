@@ -124,11 +124,11 @@ final class TimeLineArtist {
     private void write(Bar bar, double x, double y, double width) {
         boolean hasSign = width > 14 && bar.outcome() != Bar.Outcome.LASTS;
         double room = width - (hasSign ? 18 : 6);
-        String label = words.label(bar);
         Ink ink = bar.kind() == Bar.Kind.HOLD ? Ink.SURFACE : Ink.TEXT;
-        if (room > sketch.widthOf(label)) {
-            sketch.text(x + 4, y, label, ink);
-        }
+        words.labels(bar).stream()
+                .filter(label -> room > sketch.widthOf(label))
+                .findFirst()
+                .ifPresent(label -> sketch.text(x + 4, y, label, ink));
         if (hasSign) {
             sketch.text(x + width - 12, y, words.sign(bar.outcome()), ink);
         }

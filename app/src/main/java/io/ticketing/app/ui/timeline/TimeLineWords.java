@@ -7,11 +7,14 @@ import io.ticketing.app.insight.TimeLineSnapshot;
 import io.ticketing.app.ui.kit.Formats;
 import io.ticketing.app.ui.kit.Texts;
 import io.ticketing.protocol.KeyText;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Bars, gaps and spans in words. */
 final class TimeLineWords {
+    private static final int LAST_DIGITS = 4;
+
     private static final long SECOND = 1_000_000_000L;
     private static final long NANOS_PER_MILLI = 1_000_000L;
 
@@ -21,10 +24,15 @@ final class TimeLineWords {
         this.texts = texts;
     }
 
-    /** Inside of a bar. */
-    String label(Bar bar) {
+    /** What may stand inside of a bar, the longest first. Tokens differ in their last digits. */
+    List<String> labels(Bar bar) {
         String owner = Formats.shortOwner(bar.owner());
-        return bar.kind() == Bar.Kind.HOLD ? Formats.unsigned(bar.fencingToken()) + " " + owner : owner;
+        if (bar.kind() != Bar.Kind.HOLD) {
+            return List.of(owner);
+        }
+        String token = Formats.unsigned(bar.fencingToken());
+        String end = token.length() > LAST_DIGITS ? "…" + token.substring(token.length() - LAST_DIGITS) : token;
+        return List.of(token + " " + owner, token, end);
     }
 
     /** At the end of a bar: a sign that needs no colour. */

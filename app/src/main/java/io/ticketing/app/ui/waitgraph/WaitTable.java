@@ -5,6 +5,7 @@ import io.ticketing.app.insight.WaitLink;
 import io.ticketing.app.ui.kit.Clocks;
 import io.ticketing.app.ui.kit.LiveCells;
 import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.ui.kit.WholeNumbers;
 import java.util.function.Consumer;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.scene.control.TableColumn;
@@ -62,6 +63,9 @@ final class WaitTable extends TableView<WaitLink> {
         added.setReorderable(false);
         added.setCellValueFactory(features -> new ReadOnlyObjectWrapper<>(features.getValue()));
         added.setCellFactory(_ -> new WaitCell(column, words, model, cells));
+        if (column == WaitColumn.TOKEN) {
+            WholeNumbers.fit(this, added);
+        }
         getColumns().add(added);
     }
 

@@ -129,17 +129,18 @@ class RecordingsViewModelTest {
         assertThat(shown.getFirst().recorded().flaws()).hasOnlyElementsOfType(Flaw.Cut.class);
     }
 
-@Test
-void aRecordingCutWithinItsFirstSecondIsRefusedInWords() throws IOException {
-Path file = folder.resolve("a.rec");
-try (Recorder recorder = Recorder.create(file, 1_000_000, () -> 0, InstantSource.system())) {
-recorder.accept(new HostPort("db7", 5325), new ObserverSignal.Heard());
-}
-byte[] whole = Files.readAllBytes(file);
-model.open(Files.write(file, Arrays.copyOf(whole, whole.length - 1)));
+    @Test
+    void aRecordingCutWithinItsFirstSecondIsRefusedInWords() throws IOException {
+        Path file = folder.resolve("a.rec");
+        try (Recorder recorder = Recorder.create(file, 1_000_000, () -> 0, InstantSource.system())) {
+            recorder.accept(new HostPort("db7", 5325), new ObserverSignal.Heard());
+        }
+        byte[] whole = Files.readAllBytes(file);
+        model.open(Files.write(file, Arrays.copyOf(whole, whole.length - 1)));
 
-assertThat(model.openingProperty().get()).isEqualTo(new Opening.NotOne(file, new NoRecording.Why.DamagedBeginning()));
-}
+        assertThat(model.openingProperty().get())
+                .isEqualTo(new Opening.NotOne(file, new NoRecording.Why.DamagedBeginning()));
+    }
 
     private Path record(String name) throws IOException {
         Path file = folder.resolve(name);

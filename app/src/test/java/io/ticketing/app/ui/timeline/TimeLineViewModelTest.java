@@ -162,7 +162,17 @@ class TimeLineViewModelTest {
         assertThat(words.exact(first, model))
                 .startsWith("held  k  token 5  owner 1  10.0.3.1:4000  ")
                 .endsWith(" (3.0 s)  released");
-        assertThat(words.label(first)).isEqualTo("5 #0001");
+        assertThat(words.labels(first)).startsWith("5 #0001", "5");
+    }
+
+    @Test
+    void aBarTooShortForItsTokenShowsTheLastDigits() {
+        happen.granted(1, 30_931_200_005_012L, "k").after(SECOND);
+        model.showTyped("k", false);
+        show();
+        TimeLineWords words = new TimeLineWords(Texts.beside(TimeLineView.class));
+        assertThat(words.labels(model.lanes().bars().getFirst().bar()))
+                .containsExactly("30931200005012 #0001", "30931200005012", "…5012");
     }
 
     @Test

@@ -1,0 +1,93 @@
+package io.ticketing.app.ui.kit;
+
+import io.ticketing.app.fx.FxBridge;
+import java.util.Objects;
+import javafx.beans.binding.Bindings;
+import javafx.scene.control.Labeled;
+import javafx.scene.control.TableCell;
+import javafx.scene.control.TableColumn;
+import javafx.scene.control.TableView;
+import javafx.scene.control.TextField;
+import javafx.scene.layout.Region;
+import javafx.scene.text.Font;
+import javafx.scene.text.Text;
+import javafx.util.Callback;
+
+/**
+ * Makes room for fencing tokens and terms. They have 1 to 20 digits and differ in the last ones, which a fixed width would
+ * cut. On the JavaFX thread.
+ */
+public final class WholeNumbers {
+    private static final int MOST_DIGITS = 20;
+    /** For rounding, and for the caret of a field. */
+    private static final double SPARE_PIXELS = 3;
+
+    private WholeNumbers() {}
+
+    /**
+     * Keeps the column as wide as the longest text that it has shown since the table was last empty, as it is between two
+     * servers. The table has its items by now, and the column its cell factory.
+     */
+    public static <R, V> void fit(TableView<R> table, TableColumn<R, V> column) {
+        Callback<TableColumn<R, V>, TableCell<R, V>> cells = column.getCellFactory();
+        column.setCellFactory(_ -> watched(cells.call(column), column));
+        double least = column.getMinWidth();
+        table.getItems().subscribe(() -> {
+            if (table.getItems().isEmpty() && isFitted(column)) {
+                column.setMinWidth(least);
+                table.resizeColumn(column, column.getPrefWidth() - column.getWidth());
+            }
+        });
+    }
+
+    /** Keeps the field as wide as the number in it. */
+    public static void fit(TextField field) {
+        field.minWidthProperty()
+                .bind(Bindings.createDoubleBinding(
+                        () -> width("0".repeat(Math.min(field.getLength(), MOST_DIGITS)), field.getFont(), field),
+                        field.lengthProperty(),
+                        field.fontProperty(),
+                        field.insetsProperty()));
+    }
+
+    /** Whether the column has its width from its numbers, not from the operator. */
+    public static boolean isFitted(TableColumn<?, ?> column) {
+        return column.getWidth() <= column.getMinWidth();
+    }
+
+    private static <R, V> TableCell<R, V> watched(TableCell<R, V> cell, TableColumn<R, V> column) {
+        Labeled number = cell instanceof InLabel inner ? inner.numberLabel() : cell;
+        // Cells are filled while the table is laid out, when it would overlook a new width.
+        Runnable widen = () -> FxBridge.later(() -> {
+            double needed = width(Objects.toString(number.getText(), ""), number.getFont(), cell);
+            if (needed > column.getMinWidth()) {
+                column.setMinWidth(needed);
+                shareWidth(column.getTableView());
+            }
+        });
+        // Digits are equally wide, so a busy table measures next to nothing.
+        number.textProperty().map(String::length).addListener((_, _, _) -> widen.run());
+        number.fontProperty().addListener((_, _, _) -> widen.run());
+        return cell;
+    }
+
+    /** A table that does not scroll sideways takes the room from its other columns, but only when it is asked to. */
+    private static void shareWidth(TableView<?> table) {
+        table.getColumnResizePolicy().call(new TableView.ResizeFeatures<>(table, null, 0.0));
+    }
+
+    private static double width(String text, Font font, Region around) {
+        Text measured = new Text(text);
+        measured.setFont(font);
+        return Math.ceil(measured.getLayoutBounds().getWidth())
+                + around.snappedLeftInset()
+                + around.snappedRightInset()
+                + SPARE_PIXELS;
+    }
+
+    /** A cell whose number is not its own text. */
+    public interface InLabel {
+        /** Where the number stands, over the cell's whole width. */
+        Labeled numberLabel();
+    }
+}

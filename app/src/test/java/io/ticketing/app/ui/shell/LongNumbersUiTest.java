@@ -1,0 +1,117 @@
+package io.ticketing.app.ui.shell;
+
+import static io.ticketing.app.Observed.SECOND;
+import static io.ticketing.app.Observed.granted;
+import static io.ticketing.app.Observed.held;
+import static io.ticketing.app.state.ClusterObservations.leads;
+import static io.ticketing.app.state.ClusterObservations.observer;
+import static io.ticketing.app.state.ClusterObservations.says;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.testfx.util.WaitForAsyncUtils.asyncFx;
+
+import io.ticketing.app.settings.Settings.Theme;
+import io.ticketing.app.ui.keys.KeyColumn;
+import io.ticketing.protocol.Key;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import javafx.scene.Node;
+import javafx.scene.control.TableColumn;
+import javafx.scene.control.TableView;
+import javafx.scene.text.Text;
+import javafx.stage.Stage;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.testfx.api.FxRobot;
+import org.testfx.framework.junit5.ApplicationExtension;
+import org.testfx.framework.junit5.Start;
+
+/** What is long is read whole in a small window. */
+@ExtendWith(ApplicationExtension.class)
+class LongNumbersUiTest {
+    private static final long NUMBER = 1_030_931_200_005_012L;
+
+    @TempDir
+    private Path folder;
+
+    private ConsoleFixture console;
+
+    @Start
+    void start(Stage stage) {
+        console = new ConsoleFixture(stage, folder.resolve("s.json"), Theme.LIGHT, 1000, 640);
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        console.close();
+    }
+
+    @Test
+    void aLongTokenIsWholeAndTheNextServerGetsTheRoomBack() throws Exception {
+        console.connect();
+        await().until(() -> !console.network.subscriptions.isEmpty());
+        console.network.snapshot(held("order:1", NUMBER, System.nanoTime() + 60 * SECOND));
+        console.network.happen(granted(1, "order:1", NUMBER));
+        awaitWholeIn(".keys-table");
+        asyncFx(() -> console.window.keys().selectedKeyProperty().set(Key.of("order:1")))
+                .get();
+        awaitWholeIn(".events-table");
+        awaitWholeIn(".facts");
+        awaitWholeIn(".key-events");
+        Screenshots.take("keys-long-token", console.window);
+
+        console.connectCluster();
+        await().until(asked(() ->
+                table(".keys-table").getColumns().get(KeyColumn.TOKEN.ordinal()).getWidth()
+                        == KeyColumn.TOKEN.prefWidth()));
+    }
+
+    @Test
+    void aLongTermIsWholeAndPushesNoColumnOut() throws Exception {
+        console.connectCluster();
+        await().until(() -> console.network.asked.size() == 3);
+        console.network.say(observer(0), says(leads(0, NUMBER, 1), System.nanoTime()));
+        awaitWholeIn(".connection-bar");
+        asyncFx(() -> console.window.open("nodes")).get();
+        awaitWholeIn(".nodes-table");
+        awaitWholeIn(".leader-changes");
+        await().until(asked(() -> table(".nodes-table").getColumns().stream()
+                        .mapToDouble(TableColumn::getWidth)
+                        .sum()
+                <= table(".nodes-table").getWidth()));
+    }
+
+    @Test
+    void aLongNoticeIsWholeWithinTheWindowsWidth(FxRobot robot) throws Exception {
+        String notice = "The settings file is damaged. ".repeat(7) + NUMBER;
+        asyncFx(() -> console.window.say(notice)).get();
+        Node bar = robot.lookup(".notification-bar").query();
+        await().until(asked(() -> showsNumber(bar)));
+        Screenshots.take("notice-long", bar);
+        assertThat(asyncFx(bar::getLayoutBounds).get().getWidth()).isLessThan(console.scene.getWidth());
+    }
+
+    private TableView<?> table(String selector) {
+        return (TableView<?>) console.window.lookup(selector);
+    }
+
+    private void awaitWholeIn(String selector) {
+        await(selector).until(asked(() -> console.window.lookupAll(selector).stream()
+                .anyMatch(LongNumbersUiTest::showsNumber)));
+    }
+
+    /** By what is drawn, which has an ellipsis where a label is cut. */
+    private static boolean showsNumber(Node part) {
+        return ShownTexts.nodes(part)
+                .anyMatch(node -> node instanceof Text text
+                        && text.getText().contains(Long.toString(NUMBER))
+                        && text.localToScene(text.getLayoutBounds()).getMaxX()
+                                <= part.getScene().getWidth());
+    }
+
+    private static Callable<Boolean> asked(Callable<Boolean> onFx) {
+        return () -> asyncFx(onFx).get();
+    }
+}
