@@ -21,7 +21,7 @@ final class ListenerText {
      * @throws IllegalArgumentException with a sentence for people
      */
     static Listener parse(String text) {
-        String[] parts = TypedText.plain(text).split(",", -1);
+        String[] parts = TypedText.plain(text).replaceFirst(",$", "").split(",", -1);
         int equals = parts[0].indexOf('=');
         if (equals < 0) {
             throw new IllegalArgumentException("A listener names its wire and its address; " + EXAMPLE);

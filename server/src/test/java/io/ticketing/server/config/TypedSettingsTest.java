@@ -25,6 +25,13 @@ class TypedSettingsTest {
     @TempDir
     Path folder;
 
+    @Test
+    void aCommaBehindAListenerMeansNothing() throws IOException {
+        assertThat(read("listen:\n  - 0.3=6811,\n  - 0.4=6812", Map.of()).listeners())
+                .extracting(listener -> listener.address().port())
+                .containsExactly(6811, 6812);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"OFF", "Off", "false", "no", "' off '"})
     void aPortIsTurnedOffInAnyCase(String off) throws IOException {
