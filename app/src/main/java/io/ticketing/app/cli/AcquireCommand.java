@@ -1,5 +1,6 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.state.Fate;
 import io.ticketing.app.intent.FateOf;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
@@ -85,7 +86,9 @@ final class AcquireCommand extends Command {
                     client.acquire(new AcquireRequest(KeySet.of(key), waitSeconds, leaseSeconds, asked));
             CompletableFuture.anyOf(reply, toldToEnd).join();
             if (!reply.isDone()) {
-                return fail(ExitCode.UNKNOWN, "Told to end while waiting for the lock.");
+                String sentence = "Told to end while waiting for the lock.";
+audit.ended(new Fate.Unknown(sentence));
+return fail(ExitCode.UNKNOWN, sentence);
             }
             AcquireOutcome outcome = reply.join();
             audit.ended(FateOf.acquire(outcome));
