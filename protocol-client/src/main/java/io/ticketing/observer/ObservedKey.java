@@ -34,6 +34,11 @@ public record ObservedKey(
         return setKeys.isEmpty() ? KeySet.of(key) : new KeySet(setKeys);
     }
 
+    /** Whether it has a holder whose lease has ended by this instant, even if the server has not said so yet. */
+    public boolean isExpiredAt(long nanos) {
+        return holder != null && (holding == Holding.EXPIRED || nanos - holder.leaseEndsNanos() >= 0);
+    }
+
     /** Whether somebody holds a key. */
     public enum Holding {
         /** Held, and its lease runs, as far as the server has said. */

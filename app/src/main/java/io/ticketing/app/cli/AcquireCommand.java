@@ -1,7 +1,7 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.state.Fate;
 import io.ticketing.app.intent.FateOf;
+import io.ticketing.app.state.Fate;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.NettyTicketingClient;
@@ -87,8 +87,8 @@ final class AcquireCommand extends Command {
             CompletableFuture.anyOf(reply, toldToEnd).join();
             if (!reply.isDone()) {
                 String sentence = "Told to end while waiting for the lock.";
-audit.ended(new Fate.Unknown(sentence));
-return fail(ExitCode.UNKNOWN, sentence);
+                audit.ended(new Fate.Unknown(sentence));
+                return fail(ExitCode.UNKNOWN, sentence);
             }
             AcquireOutcome outcome = reply.join();
             audit.ended(FateOf.acquire(outcome));

@@ -83,6 +83,9 @@ final class FilterOption {
         if (!problem().isEmpty()) {
             throw new ParameterException(spec.commandLine(), "--filter is no regular expression: " + problem());
         }
+        if (first < 0) {
+            throw new ParameterException(spec.commandLine(), "--first is a count, or 0 for all, not " + first + ".");
+        }
         return new ObserverSubscription(
                 prefix(), contended, expired, filter.isEmpty() ? first : 0, sort.order, Set.of(), events, false, 1_000);
     }
@@ -93,6 +96,14 @@ final class FilterOption {
                 .sorted(sort.comparator.thenComparing(ObservedKey::key))
                 .limit(first == 0 ? Long.MAX_VALUE : first)
                 .toList();
+    }
+
+    /** What a server would send for the {@link #subscription} at this instant: a recording has all keys. */
+    Predicate<ObservedKey> subscribedAt(long nanos) {
+        String beginning = prefix();
+        return key -> key.key().text().startsWith(beginning)
+                && (!contended || key.waiters() > 0)
+                && (!expired || key.isExpiredAt(nanos));
     }
 
     private Predicate<ObservedKey> matcher() {

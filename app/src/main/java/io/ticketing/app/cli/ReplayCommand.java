@@ -6,6 +6,7 @@ import io.ticketing.app.compare.KeyPair;
 import io.ticketing.app.compare.Moment;
 import io.ticketing.app.export.Instants;
 import io.ticketing.app.recording.Entry;
+import io.ticketing.app.recording.Flaw;
 import io.ticketing.app.recording.NoRecording;
 import io.ticketing.app.recording.Recording;
 import io.ticketing.app.replay.KeysThen;
@@ -15,6 +16,7 @@ import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.protocol.DurationText;
+import io.ticketing.protocol.Key;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;
@@ -27,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
@@ -83,6 +86,7 @@ final class ReplayCommand extends Command {
     private boolean csv;
 
     private final EventWords eventWords = new EventWords();
+    private Predicate<Key> wanted = _ -> true;
 
     @Override
     ExitCode run() {
@@ -90,9 +94,9 @@ final class ReplayCommand extends Command {
         if (speed != null && !(speed >= MIN_SPEED && speed <= MAX_SPEED)) {
             throw wrong("--speed is 0.1 to 100, not " + speed + ".");
         }
-        var _ = filter.subscription(false);
+        wanted = filter.checkedKeys();
         try (Recording recording = Recording.open(file)) {
-            recording.flaws().forEach(flaw -> errors().line("ticketing: warning: " + flaw.sentence()));
+            warn(file, recording.flaws());
             if (other != null) {
                 compare(recording, other);
             } else if (at == null) {
@@ -101,8 +105,8 @@ final class ReplayCommand extends Command {
                 keys(recording, instant(recording, at));
             }
             return ExitCode.OK;
-        } catch (NoSuchFileException _) {
-            throw wrong("There is no file " + file + ".");
+        } catch (NoSuchFileException missing) {
+            throw wrong("There is no file " + missing.getFile() + ".");
         } catch (UncheckedIOException changed) {
             if (changed.getCause() instanceof NoRecording none) {
                 throw wrong(String.valueOf(none.getMessage()));
@@ -115,8 +119,13 @@ final class ReplayCommand extends Command {
         }
     }
 
+    private void warn(Path of, List<Flaw> flaws) {
+        flaws.forEach(flaw -> errors().line("ticketing: warning: " + of + ": " + flaw.sentence()));
+    }
+
     private void compare(Recording recording, Path second) throws IOException {
         try (Comparison comparison = Comparison.open(file, second)) {
+            warn(second, comparison.flawsOfSecond());
             if (at == null) {
                 compareWholes(comparison);
             } else {
@@ -127,7 +136,7 @@ final class ReplayCommand extends Command {
 
     private void compareWholes(Comparison comparison) {
         List<KeyFigures> keys = comparison.figures().stream()
-                .filter(key -> filter.keyMatcher().test(key.key()))
+                .filter(key -> wanted.test(key.key()))
                 .toList();
         if (json) {
             words().document(ComparisonReport.json(comparison.first(), comparison.second(), keys));
@@ -139,7 +148,13 @@ final class ReplayCommand extends Command {
     private void compareKeys(Comparison comparison, long offsetNanos) {
         Moment then = comparison.after(offsetNanos);
         List<KeyPair> keys = then.keys().stream()
-                .filter(key -> filter.keyMatcher().test(key.key()))
+                .filter(key -> wanted.test(key.key()))
+                .filter(key -> key.first()
+                                .filter(filter.subscribedAt(then.firstNanos()))
+                                .isPresent()
+                        || key.second()
+                                .filter(filter.subscribedAt(then.secondNanos()))
+                                .isPresent())
                 .filter(key -> !key.differences().isEmpty())
                 .toList();
         if (json) {
@@ -190,7 +205,7 @@ final class ReplayCommand extends Command {
     }
 
     private boolean passes(ObservedEvent event) {
-        return event.keys().stream().anyMatch(filter.keyMatcher());
+        return event.keys().stream().anyMatch(wanted);
     }
 
     private long instant(Recording recording, String time) {
@@ -219,8 +234,10 @@ final class ReplayCommand extends Command {
     }
 
     private void keys(Recording recording, long atNanos) {
-        List<ObservedKey> keys =
-                filter.apply(List.copyOf(new KeysThen(recording).at(atNanos).values()));
+        List<ObservedKey> keys = filter.apply(new KeysThen(recording)
+                .at(atNanos).values().stream()
+                        .filter(filter.subscribedAt(atNanos))
+                        .toList());
         if (csv) {
             new CsvPrinter(out()).keys(keys, new Instants(atNanos, recording.wallMillis(atNanos)));
             return;

@@ -1,5 +1,6 @@
 package io.ticketing.app.compare;
 
+import io.ticketing.app.recording.Flaw;
 import io.ticketing.app.recording.Recording;
 import io.ticketing.app.replay.KeysThen;
 import io.ticketing.observer.ObservedKey;
@@ -66,6 +67,11 @@ public final class Comparison implements AutoCloseable {
     /** The second one, counted. */
     public Whole second() {
         return secondWhole;
+    }
+
+    /** What is wrong with the second one's file. */
+    public List<Flaw> flawsOfSecond() {
+        return second.flaws();
     }
 
     /** The figures of every key that something happened to in either. */

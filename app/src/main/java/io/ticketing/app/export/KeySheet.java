@@ -44,11 +44,9 @@ public final class KeySheet {
 
     /** "expired" waits for the server: the key goes, or goes over, when the server says so. */
     public static String state(ObservedKey key, long nowNanos) {
-        ObservedHolder holder = key.holder();
-        if (holder == null) {
+        if (key.holder() == null) {
             return "reserved";
         }
-        boolean expired = key.holding() == ObservedKey.Holding.EXPIRED || nowNanos - holder.leaseEndsNanos() >= 0;
-        return expired ? "expired" : "held";
+        return key.isExpiredAt(nowNanos) ? "expired" : "held";
     }
 }

@@ -107,7 +107,7 @@ class AcquireProcessTest {
 
         assertThat(exitOf(ticketing)).isEqualTo(143);
         assertThat(said()).doesNotContain("begun").endsWith("Told to end while waiting for the lock.\n");
-assertThat(folder.resolve("ticketing/audit.jsonl")).content().contains("Told to end");
+        assertThat(folder.resolve("ticketing/audit.jsonl")).content().contains("Told to end");
     }
 
     @Test

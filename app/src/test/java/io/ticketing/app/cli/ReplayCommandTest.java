@@ -1,0 +1,100 @@
+package io.ticketing.app.cli;
+
+import static io.ticketing.app.Observed.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.Happenings;
+import io.ticketing.app.Observed;
+import io.ticketing.app.recording.Recorder;
+import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ObserverSignal;
+import io.ticketing.protocol.HostPort;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ReplayCommandTest {
+    private final StringWriter out = new StringWriter();
+    private final StringWriter err = new StringWriter();
+
+    @TempDir
+    private Path folder;
+
+    @BeforeEach
+    void recordBoth() throws IOException {
+        write("empty.rec", new Happenings(0));
+        write(
+                "full.rec",
+                new Happenings(0).granted(1, 1, "calm").granted(2, 2, "crowded").granted(3, 3, "overdue"),
+                Observed.held("calm", 1, 60 * SECOND),
+                Observed.held("crowded", 2, 60 * SECOND, List.of(Observed.waiter(4, 0))),
+                Observed.held("overdue", 3, 2 * SECOND));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "full.rec --prefix ca, calm",
+        "full.rec --at +5 --prefix ca, calm",
+        "full.rec --at +5 --contended, crowded",
+        "full.rec --at +5 --expired --first 1, overdue",
+        "full.rec --compare empty.rec --prefix ca, calm",
+        "full.rec --compare empty.rec --at +5 --contended, crowded",
+        "empty.rec --compare full.rec --at +5 --expired, overdue"
+    })
+    void onlyTheKeysThatWereAskedForArePrinted(String line, String key) {
+        assertThat(replay(line)).isZero();
+        assertThat(Stream.of("calm", "crowded", "overdue").filter(out.toString()::contains))
+                .containsExactly(key);
+    }
+
+    @Test
+    void aComparisonSaysWhichRecordingIsCut() throws IOException {
+        byte[] whole = Files.readAllBytes(folder.resolve("full.rec"));
+        // Three bytes of another block.
+        Files.write(folder.resolve("half.rec"), Arrays.copyOf(whole, whole.length + 3));
+
+        assertThat(replay("full.rec --compare half.rec")).isZero();
+        assertThat(err.toString()).contains("half.rec: It is cut").doesNotContain("full.rec");
+    }
+
+    @Test
+    void aComparisonSaysWhichRecordingIsMissing() {
+        assertThat(replay("full.rec --compare none.rec")).isEqualTo(ExitCode.USAGE.number());
+        assertThat(err.toString()).contains("There is no file " + folder.resolve("none.rec"));
+    }
+
+    @Test
+    void aCountBelowZeroIsAWrongArgument() {
+        assertThat(replay("full.rec --at +5 --first -1")).isEqualTo(ExitCode.USAGE.number());
+        assertThat(err.toString()).contains("--first is a count, or 0 for all, not -1.");
+    }
+
+    private int replay(String line) {
+        String[] arguments = Stream.of(("replay " + line).split(" "))
+                .map(word -> word.endsWith(".rec") ? folder.resolve(word).toString() : word)
+                .toArray(String[]::new);
+        return CommandLines.run(new PrintWriter(out), new PrintWriter(err), arguments);
+    }
+
+    private void write(String name, Happenings happened, ObservedKey... keys) throws IOException {
+        long[] now = {0};
+        try (Recorder recorder =
+                Recorder.create(folder.resolve(name), 1_000_000, () -> now[0], () -> Instant.EPOCH.plusNanos(now[0]))) {
+            recorder.accept(HostPort.DEFAULT, new ObserverSignal.Snapshot(List.of(keys), keys.length, 0));
+            recorder.accept(HostPort.DEFAULT, new ObserverSignal.Events(happened.take(), 0));
+            now[0] = 10 * SECOND;
+            recorder.accept(HostPort.DEFAULT, new ObserverSignal.Heard());
+        }
+    }
+}
