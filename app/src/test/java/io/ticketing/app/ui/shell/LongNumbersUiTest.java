@@ -63,9 +63,12 @@ class LongNumbersUiTest {
         Screenshots.take("keys-long-token", console.window);
 
         console.connectCluster();
-        await().until(asked(() ->
-                table(".keys-table").getColumns().get(KeyColumn.TOKEN.ordinal()).getWidth()
-                        == KeyColumn.TOKEN.prefWidth()));
+        await().until(asked(() -> table(".keys-table")
+                        .getColumns()
+                        .filtered(column -> "TOKEN".equals(column.getId()))
+                        .getFirst()
+                        .getWidth()
+                == KeyColumn.TOKEN.prefWidth()));
     }
 
     @Test
