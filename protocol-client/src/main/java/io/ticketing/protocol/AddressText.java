@@ -55,17 +55,21 @@ public final class AddressText {
         if (address.port() == 0) {
             throw new IllegalArgumentException("A port to connect to is 1 to 65535.");
         }
-        // The system reads 10.0.3 as 10.0.0.3.
-        if (NUMERIC.matcher(host).matches() && !(WHOLE_OR_LOCAL.matcher(host).matches() && isLiteral(host))) {
-            throw new IllegalArgumentException("An IPv4 address is four numbers from 0 to 255, not \"" + host
-                    + "\"; a port follows after a colon.");
-        }
+        checkWhole(host);
         Matcher parts = PORT_WITHOUT_BRACKETS.matcher(host);
         if (!text.contains("[") && parts.matches() && isLiteral(parts.group(1))) {
             throw new IllegalArgumentException("It is not clear whether " + host + " ends with a port; write ["
                     + parts.group(1) + "]:" + parts.group(2) + ", or all of it in brackets.");
         }
         return address;
+    }
+
+    /** Refuses an IPv4 address that lacks a number: the system reads 10.0.3 as 10.0.0.3. */
+    public static void checkWhole(String host) {
+        if (NUMERIC.matcher(host).matches() && !(WHOLE_OR_LOCAL.matcher(host).matches() && isLiteral(host))) {
+            throw new IllegalArgumentException("An IPv4 address is four numbers from 0 to 255, not \"" + host
+                    + "\"; a port follows after a colon.");
+        }
     }
 
     /** The client ports of a {@linkplain #splitWithHosts list}, each as {@link #toConnect} reads it. */

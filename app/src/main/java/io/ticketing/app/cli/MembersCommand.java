@@ -1,5 +1,6 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.protocol.AddressText;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.server.config.ClusterConfig;
 import io.ticketing.server.config.ClusterConfigReader;
@@ -102,9 +103,25 @@ final class MembersCommand extends Command {
             description = "Take in a node that runs at SLOT with an empty data directory, its log at HOST:PORT.")
     int add(
             @Parameters(paramLabel = "SLOT", description = "0..4") int slot,
-            @Parameters(paramLabel = "HOST:PORT", converter = ClientAddress.class) HostPort address) {
-        return with(membership ->
-                tell(membership.add(slot, address), "The node at slot " + slot + " belongs to the cluster now."));
+            @Parameters(paramLabel = "HOST:PORT") String address) {
+        return withCluster(cluster -> with(
+                cluster,
+                membership -> tell(
+                        membership.add(slot, logAddress(address, slot, cluster)),
+                        "The node at slot " + slot + " belongs to the cluster now.")));
+    }
+
+    /** A host or a port alone is completed from that slot among the peers, or else from the last of them. */
+    private HostPort logAddress(String typed, int slot, ClusterConfig cluster) {
+        try {
+            return AddressText.toConnect(
+                    typed,
+                    cluster.nodes()
+                            .get(Math.clamp(slot, 0, cluster.nodes().size() - 1))
+                            .raft());
+        } catch (IllegalArgumentException unreadable) {
+            throw wrong(String.valueOf(unreadable.getMessage()));
+        }
     }
 
     ClusterFlags flags(Optional<String> self, Optional<String> dataDirectory) {
@@ -123,6 +140,10 @@ final class MembersCommand extends Command {
     }
 
     private int with(Function<Membership, ExitCode> task) {
+        return withCluster(cluster -> with(cluster, task));
+    }
+
+    private int withCluster(Function<ClusterConfig, ExitCode> task) {
         ClusterFlags flags = flags(Optional.empty(), Optional.empty());
         ExitCode code =
                 switch (ClusterConfigReader.read(System.getenv(), flags, tls())) {
@@ -130,7 +151,7 @@ final class MembersCommand extends Command {
                         invalid.problems().forEach(problem -> errors().line("ticketing: " + problem));
                         yield ExitCode.USAGE;
                     }
-                    case ClusterConfigReader.Outcome.Valid(ClusterConfig cluster) -> with(cluster, task);
+                    case ClusterConfigReader.Outcome.Valid(ClusterConfig cluster) -> task.apply(cluster);
                 };
         return code.number();
     }

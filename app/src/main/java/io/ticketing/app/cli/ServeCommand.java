@@ -174,11 +174,14 @@ final class ServeCommand extends Command {
                 .forEach(listener -> words().line("serving " + listener.wire().label() + " on " + listener.address()));
         server.observerAddress().ifPresent(address -> words().line("observers on " + address));
         server.metricsAddress().ifPresent(address -> words().line("metrics and health on http://" + address));
-        }
+    }
 
-private ExitCode serve(TicketingServer server) throws InterruptedException {
-// The hook ends the process itself: a stop that was asked for is a success, and not 128 + the signal.
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server, ExitCode.OK, "stopped"), "ticketing-stop")); if (!server.broken().toCompletableFuture().isDone()) { announce(server); }
+    private ExitCode serve(TicketingServer server) throws InterruptedException {
+        // The hook ends the process itself: a stop that was asked for is a success, and not 128 + the signal.
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server, ExitCode.OK, "stopped"), "ticketing-stop"));
+        if (!server.broken().toCompletableFuture().isDone()) {
+            announce(server);
+        }
         if (stopWithStdin) {
             Thread.ofPlatform().daemon().name("ticketing-stdin").start(ServeCommand::stopWhenStdinEnds);
         }
@@ -208,8 +211,13 @@ private ExitCode serve(TicketingServer server) throws InterruptedException {
 
     /** The last words say why once more: what the log has to say in between may be long. */
     private void stop(TicketingServer server, ExitCode code, String lastWords) {
-        try { Thread closing = Thread.ofPlatform().daemon().name("ticketing-close").start(server::close);
-if (!closing.join(LONGEST_STOP)) { complain("The server did not close within " + LONGEST_STOP.toSeconds() + " s, and ends as it is. Look at its disk."); }
+        try {
+            Thread closing =
+                    Thread.ofPlatform().daemon().name("ticketing-close").start(server::close);
+            if (!closing.join(LONGEST_STOP)) {
+                complain("The server did not close within " + LONGEST_STOP.toSeconds()
+                        + " s, and ends as it is. Look at its disk.");
+            }
         } catch (InterruptedException hurried) {
             Thread.currentThread().interrupt();
         }

@@ -75,7 +75,8 @@ final class TlsClusterTest {
         Ended node = run(plan.arguments(0));
         assertThat(node.exitCode).isEqualTo(2);
         // Its certificate is its own authority and ends tomorrow, which it is warned of.
-assertThat(node.words.lines()).filteredOn(line -> !line.matches(".* WARN .*CN=node.*"))
+        assertThat(node.words.lines())
+                .filteredOn(line -> !line.matches(".* WARN .*CN=node.*"))
                 .singleElement()
                 .asString()
                 .contains(log + " is damaged: entry ", "\"ticketing members remove 0\"");

@@ -47,6 +47,7 @@ final class NodeAddresses {
                 throw new IllegalArgumentException(
                         "The others cannot find " + address + ", port 0 takes any; name the node's port.");
             }
+            AddressText.checkWhole(address.host());
         }
         return addresses;
     }

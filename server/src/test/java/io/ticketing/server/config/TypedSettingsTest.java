@@ -1,6 +1,7 @@
 package io.ticketing.server.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ticketing.file.UserFolders;
 import io.ticketing.protocol.HostPort;
@@ -142,6 +143,12 @@ class TypedSettingsTest {
                 .isInstanceOfSatisfying(
                         ConfigOutcome.Valid.class,
                         valid -> assertThat(valid.config().observer()).contains(new HostPort("127.0.0.1", 6811)));
+    }
+
+    @Test
+    void aPeerWhoseAddressLacksANumberIsNotTakenForAnotherHost() {
+        assertThatThrownBy(() -> NodeAddresses.clients("10.0.0.1,10.0.0.2,10.0.3"))
+                .hasMessageContaining("four numbers");
     }
 
     private static Path home() {
