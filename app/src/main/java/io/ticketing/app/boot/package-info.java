@@ -1,4 +1,4 @@
-/** Starts the program. */
+/** The main class, and what it makes of the standard streams. */
 @NullMarked
 package io.ticketing.app.boot;
 

@@ -1,7 +1,7 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.boot.ConsoleLauncher;
-import io.ticketing.app.boot.ConsoleSecrets;
+import io.ticketing.app.console.ConsoleLauncher;
+import io.ticketing.app.console.ConsoleSecrets;
 import io.ticketing.app.log.LogFile;
 import io.ticketing.app.settings.ProfileLink;
 import io.ticketing.file.PathText;

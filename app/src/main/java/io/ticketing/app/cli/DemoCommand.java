@@ -1,9 +1,9 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.boot.ConsoleLauncher;
+import io.ticketing.app.console.ConsoleLauncher;
 import io.ticketing.app.demo.DemoLoad;
+import io.ticketing.app.intent.Sandbox;
 import io.ticketing.app.sandbox.EmbeddedSandbox;
-import io.ticketing.app.sandbox.Sandbox;
 import io.ticketing.app.state.Target;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.boot.ConsoleSecrets;
+import io.ticketing.app.console.ConsoleSecrets;
 import io.ticketing.app.state.Tokens;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.protocol.ClientToken;

@@ -1,7 +1,6 @@
 package io.ticketing.app.intent;
 
 import io.ticketing.app.audit.AuditTrail;
-import io.ticketing.app.sandbox.Sandbox;
 import io.ticketing.app.state.Action;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Fate;

@@ -1,6 +1,5 @@
 package io.ticketing.app.localcluster;
 
-import io.ticketing.app.boot.Main;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -10,6 +9,9 @@ import java.util.stream.Stream;
 
 /** This program, to be run once more as another process: the same Java with the same flags, and the same classes. */
 final class Program {
+    /** By its name, since the command line is built on this module. */
+    private static final String MAIN_CLASS = "io.ticketing.app.boot.Main";
+
     private static final List<String> NEEDED_FLAGS =
             List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow");
 
@@ -42,7 +44,7 @@ final class Program {
         List<String> command = new ArrayList<>();
         command.add(java());
         command.addAll(flags(ManagementFactory.getRuntimeMXBean().getInputArguments()));
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()));
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), MAIN_CLASS));
         command.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().keySet().removeAll(NOT_INHERITED);

@@ -1,5 +1,6 @@
 package io.ticketing.app.sandbox;
 
+import io.ticketing.app.intent.Sandbox;
 import io.ticketing.app.localcluster.ClusterPlan;
 import io.ticketing.app.localcluster.TemporaryCluster;
 import io.ticketing.app.state.Endpoint;

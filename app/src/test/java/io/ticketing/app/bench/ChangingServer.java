@@ -1,8 +1,8 @@
 package io.ticketing.app.bench;
 
 import io.ticketing.app.demo.DemoLoad;
+import io.ticketing.app.intent.Sandbox;
 import io.ticketing.app.sandbox.EmbeddedSandbox;
-import io.ticketing.app.sandbox.Sandbox;
 import io.ticketing.app.state.Target;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;

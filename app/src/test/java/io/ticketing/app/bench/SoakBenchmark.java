@@ -1,7 +1,7 @@
 package io.ticketing.app.bench;
 
-import io.ticketing.app.boot.ConsoleLauncher;
-import io.ticketing.app.boot.ConsoleSecrets;
+import io.ticketing.app.console.ConsoleLauncher;
+import io.ticketing.app.console.ConsoleSecrets;
 import io.ticketing.app.fx.FxBridge;
 import io.ticketing.app.state.Tokens;
 import io.ticketing.app.ui.shell.ConsoleWindow;

@@ -2,7 +2,7 @@ package io.ticketing.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.boot.ConsoleApp;
+import io.ticketing.app.console.ConsoleApp;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

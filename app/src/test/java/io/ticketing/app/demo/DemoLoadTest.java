@@ -3,8 +3,8 @@ package io.ticketing.app.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ticketing.app.intent.Sandbox;
 import io.ticketing.app.sandbox.EmbeddedSandbox;
-import io.ticketing.app.sandbox.Sandbox;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObserverClient;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.sandbox.EmbeddedSandbox;
-import io.ticketing.app.sandbox.Sandbox;
 import io.ticketing.app.state.Fate;
 import io.ticketing.app.state.Fate.After;
 import io.ticketing.app.state.Link;

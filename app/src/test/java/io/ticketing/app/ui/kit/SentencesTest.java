@@ -116,7 +116,7 @@ class SentencesTest {
                 "app/src/main/java/io/ticketing/app/history",
                 "app/src/main/java/io/ticketing/app/localcluster",
                 "app/src/main/java/io/ticketing/app/settings",
-                "app/src/main/java/io/ticketing/app/boot/FirstServer.java",
+                "app/src/main/java/io/ticketing/app/console/FirstServer.java",
                 "app/src/main/java/io/ticketing/app/drill/DrillDesk.java",
                 "app/src/main/java/io/ticketing/app/recording/NoRecording.java"
             })

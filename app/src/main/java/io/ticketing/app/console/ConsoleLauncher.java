@@ -1,4 +1,4 @@
-package io.ticketing.app.boot;
+package io.ticketing.app.console;
 
 import ch.qos.logback.classic.Level;
 import io.ticketing.app.log.LogFile;

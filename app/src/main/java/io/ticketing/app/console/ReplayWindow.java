@@ -1,4 +1,4 @@
-package io.ticketing.app.boot;
+package io.ticketing.app.console;
 
 import io.ticketing.app.audit.AuditFile;
 import io.ticketing.app.drill.Drills;

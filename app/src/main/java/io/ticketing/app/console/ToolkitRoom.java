@@ -1,4 +1,4 @@
-package io.ticketing.app.boot;
+package io.ticketing.app.console;
 
 import java.io.IOException;
 import java.nio.file.Files;

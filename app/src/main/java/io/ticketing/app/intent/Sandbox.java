@@ -1,4 +1,4 @@
-package io.ticketing.app.sandbox;
+package io.ticketing.app.intent;
 
 import io.ticketing.app.state.Target;
 

@@ -1,4 +1,4 @@
-package io.ticketing.app.boot;
+package io.ticketing.app.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
