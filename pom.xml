@@ -14,6 +14,7 @@
     <module>resources</module>
     <module>protocol-client</module>
     <module>server</module>
+    <module>app/operations</module>
     <module>app</module>
     <module>comparison</module>
     <module>manual</module>
@@ -62,6 +63,17 @@
         <groupId>io.ticketing</groupId>
         <artifactId>ticketing-server</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.ticketing</groupId>
+        <artifactId>ticketing-operations</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.ticketing</groupId>
+        <artifactId>ticketing-operations</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>io.netty</groupId>

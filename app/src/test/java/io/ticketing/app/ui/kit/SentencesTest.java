@@ -113,12 +113,12 @@ class SentencesTest {
                 "protocol-client/src/main/java/io/ticketing/client",
                 "protocol-client/src/main/java/io/ticketing/observer",
                 "protocol-client/src/main/java/io/ticketing/tls",
-                "app/src/main/java/io/ticketing/app/history",
+                "app/operations/src/main/java/io/ticketing/app/history",
                 "app/src/main/java/io/ticketing/app/localcluster",
-                "app/src/main/java/io/ticketing/app/settings",
+                "app/operations/src/main/java/io/ticketing/app/settings",
                 "app/src/main/java/io/ticketing/app/console/FirstServer.java",
                 "app/src/main/java/io/ticketing/app/drill/DrillDesk.java",
-                "app/src/main/java/io/ticketing/app/recording/NoRecording.java"
+                "app/operations/src/main/java/io/ticketing/app/recording/NoRecording.java"
             })
     void noSentenceOfAFailureIsWithoutAnother(String source) throws IOException {
         String known = String.join(
