@@ -15,6 +15,7 @@
     <module>protocol-client</module>
     <module>server</module>
     <module>app/operations</module>
+    <module>app/lab</module>
     <module>app</module>
     <module>comparison</module>
     <module>manual</module>
@@ -72,6 +73,17 @@
       <dependency>
         <groupId>io.ticketing</groupId>
         <artifactId>ticketing-operations</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.ticketing</groupId>
+        <artifactId>ticketing-lab</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.ticketing</groupId>
+        <artifactId>ticketing-lab</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
       </dependency>

@@ -15,6 +15,16 @@
   <dependencies>
     <dependency>
       <groupId>io.ticketing</groupId>
+      <artifactId>ticketing-lab</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.ticketing</groupId>
+      <artifactId>ticketing-lab</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.ticketing</groupId>
       <artifactId>ticketing-operations</artifactId>
     </dependency>
     <dependency>

@@ -114,10 +114,10 @@ class SentencesTest {
                 "protocol-client/src/main/java/io/ticketing/observer",
                 "protocol-client/src/main/java/io/ticketing/tls",
                 "app/operations/src/main/java/io/ticketing/app/history",
-                "app/src/main/java/io/ticketing/app/localcluster",
+                "app/lab/src/main/java/io/ticketing/app/localcluster",
                 "app/operations/src/main/java/io/ticketing/app/settings",
                 "app/src/main/java/io/ticketing/app/console/FirstServer.java",
-                "app/src/main/java/io/ticketing/app/drill/DrillDesk.java",
+                "app/lab/src/main/java/io/ticketing/app/drill/DrillDesk.java",
                 "app/operations/src/main/java/io/ticketing/app/recording/NoRecording.java"
             })
     void noSentenceOfAFailureIsWithoutAnother(String source) throws IOException {
