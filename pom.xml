@@ -16,6 +16,7 @@
     <module>server</module>
     <module>app/operations</module>
     <module>app/lab</module>
+    <module>app/console</module>
     <module>app</module>
     <module>comparison</module>
     <module>manual</module>
@@ -86,6 +87,11 @@
         <artifactId>ticketing-lab</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.ticketing</groupId>
+        <artifactId>ticketing-console</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.netty</groupId>

@@ -15,6 +15,10 @@
   <dependencies>
     <dependency>
       <groupId>io.ticketing</groupId>
+      <artifactId>ticketing-console</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.ticketing</groupId>
       <artifactId>ticketing-lab</artifactId>
     </dependency>
     <dependency>

@@ -116,7 +116,7 @@ class SentencesTest {
                 "app/operations/src/main/java/io/ticketing/app/history",
                 "app/lab/src/main/java/io/ticketing/app/localcluster",
                 "app/operations/src/main/java/io/ticketing/app/settings",
-                "app/src/main/java/io/ticketing/app/console/FirstServer.java",
+                "app/console/src/main/java/io/ticketing/app/console/FirstServer.java",
                 "app/lab/src/main/java/io/ticketing/app/drill/DrillDesk.java",
                 "app/operations/src/main/java/io/ticketing/app/recording/NoRecording.java"
             })
@@ -127,7 +127,7 @@ class SentencesTest {
                         .map(text -> PLACE.matcher((String) text).replaceAll("\n"))
                         .toList());
         TreeSet<String> unknown = new TreeSet<>();
-        try (Stream<Path> files = Files.walk(Path.of("..", source))) {
+        try (Stream<Path> files = Files.walk(Path.of("../..", source))) {
             for (Path file :
                     files.filter(path -> path.toString().endsWith(".java")).toList()) {
                 literals(Files.readString(file))
