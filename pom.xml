@@ -17,7 +17,7 @@
     <module>app/operations</module>
     <module>app/lab</module>
     <module>app/console</module>
-    <module>app</module>
+    <module>app/cli</module>
     <module>comparison</module>
     <module>manual</module>
     <module>installer</module>

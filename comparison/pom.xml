@@ -16,7 +16,7 @@
   <dependencies>
     <dependency>
       <groupId>io.ticketing</groupId>
-      <artifactId>ticketing-app</artifactId>
+      <artifactId>ticketing-cli</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

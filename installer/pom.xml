@@ -21,7 +21,7 @@
   <dependencies>
     <dependency>
       <groupId>io.ticketing</groupId>
-      <artifactId>ticketing-app</artifactId>
+      <artifactId>ticketing-cli</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
@@ -100,7 +100,7 @@
                   <input>${project.build.directory}/jars</input>
                   <destination>${project.build.directory}/dist</destination>
                   <removeDestination>true</removeDestination>
-                  <mainJar>ticketing-app-${project.version}.jar</mainJar>
+                  <mainJar>ticketing-cli-${project.version}.jar</mainJar>
                   <mainClass>io.ticketing.app.boot.Main</mainClass>
                   <icon>${package.icon}</icon>
                   <!-- What jdeps finds in the jars, and what is found at run time only: see docs/adr/0011-packages.md. -->

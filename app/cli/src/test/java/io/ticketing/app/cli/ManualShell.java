@@ -17,7 +17,7 @@ import org.awaitility.core.ConditionTimeoutException;
 
 /** A bash into which the blocks of {@code docs/clusters.md} are typed. Only their ports are changed, to free ones. */
 final class ManualShell implements AutoCloseable {
-    static final Path PAGE = Path.of("../docs/clusters.md");
+    static final Path PAGE = Path.of("../../docs/clusters.md");
     private static final Pattern BLOCK = Pattern.compile("(?s)```sh\n(.*?)```");
     private static final Pattern PORT = Pattern.compile("\\b5[2-5]2[5-9]\\b");
 
@@ -51,7 +51,7 @@ final class ManualShell implements AutoCloseable {
                 "exec '%s/bin/java' '@%s' -XX:TieredStopAtLevel=1 -cp '%s' %s \"$@\""
                         .formatted(
                                 System.getProperty("java.home"),
-                                Path.of("../.mvn/ticketing.jvm").toAbsolutePath(),
+                                Path.of("../../.mvn/ticketing.jvm").toAbsolutePath(),
                                 classPath,
                                 Main.class.getName()));
     }

@@ -20,7 +20,7 @@ final class FirstRelease {
         String today = System.getProperty("java.class.path");
         if (Files.notExists(classes)) {
             Shell shell = new Shell(directory);
-            String git = "git -C '" + Path.of("..").toRealPath() + "'";
+            String git = "git -C '" + Path.of("../..").toRealPath() + "'";
             String type = shell.run(git + " cat-file -t " + COMMIT).strip();
             if (!type.equals("commit")) {
                 String reason = "Skipped: git does not find the first release, " + COMMIT + ", in this clone: " + type;

@@ -83,7 +83,7 @@ class HelpTest {
     @EnumSource
     void everyExitCodeIsInHelpAndManual(ExitCode code) throws IOException {
         assertThat(help("ticketing")).containsPattern("(?s)Exit codes:.*  " + code.number() + " [a-z]");
-        assertThat(Files.readString(Path.of("../docs/command-line.md"))).contains("\n| " + code.number() + " | ");
+        assertThat(Files.readString(Path.of("../../docs/command-line.md"))).contains("\n| " + code.number() + " | ");
     }
 
     @ParameterizedTest

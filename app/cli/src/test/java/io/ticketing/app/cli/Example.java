@@ -65,9 +65,9 @@ record Example(String source, String variables, List<String> arguments) {
     }
 
     static List<Path> pages() throws IOException {
-        try (Stream<Path> files = Files.walk(Path.of("../docs"))) {
+        try (Stream<Path> files = Files.walk(Path.of("../../docs"))) {
             return Stream.concat(
-                            Stream.of(Path.of("../README.md")),
+                            Stream.of(Path.of("../../README.md")),
                             files.filter(file -> file.toString().endsWith(".md"))
                                     .sorted())
                     .toList();

@@ -13,7 +13,7 @@ import picocli.CommandLine;
 
 /** The files that run a server as a service name what there is: commands, flags, variables and paths. */
 class PackagingTest {
-    private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+    private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
     private static final String PROGRAM = "/opt/ticketing/bin/ticketing ";
 
     private static List<String> lines(String file) throws IOException {

@@ -26,11 +26,11 @@ final class Shell {
                 .collect(Collectors.joining(" "))
                 .replaceFirst(
                         " '-",
-                        " '@" + Path.of("../.mvn/ticketing.jvm").toAbsolutePath() + "' -XX:TieredStopAtLevel=1 '-");
+                        " '@" + Path.of("../../.mvn/ticketing.jvm").toAbsolutePath() + "' -XX:TieredStopAtLevel=1 '-");
         program("ticketing-without-launcher", "exec " + java + " \"$@\"");
         program(
                 "ticketing",
-                Files.readString(Path.of("../installer/linux/ticketing"))
+                Files.readString(Path.of("../../installer/linux/ticketing"))
                         .replace("/usr/lib/ticketing/bin/ticketing", "ticketing-without-launcher"));
     }
 

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 
 /** The published PyPI client 0.3.0, in a virtual environment of its own. */
 final class PythonClient {
-    private static final Path SCRIPTS = Path.of("..", "resources", "demo", "python");
+    private static final Path SCRIPTS = Path.of("../..", "resources", "demo", "python");
     private static final Path VENV = Path.of("target", "python-client").toAbsolutePath();
 
     static final String PYTHON = VENV.resolve("bin").resolve("python").toString();

@@ -18,7 +18,7 @@ class TestScriptTest {
 
     private String test() throws Exception {
         return shell.run("PATH=$PWD DISPLAY= JAVA_HOME='" + System.getProperty("java.home") + "' '"
-                + Path.of("../test").toAbsolutePath() + "'; echo $?");
+                + Path.of("../../test").toAbsolutePath() + "'; echo $?");
     }
 
     @Test

@@ -15,7 +15,7 @@ final class ManualCertificates {
     /** Runs them all in this directory, with loopback for the node's address; returns the certificate for a single server. */
     static TlsFiles makeIn(Path directory) throws IOException, InterruptedException {
         Run.needs(Run.of(60, "sh", "-c", "openssl version | grep '^OpenSSL [3-9]'"), "OpenSSL 3");
-        String commands = Files.readString(Path.of("..", "docs", "tls.md"))
+        String commands = Files.readString(Path.of("../..", "docs", "tls.md"))
                 .replace("\\\n", "")
                 .replace("10.0.0.1", "127.0.0.1")
                 .lines()

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 
 /** A small program on the published crates 0.4.0 and 0.3.0. */
 public final class RustClient {
-    private static final Path PROJECT = Path.of("..", "resources", "demo", "rust");
+    private static final Path PROJECT = Path.of("../..", "resources", "demo", "rust");
     private static final Path TARGET = Path.of("target", "rust-client").toAbsolutePath();
 
     /** Where it is once it is built. */

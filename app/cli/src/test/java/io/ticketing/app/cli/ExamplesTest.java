@@ -168,7 +168,8 @@ class ExamplesTest {
                 case "replay" -> writeRecordings(target);
                 case "scenario" ->
                     shell.run("mkdir my; tee my.yaml my/scenario.yaml <'"
-                            + Path.of("../resources/scenarios/a1-new-key.yaml").toAbsolutePath() + "'");
+                            + Path.of("../../resources/scenarios/a1-new-key.yaml")
+                                    .toAbsolutePath() + "'");
                 default -> {}
             }
 
