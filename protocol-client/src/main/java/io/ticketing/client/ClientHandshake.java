@@ -56,7 +56,7 @@ final class ClientHandshake extends ChannelInboundHandlerAdapter {
     }
 
     private void giveUp(ChannelHandlerContext context) {
-        String seconds = Patience.text(patience);
+        String seconds = ConnectTimeout.text(patience);
         if (isAnswered) {
             endWith(
                     context,

@@ -17,8 +17,8 @@ final class Dispatcher implements SessionEvents {
 
     private final ClientRuntime runtime;
     private final ClientOptions options;
-    private final Link link;
-    private final Ears ears;
+    private final Reconnector link;
+    private final StandbyConnections ears;
     private final Set<Pending> parked = new LinkedHashSet<>();
     private @Nullable Refusal rejection;
     private @Nullable Refusal lastEnd;
@@ -27,8 +27,8 @@ final class Dispatcher implements SessionEvents {
         this.runtime = runtime;
         this.options = options;
         TlsSetup tls = TlsSetup.of(options.tls());
-        this.link = new Link(runtime, options, tls, options.addresses(), this);
-        this.ears = new Ears(runtime, options, tls, link::follow);
+        this.link = new Reconnector(runtime, options, tls, options.addresses(), this);
+        this.ears = new StandbyConnections(runtime, options, tls, link::follow);
     }
 
     void connect() {

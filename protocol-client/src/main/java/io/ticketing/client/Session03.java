@@ -34,19 +34,19 @@ final class Session03 extends SimpleChannelInboundHandler<Reply> implements Sess
     private static final Logger LOG = LoggerFactory.getLogger(Session03.class);
 
     private final Channel channel;
-    private final Outlet outlet;
+    private final FrameWriter outlet;
     private final SessionEvents events;
     private final InFlight03 inFlight = new InFlight03();
     private @Nullable SessionEnd end;
-    private final Departure departure;
+    private final NodeSwitch departure;
     private boolean hasServed;
     private boolean hasSkipped;
 
     Session03(Channel channel, SessionEvents events) {
         this.channel = channel;
-        this.outlet = new Outlet(channel);
+        this.outlet = new FrameWriter(channel);
         this.events = events;
-        this.departure = new Departure(channel.eventLoop(), this::endWith);
+        this.departure = new NodeSwitch(channel.eventLoop(), this::endWith);
     }
 
     @Override

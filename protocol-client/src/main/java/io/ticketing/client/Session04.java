@@ -28,20 +28,20 @@ import org.jspecify.annotations.Nullable;
  */
 final class Session04 extends SimpleChannelInboundHandler<Reply> implements Session {
     private final Channel channel;
-    private final Outlet outlet;
+    private final FrameWriter outlet;
     private final ClientOptions options;
     private final SessionEvents events;
     private final Map<Long, Pending> inFlight = new LinkedHashMap<>();
     private long lastRequestId;
-    private final Departure departure;
+    private final NodeSwitch departure;
     private @Nullable SessionEnd end;
 
     Session04(Channel channel, ClientOptions options, SessionEvents events) {
         this.channel = channel;
-        this.outlet = new Outlet(channel);
+        this.outlet = new FrameWriter(channel);
         this.options = options;
         this.events = events;
-        this.departure = new Departure(channel.eventLoop(), this::endWith);
+        this.departure = new NodeSwitch(channel.eventLoop(), this::endWith);
     }
 
     @Override

@@ -34,9 +34,9 @@ final class HolderRules {
     }
 
     private void oneHolderAtATime() {
-        Set<List<Grant>> seen = new HashSet<>();
+        Set<List<RecordedGrant>> seen = new HashSet<>();
         grantsByKey().forEach((key, grants) -> {
-            grants.sort(Comparator.comparing(Grant::token, Long::compareUnsigned));
+            grants.sort(Comparator.comparing(RecordedGrant::token, Long::compareUnsigned));
             for (int i = 1; i < grants.size(); i++) {
                 if (seen.add(grants.subList(i - 1, i + 1))) {
                     endsBefore(grants.get(i - 1), grants.get(i), key);
@@ -45,9 +45,9 @@ final class HolderRules {
         });
     }
 
-    private Map<Key, List<Grant>> grantsByKey() {
-        Map<Key, List<Grant>> grants = new HashMap<>();
-        for (Grant grant : index.grants()) {
+    private Map<Key, List<RecordedGrant>> grantsByKey() {
+        Map<Key, List<RecordedGrant>> grants = new HashMap<>();
+        for (RecordedGrant grant : index.grants()) {
             for (Key key : grant.keys().keys()) {
                 grants.computeIfAbsent(key, _ -> new ArrayList<>()).add(grant);
             }
@@ -55,7 +55,7 @@ final class HolderRules {
         return grants;
     }
 
-    private void endsBefore(Grant holder, Grant next, Key key) {
+    private void endsBefore(RecordedGrant holder, RecordedGrant next, Key key) {
         if (holder.token() != next.token() && next.acquire().returnNanos() < holder.endsNotBefore(slackNanos)) {
             found.add(new Violation(
                     Rule.TWO_HOLDERS,
@@ -65,7 +65,7 @@ final class HolderRules {
         }
     }
 
-    private void staysUntilItsEnd(Grant grant) {
+    private void staysUntilItsEnd(RecordedGrant grant) {
         index.releases(grant.token(), grant.keys(), Outcome.NotCurrent.class).stream()
                 .filter(refused -> grant.acquire().isBefore(refused))
                 .filter(refused -> refused.returnNanos() < grant.endsNotBefore(slackNanos))
@@ -116,7 +116,7 @@ final class HolderRules {
                 .toList();
     }
 
-    private static String words(Grant grant) {
+    private static String words(RecordedGrant grant) {
         return OperationText.token(grant.token());
     }
 }

@@ -10,7 +10,7 @@ import java.util.Map;
 
 /** A history sorted by what is looked for. */
 final class Index {
-    private final List<Grant> grants = new ArrayList<>();
+    private final List<RecordedGrant> grants = new ArrayList<>();
     private final Map<Long, List<Operation>> releasesByToken = new HashMap<>();
     private final Map<Key, List<Operation>> acquiresByKey = new HashMap<>();
     private final List<Operation> timedOut = new ArrayList<>();
@@ -40,10 +40,10 @@ final class Index {
         return lists.computeIfAbsent(key, _ -> new ArrayList<>());
     }
 
-    private Grant grantOf(Operation acquire) {
+    private RecordedGrant grantOf(Operation acquire) {
         long token = ((Outcome.Granted) acquire.outcome()).fencingToken();
         KeySet keys = acquire.request().keys();
-        return new Grant(
+        return new RecordedGrant(
                 acquire, releases(token, keys, Outcome.Released.class), releases(token, keys, Outcome.Unknown.class));
     }
 
@@ -55,7 +55,7 @@ final class Index {
                 .toList();
     }
 
-    List<Grant> grants() {
+    List<RecordedGrant> grants() {
         return grants;
     }
 

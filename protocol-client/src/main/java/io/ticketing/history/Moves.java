@@ -20,7 +20,7 @@ final class Moves {
         Index index = new Index(operations);
         Map<Long, Integer> ranks = ranks(index);
         List<Move> moves = new ArrayList<>();
-        for (Grant grant : index.grants()) {
+        for (RecordedGrant grant : index.grants()) {
             int rank = ranks.getOrDefault(grant.token(), 0);
             moves.add(new Move(Kind.BEGIN, grant.acquire(), grant.token(), rank, grant.doubtfulFrom()));
         }
@@ -44,7 +44,7 @@ final class Moves {
     private static Map<Long, Integer> ranks(Index index) {
         Map<Long, Integer> ranks = new HashMap<>();
         index.grants().stream()
-                .map(Grant::token)
+                .map(RecordedGrant::token)
                 .sorted(Long::compareUnsigned)
                 .forEach(token -> ranks.put(token, ranks.size()));
         return ranks;

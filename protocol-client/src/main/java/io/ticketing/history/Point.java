@@ -72,7 +72,7 @@ record Point(int base, BitSet done, long timeNanos, int grants, List<Holder> hol
 
     private static long endsFrom(Move grant, long time, long slackNanos) {
         long lease = ((Request.Acquire) grant.operation().request()).leaseNanos();
-        return Math.min(Grant.saturatingAdd(time, lease - slackNanos), grant.doubtfulFrom());
+        return Math.min(RecordedGrant.saturatingAdd(time, lease - slackNanos), grant.doubtfulFrom());
     }
 
     private @Nullable Point ended(Move move) {

@@ -15,7 +15,7 @@ import java.util.Optional;
  */
 final class Presence {
     private final Index index;
-    private final Map<Long, Grant> grants = new HashMap<>();
+    private final Map<Long, RecordedGrant> grants = new HashMap<>();
     private final Map<Long, Long> goneFrom = new HashMap<>();
 
     Presence(Index index) {
@@ -41,7 +41,7 @@ final class Presence {
     }
 
     private long goneFrom(Operation acquire) {
-        Grant grant = grants.get(acquire.id());
+        RecordedGrant grant = grants.get(acquire.id());
         if (grant == null) {
             return acquire.isUnknown() ? Operation.OPEN : acquire.returnNanos();
         }
@@ -49,7 +49,7 @@ final class Presence {
     }
 
     /** The first operation whose return proves that the grant has ended. */
-    private Optional<Operation> end(Grant grant) {
+    private Optional<Operation> end(RecordedGrant grant) {
         List<Operation> ends = new ArrayList<>(grant.released());
         index.releases(grant.token(), grant.keys(), Outcome.NotCurrent.class).stream()
                 .filter(grant.acquire()::isBefore)
@@ -70,11 +70,11 @@ final class Presence {
                 evidence);
     }
 
-    private Optional<Grant> lastHolder(Operation refused) {
+    private Optional<RecordedGrant> lastHolder(Operation refused) {
         return refused.request().keys().keys().stream()
                 .flatMap(key -> index.acquiresOf(key).stream())
                 .filter(acquire -> acquire.isBefore(refused))
                 .flatMap(acquire -> Optional.ofNullable(grants.get(acquire.id())).stream())
-                .max(Comparator.comparing(Grant::token, Long::compareUnsigned));
+                .max(Comparator.comparing(RecordedGrant::token, Long::compareUnsigned));
     }
 }

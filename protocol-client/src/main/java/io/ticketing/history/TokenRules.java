@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Tokens are never 0, never used twice, and rise: a grant that was called after another returned has the higher one. */
 final class TokenRules {
-    private final List<Grant> grants;
+    private final List<RecordedGrant> grants;
     private final List<Violation> found = new ArrayList<>();
 
     TokenRules(Index index) {
@@ -26,7 +26,7 @@ final class TokenRules {
     }
 
     private void neverZero() {
-        for (Grant grant : grants) {
+        for (RecordedGrant grant : grants) {
             if (grant.token() == 0) {
                 found.add(new Violation(Rule.TOKEN_ZERO, "A grant has token 0.", List.of(grant.acquire())));
             }
@@ -34,9 +34,9 @@ final class TokenRules {
     }
 
     private void neverTwice() {
-        Map<Long, Grant> byToken = new HashMap<>();
-        for (Grant grant : grants) {
-            Grant first = byToken.putIfAbsent(grant.token(), grant);
+        Map<Long, RecordedGrant> byToken = new HashMap<>();
+        for (RecordedGrant grant : grants) {
+            RecordedGrant first = byToken.putIfAbsent(grant.token(), grant);
             if (first != null) {
                 found.add(pair(Rule.TOKEN_TWICE, "Token " + words(grant) + " was granted twice.", first, grant));
             }
@@ -45,10 +45,10 @@ final class TokenRules {
 
     /** Walks along the calls, with the highest token of what had returned by then. */
     private void alwaysRising() {
-        List<Grant> returns = sortedBy(grant -> grant.acquire().returnNanos());
-        Grant highest = null;
+        List<RecordedGrant> returns = sortedBy(grant -> grant.acquire().returnNanos());
+        RecordedGrant highest = null;
         int returned = 0;
-        for (Grant called : sortedBy(grant -> grant.acquire().callNanos())) {
+        for (RecordedGrant called : sortedBy(grant -> grant.acquire().callNanos())) {
             while (returns.get(returned).acquire().isBefore(called.acquire())) {
                 highest = higher(highest, returns.get(returned++));
             }
@@ -62,19 +62,19 @@ final class TokenRules {
         }
     }
 
-    private List<Grant> sortedBy(ToLongFunction<Grant> instant) {
+    private List<RecordedGrant> sortedBy(ToLongFunction<RecordedGrant> instant) {
         return grants.stream().sorted(Comparator.comparingLong(instant)).toList();
     }
 
-    private static Grant higher(@Nullable Grant one, Grant other) {
+    private static RecordedGrant higher(@Nullable RecordedGrant one, RecordedGrant other) {
         return one != null && Long.compareUnsigned(one.token(), other.token()) > 0 ? one : other;
     }
 
-    private static Violation pair(Rule rule, String sentence, Grant one, Grant other) {
+    private static Violation pair(Rule rule, String sentence, RecordedGrant one, RecordedGrant other) {
         return new Violation(rule, sentence, List.of(one.acquire(), other.acquire()));
     }
 
-    private static String words(Grant grant) {
+    private static String words(RecordedGrant grant) {
         return OperationText.token(grant.token());
     }
 }

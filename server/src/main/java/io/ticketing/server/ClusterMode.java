@@ -18,7 +18,6 @@ import io.ticketing.server.loop.LockService;
 import io.ticketing.server.loop.LoopThread;
 import io.ticketing.server.metrics.LogFacts;
 import io.ticketing.server.observer.NodeFacts;
-import io.ticketing.server.practice.Practice;
 import io.ticketing.server.raft.DataDirectory;
 import io.ticketing.server.raft.DiskUnavailable;
 import io.ticketing.server.raft.RaftEvents;
@@ -26,6 +25,7 @@ import io.ticketing.server.raft.RaftNode;
 import io.ticketing.server.raft.RaftStart;
 import io.ticketing.server.replica.LogEntry;
 import io.ticketing.server.replica.Replica;
+import io.ticketing.server.warmup.WarmUp;
 import io.ticketing.server.wire03.ServerWire03;
 import io.ticketing.server.wire04.Identity;
 import io.ticketing.server.wire04.ServerWire04;
@@ -111,7 +111,7 @@ final class ClusterMode implements ServingMode {
         for (ClusterNode node : cluster.nodes()) {
             NodeAddress.Builder address =
                     NodeAddress.newBuilder().setObserverAddress(node.observer().toString());
-            node.clients().forEach((wire, clients) -> address.addListeners(Introductions.of(wire, clients, tls)));
+            node.clients().forEach((wire, clients) -> address.addListeners(AdvertisedAddresses.of(wire, clients, tls)));
             welcome.addNodes(address);
         }
     }
@@ -137,7 +137,7 @@ final class ClusterMode implements ServingMode {
         cluster.nodes()
                 .get(cluster.slot())
                 .clients()
-                .forEach((wire, address) -> Practice.on(wireOf(new Listener(wire, address))));
+                .forEach((wire, address) -> WarmUp.on(wireOf(new Listener(wire, address))));
     }
 
     @Override

@@ -56,7 +56,7 @@ final class SingleMode implements ServingMode {
         NodeAddress.Builder node = NodeAddress.newBuilder();
         ownObserver.ifPresent(node::setObserverAddress);
         for (Listener listener : own) {
-            node.addListeners(Introductions.of(listener.wire(), listener.address(), tls));
+            node.addListeners(AdvertisedAddresses.of(listener.wire(), listener.address(), tls));
         }
         welcome.setMode(Mode.MODE_SINGLE).addNodes(node);
     }

@@ -12,7 +12,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import io.ticketing.server.cluster.TokenFloor;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.loop.Clocks;
-import io.ticketing.server.raft.NewHistory;
+import io.ticketing.server.raft.NewGeneration;
 
 /** The rules of docs/architecture.md for the server. */
 @AnalyzeClasses(packages = "io.ticketing.server", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -57,7 +57,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule ONLY_FIRST_TOKENS_AND_FIRST_TERMS_FOLLOW_THE_TIME_OF_DAY = noClasses()
             .that()
-            .doNotBelongToAnyOf(TokenFloor.class, NewHistory.class)
+            .doNotBelongToAnyOf(TokenFloor.class, NewGeneration.class)
             .should()
             .callMethod(Clocks.class, "since2026");
 

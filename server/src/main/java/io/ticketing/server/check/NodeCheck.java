@@ -1,9 +1,9 @@
 package io.ticketing.server.check;
 
 import io.ticketing.server.config.ClusterConfig;
+import io.ticketing.server.raft.ClusterAdmin;
 import io.ticketing.server.raft.DataDirectory;
 import io.ticketing.server.raft.Member;
-import io.ticketing.server.raft.Membership;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -33,7 +33,7 @@ final class NodeCheck {
     }
 
     private Checked membership() {
-        try (Membership membership = Membership.of(cluster)) {
+        try (ClusterAdmin membership = ClusterAdmin.of(cluster)) {
             return judge(membership.list());
         } catch (IOException unusable) {
             return Checked.wrong(CLUSTER, String.valueOf(unusable.getMessage()));

@@ -56,10 +56,10 @@ public final class ClusterLoop implements LockService {
     private final LockWatchers watchers = new LockWatchers();
     private final DeadlineTimer deadline;
     private final DeadlineTimer gathering;
-    private final Doubts doubts = new Doubts();
+    private final InDoubtBatches doubts = new InDoubtBatches();
     private final ArrayDeque<Command> arrived = new ArrayDeque<>();
     private final EarlyCommands early = new EarlyCommands();
-    private @Nullable Reign reign;
+    private @Nullable LeaderTerm reign;
     private int leaderSlot = UNKNOWN_SLOT;
     private boolean mayLead;
     private boolean applying;
@@ -213,7 +213,7 @@ public final class ClusterLoop implements LockService {
 
     private void endReign() {
         attempt++;
-        Reign ended = reign;
+        LeaderTerm ended = reign;
         if (ended == null) {
             return;
         }
@@ -266,7 +266,7 @@ public final class ClusterLoop implements LockService {
         }
     }
 
-    private final Doubts.Verdict verdict = new Doubts.Verdict() {
+    private final InDoubtBatches.Verdict verdict = new InDoubtBatches.Verdict() {
         @Override
         public void happened(Batch batch) {
             letOut(batch);
@@ -294,8 +294,8 @@ public final class ClusterLoop implements LockService {
             return;
         }
         long mine = ++attempt;
-        Reign begun =
-                new Reign(copy, limits, floor, log, failure -> execute(() -> failed(mine, failure)), this::letOut);
+        LeaderTerm begun =
+                new LeaderTerm(copy, limits, floor, log, failure -> execute(() -> failed(mine, failure)), this::letOut);
         reign = begun;
         watchers.onStateReplaced(replica, begun.table(), nowNanos());
         leaderIs(slot);
@@ -403,7 +403,7 @@ public final class ClusterLoop implements LockService {
     }
 
     private void applyNext(Command command) {
-        Reign current = reign;
+        LeaderTerm current = reign;
         if (current == null && early.take(command)) {
             return;
         }
@@ -438,7 +438,7 @@ public final class ClusterLoop implements LockService {
 
     @Override
     public void refuse(Command.Acquire command, Effect.Limit limit) {
-        Reign current = reign;
+        LeaderTerm current = reign;
         if (current == null) {
             decline(command);
         } else if (current.isOverloaded()) {
@@ -452,7 +452,7 @@ public final class ClusterLoop implements LockService {
 
     @Override
     public void flush() {
-        Reign current = reign;
+        LeaderTerm current = reign;
         if (current != null) {
             current.flush(nowNanos());
             arm(gathering, current.flushAgainNanos());
@@ -469,7 +469,7 @@ public final class ClusterLoop implements LockService {
 
     /** In a cluster a key whose lease has ended goes at once, by decision. Source: {@code docs/matrix.md}, expiry. */
     private void expire() {
-        Reign current = reign;
+        LeaderTerm current = reign;
         if (current != null && current.nextDeadlineNanos() <= nowNanos()) {
             apply(new Command.Sweep());
         }

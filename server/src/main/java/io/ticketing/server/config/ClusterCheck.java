@@ -47,10 +47,10 @@ final class ClusterCheck {
             return Optional.empty();
         }
         Optional<ClusterTiming> timing = new TimingCheck(statements, problems).check();
-        return new MembershipCheck(statements, problems).check().flatMap(membership -> cluster(membership, timing));
+        return new NodePlacementCheck(statements, problems).check().flatMap(membership -> cluster(membership, timing));
     }
 
-    private Optional<StatedCluster> cluster(Membership membership, Optional<ClusterTiming> timing) {
+    private Optional<StatedCluster> cluster(NodePlacement membership, Optional<ClusterTiming> timing) {
         Optional<List<ClusterNode>> nodes = new NodesCheck(membership, statements.raft(), problems).check();
         List<HostPort> via = statements
                 .raftVia()
@@ -71,7 +71,7 @@ final class ClusterCheck {
                         .withLogsVia(via)));
     }
 
-    private Optional<Path> dataDirectory(Membership membership) {
+    private Optional<Path> dataDirectory(NodePlacement membership) {
         HostPort self = membership.first().get(membership.slot());
         if (statements.dataDirectory().isEmpty()) {
             Optional<Path> usual = StateDirectory.of(self, environment);
@@ -98,7 +98,7 @@ final class ClusterCheck {
     }
 
     /** Clients of wire 0.4 check it. Where there are none, the nodes' addresses tell their cluster from another. */
-    private Optional<IdentityFingerprint> fingerprint(Membership membership) {
+    private Optional<IdentityFingerprint> fingerprint(NodePlacement membership) {
         Optional<PeerList> checked = membership.lists().stream()
                 .filter(list -> list.wire() == WireVersion.V0_4)
                 .findFirst();

@@ -12,11 +12,11 @@ import java.util.function.UnaryOperator;
 
 /** Finds every node's other addresses: said, or by convention above the client port of the first list. */
 final class NodesCheck {
-    private final Membership membership;
+    private final NodePlacement membership;
     private final Optional<Stated> raft;
     private final List<ConfigProblem> problems;
 
-    NodesCheck(Membership membership, Optional<Stated> raft, List<ConfigProblem> problems) {
+    NodesCheck(NodePlacement membership, Optional<Stated> raft, List<ConfigProblem> problems) {
         this.membership = membership;
         this.raft = raft;
         this.problems = problems;

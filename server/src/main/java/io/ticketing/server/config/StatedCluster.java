@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A node's place in its cluster, and where the parts of it were written. */
-record StatedCluster(Membership membership, ClusterConfig config) {
+record StatedCluster(NodePlacement membership, ClusterConfig config) {
     /** The client port of this node that its other ports follow from. */
     HostPort ownFirst() {
         return membership.first().get(membership.slot());

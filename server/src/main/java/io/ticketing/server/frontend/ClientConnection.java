@@ -10,7 +10,7 @@ import io.ticketing.server.lock.Command;
 import io.ticketing.server.lock.Effect;
 import io.ticketing.server.lock.Requester;
 import io.ticketing.server.loop.ConnectionInfo;
-import io.ticketing.server.net.Farewell;
+import io.ticketing.server.net.LingeringClose;
 import io.ticketing.server.net.Ports;
 import java.util.function.Consumer;
 
@@ -94,7 +94,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
         replies.flush();
         ByteBuf out = channel.alloc().buffer();
         lastWords.accept(out);
-        Farewell.say(channel, out);
+        LingeringClose.say(channel, out);
         replies.closed();
     }
 

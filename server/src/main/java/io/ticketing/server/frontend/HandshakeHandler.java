@@ -8,8 +8,8 @@ import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.concurrent.Future;
-import io.ticketing.server.net.Farewell;
-import io.ticketing.server.net.Noise;
+import io.ticketing.server.net.LingeringClose;
+import io.ticketing.server.net.PeerErrorText;
 import io.ticketing.server.net.Ports;
 import java.nio.channels.ClosedChannelException;
 import java.util.concurrent.TimeUnit;
@@ -84,7 +84,7 @@ final class HandshakeHandler extends ChannelInboundHandlerAdapter {
             return;
         }
         note(context, reason);
-        Farewell.say(context.channel(), written(context, handshake::writeRefusal));
+        LingeringClose.say(context.channel(), written(context, handshake::writeRefusal));
     }
 
     private void note(ChannelHandlerContext context, String reason) {
@@ -107,7 +107,7 @@ final class HandshakeHandler extends ChannelInboundHandlerAdapter {
                 && !ended.isSuccess()
                 && !(ended.cause() instanceof ClosedChannelException)
                 && !refused) {
-            note(context, Noise.words(ended.cause()));
+            note(context, PeerErrorText.words(ended.cause()));
         }
         context.fireUserEventTriggered(event);
     }
@@ -121,7 +121,7 @@ final class HandshakeHandler extends ChannelInboundHandlerAdapter {
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         if (cause instanceof DecoderException) {
             frontEnd.figures().protocolError();
-            refuse(context, Noise.words(cause));
+            refuse(context, PeerErrorText.words(cause));
         } else {
             frontEnd.closeAfter(cause, context.channel());
         }

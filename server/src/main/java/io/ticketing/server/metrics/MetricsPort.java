@@ -44,7 +44,7 @@ public final class MetricsPort implements AutoCloseable {
     private final EventLoopGroup threads;
     private final EventLoop thread;
     private final Sampler sampler;
-    private final Vitals vitals;
+    private final ServerReport vitals;
     private final Pages pages;
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
     private volatile Optional<HostPort> address = Optional.empty();
@@ -70,7 +70,7 @@ public final class MetricsPort implements AutoCloseable {
         this.threads = transport.threads("ticketing-metrics", 1);
         this.thread = threads.next();
         this.sampler = new Sampler(loop, frontEnds, rows, node);
-        this.vitals = new Vitals(sampler, observers, log, expiry, clocks, version);
+        this.vitals = new ServerReport(sampler, observers, log, expiry, clocks, version);
         this.pages = new Pages(vitals, clocks.nanoTime());
     }
 
@@ -121,12 +121,12 @@ public final class MetricsPort implements AutoCloseable {
 
     /** From now on clients are served. */
     public void serving() {
-        vitals.become(Phase.SERVING);
+        vitals.become(ServerPhase.SERVING);
     }
 
     /** From now on whoever asks is told that the server ends, and should send no more clients. */
     public void stopping() {
-        vitals.become(Phase.STOPPING);
+        vitals.become(ServerPhase.STOPPING);
     }
 
     @Override

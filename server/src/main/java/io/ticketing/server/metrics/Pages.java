@@ -20,7 +20,7 @@ final class Pages {
     private static final String JSON = "application/json; charset=utf-8";
     private static final String INDEX = "/metrics\n/health/live\n/health/ready\n";
 
-    private final Vitals vitals;
+    private final ServerReport vitals;
     private final LongSupplier nanoTime;
     private final ExpositionFormatWriter openMetrics =
             OpenMetricsTextFormatWriter.builder().build();
@@ -37,7 +37,7 @@ final class Pages {
         }
     }
 
-    Pages(Vitals vitals, LongSupplier nanoTime) {
+    Pages(ServerReport vitals, LongSupplier nanoTime) {
         this.vitals = vitals;
         this.nanoTime = nanoTime;
     }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * place finds a later event there, and knows how many it missed.
  */
 final class EventRing implements LockWatcher {
-    private final AtomicReferenceArray<@Nullable Recorded> slots;
+    private final AtomicReferenceArray<@Nullable RingEntry> slots;
     private final int mask;
     private long lastSequence;
     private volatile long published;
@@ -28,18 +28,18 @@ final class EventRing implements LockWatcher {
     @Override
     public void onCommand(Command command, long nowNanos) {
         if (command instanceof Command.Acquire || command instanceof Command.Release) {
-            put(new Recorded.Asked(++lastSequence, nowNanos, command));
+            put(new RingEntry.Asked(++lastSequence, nowNanos, command));
         }
     }
 
     @Override
     public void onEffect(Effect effect, long nowNanos) {
         if (!(effect instanceof Effect.Lapsed)) {
-            put(new Recorded.Happened(++lastSequence, nowNanos, effect));
+            put(new RingEntry.Happened(++lastSequence, nowNanos, effect));
         }
     }
 
-    private void put(Recorded recorded) {
+    private void put(RingEntry recorded) {
         slots.setRelease((int) recorded.sequence() & mask, recorded);
         published = recorded.sequence();
     }
@@ -56,8 +56,8 @@ final class EventRing implements LockWatcher {
 
     /** The event of this number, or null when a later one has taken its place. */
     @Nullable
-    Recorded read(long sequence) {
-        Recorded found = slots.getAcquire((int) sequence & mask);
+    RingEntry read(long sequence) {
+        RingEntry found = slots.getAcquire((int) sequence & mask);
         return found != null && found.sequence() == sequence ? found : null;
     }
 }

@@ -96,7 +96,7 @@ final class EventStream {
 
     /** False when the batch ends here: a gap in its middle would lose its place, so the gap begins the next one. */
     private boolean readNext(EventBatch.Builder batch) {
-        Recorded recorded = ring.read(next);
+        RingEntry recorded = ring.read(next);
         if (recorded != null) {
             next++;
             addIfWanted(translator.translate(recorded), batch);

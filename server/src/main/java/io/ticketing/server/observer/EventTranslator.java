@@ -35,12 +35,12 @@ final class EventTranslator {
         this.names = names;
     }
 
-    Event translate(Recorded recorded) {
+    Event translate(RingEntry recorded) {
         Event.Builder event =
                 Event.newBuilder().setSequence(recorded.sequence()).setMonotonicNanos(recorded.atNanos());
         switch (recorded) {
-            case Recorded.Asked asked -> asked(asked.command(), event);
-            case Recorded.Happened happened -> happened(happened.effect(), event);
+            case RingEntry.Asked asked -> asked(asked.command(), event);
+            case RingEntry.Happened happened -> happened(happened.effect(), event);
         }
         return event.build();
     }

@@ -9,10 +9,10 @@ import java.util.Collection;
  * @param expired beyond it
  */
 record HoldingCounts(int held, int expired) {
-    static HoldingCounts of(Collection<KeyRow> rows, long nowNanos) {
+    static HoldingCounts of(Collection<KeySnapshot> rows, long nowNanos) {
         int held = 0;
         int expired = 0;
-        for (KeyRow row : rows) {
+        for (KeySnapshot row : rows) {
             if (row.view().isExpired(nowNanos)) {
                 expired++;
             } else if (row.view().holder() != null) {

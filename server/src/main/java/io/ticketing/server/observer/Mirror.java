@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The table as the observers' loop last heard of it. On that loop only. */
 final class Mirror {
-    private final Map<Key, KeyRow> rows = new HashMap<>();
+    private final Map<Key, KeySnapshot> rows = new HashMap<>();
     private boolean complete;
     private int keysInAll;
     private long changes;
@@ -35,11 +35,11 @@ final class Mirror {
     }
 
     @Nullable
-    KeyRow find(Key key) {
+    KeySnapshot find(Key key) {
         return rows.get(key);
     }
 
-    Collection<KeyRow> rows() {
+    Collection<KeySnapshot> rows() {
         return rows.values();
     }
 
@@ -57,13 +57,13 @@ final class Mirror {
         if (!connections.isEmpty()) {
             rows.values().stream()
                     .filter(row -> isHeldBy(row, connections))
-                    .map(KeyRow::key)
+                    .map(KeySnapshot::key)
                     .forEach(held::add);
         }
         return held;
     }
 
-    private static boolean isHeldBy(KeyRow row, Set<Long> connections) {
+    private static boolean isHeldBy(KeySnapshot row, Set<Long> connections) {
         var holder = row.view().holder();
         return holder != null && connections.contains(holder.requester().connection());
     }

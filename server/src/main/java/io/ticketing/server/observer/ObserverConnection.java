@@ -14,7 +14,7 @@ import io.ticketing.observer.proto.RefusalReason;
 import io.ticketing.observer.proto.Refused;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.server.net.CalmLog;
-import io.ticketing.server.net.Noise;
+import io.ticketing.server.net.PeerErrorText;
 import io.ticketing.server.net.Ports;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -182,7 +182,7 @@ final class ObserverConnection extends SimpleChannelInboundHandler<ObserverReque
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         if (!ended) {
             ended = true;
-            log.line("observer {}: closed: {}", Ports.remoteOf(context.channel()), Noise.words(cause));
+            log.line("observer {}: closed: {}", Ports.remoteOf(context.channel()), PeerErrorText.words(cause));
         }
         var _ = context.close();
     }

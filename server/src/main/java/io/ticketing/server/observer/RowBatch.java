@@ -14,7 +14,7 @@ import java.util.Set;
  */
 record RowBatch(
         long epoch,
-        List<KeyRow> changed,
+        List<KeySnapshot> changed,
         List<Key> gone,
         Set<Long> closed,
         boolean complete,

@@ -29,7 +29,7 @@ final class Selection {
         return firstCount > 0;
     }
 
-    boolean passes(KeyRow row, long nowNanos) {
+    boolean passes(KeySnapshot row, long nowNanos) {
         return startsWith(row.key(), prefix)
                 && (!contendedOnly || row.view().waiters() > 0)
                 && (!expiredOnly || row.view().isExpired(nowNanos));
@@ -48,10 +48,10 @@ final class Selection {
     }
 
     /** The first few of all rows that pass; equal ones by key, so that the choice is stable. */
-    Set<Key> window(Collection<KeyRow> rows, long nowNanos) {
-        Comparator<KeyRow> firstFirst = comparator().thenComparing(KeyRow::key);
-        PriorityQueue<KeyRow> best = new PriorityQueue<>(firstFirst.reversed());
-        for (KeyRow row : rows) {
+    Set<Key> window(Collection<KeySnapshot> rows, long nowNanos) {
+        Comparator<KeySnapshot> firstFirst = comparator().thenComparing(KeySnapshot::key);
+        PriorityQueue<KeySnapshot> best = new PriorityQueue<>(firstFirst.reversed());
+        for (KeySnapshot row : rows) {
             if (passes(row, nowNanos)) {
                 best.add(row);
                 if (best.size() > firstCount) {
@@ -64,22 +64,22 @@ final class Selection {
         return keys;
     }
 
-    private Comparator<KeyRow> comparator() {
+    private Comparator<KeySnapshot> comparator() {
         return switch (order) {
             case KEY_ORDER_WAITERS -> Comparator.comparingInt(row -> -row.view().waiters());
             case KEY_ORDER_LONGEST_WAIT -> Comparator.comparingLong(Selection::waitingSince);
             case KEY_ORDER_LEASE_REMAINING -> Comparator.comparingLong(Selection::leaseEnd);
             case KEY_ORDER_LAST_CHANGE ->
                 Comparator.comparingLong(row -> -row.view().changedNanos());
-            case KEY_ORDER_KEY, UNRECOGNIZED -> Comparator.comparing(KeyRow::key);
+            case KEY_ORDER_KEY, UNRECOGNIZED -> Comparator.comparing(KeySnapshot::key);
         };
     }
 
-    private static long waitingSince(KeyRow row) {
+    private static long waitingSince(KeySnapshot row) {
         return row.view().waiters() == 0 ? Long.MAX_VALUE : row.view().oldestWaiterSinceNanos();
     }
 
-    private static long leaseEnd(KeyRow row) {
+    private static long leaseEnd(KeySnapshot row) {
         var holder = row.view().holder();
         return holder == null ? Long.MAX_VALUE : holder.leaseEndNanos();
     }

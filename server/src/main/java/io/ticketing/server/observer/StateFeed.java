@@ -115,7 +115,7 @@ final class StateFeed implements LockWatcher {
 
     /** Reads what changed, one slice at most. */
     RowBatch take() {
-        List<KeyRow> changed = new ArrayList<>();
+        List<KeySnapshot> changed = new ArrayList<>();
         List<Key> gone = new ArrayList<>();
         for (int i = 0; i < SLICE_KEYS && hasMore(); i++) {
             read(nextKey(), changed, gone);
@@ -134,7 +134,7 @@ final class StateFeed implements LockWatcher {
         return dirty.isEmpty() ? unread.next() : dirty.removeFirst();
     }
 
-    private void read(Key key, List<KeyRow> changed, List<Key> gone) {
+    private void read(Key key, List<KeySnapshot> changed, List<Key> gone) {
         Optional<KeyView> view = loop.state().view(key);
         if (view.isPresent()) {
             changed.add(row(view.get()));
@@ -143,21 +143,21 @@ final class StateFeed implements LockWatcher {
         }
     }
 
-    private KeyRow row(KeyView view) {
+    private KeySnapshot row(KeyView view) {
         KeyView.HolderView holder = view.holder();
-        return new KeyRow(
+        return new KeySnapshot(
                 view, holder == null ? null : connection(holder.requester().connection()), queue(view.key()));
     }
 
-    private List<KeyRow.QueuedRow> queue(Key key) {
+    private List<KeySnapshot.QueuedRow> queue(Key key) {
         Integer limit = watchedQueues.get(key);
         return limit == null
                 ? List.of()
                 : loop.state().queue(key, limit).stream().map(this::queued).toList();
     }
 
-    private KeyRow.QueuedRow queued(WaiterView waiter) {
-        return new KeyRow.QueuedRow(waiter, connection(waiter.requester().connection()));
+    private KeySnapshot.QueuedRow queued(WaiterView waiter) {
+        return new KeySnapshot.QueuedRow(waiter, connection(waiter.requester().connection()));
     }
 
     private @Nullable ConnectionInfo connection(long number) {

@@ -134,11 +134,11 @@ final class StateStream {
         }
         mirror.rows().stream()
                 .filter(row -> belongs(row, nowNanos))
-                .map(KeyRow::key)
+                .map(KeySnapshot::key)
                 .forEach(snapshot::add);
     }
 
-    private boolean belongs(KeyRow row, long nowNanos) {
+    private boolean belongs(KeySnapshot row, long nowNanos) {
         return watchedQueues.containsKey(row.key())
                 || (selection.isWindow() ? windowKeys.contains(row.key()) : selection.passes(row, nowNanos));
     }
@@ -156,7 +156,7 @@ final class StateStream {
         SnapshotPart.Builder part =
                 SnapshotPart.newBuilder().setGeneration(generation).setClock(clock.get());
         for (int i = 0; i < FRAME_KEYS && !snapshot.isEmpty(); i++) {
-            KeyRow row = mirror.find(snapshot.remove());
+            KeySnapshot row = mirror.find(snapshot.remove());
             if (row != null) {
                 shown.add(row.key());
                 part.addKeys(translate(row, nowNanos));
@@ -167,7 +167,7 @@ final class StateStream {
         write(ObserverReply.newBuilder().setSnapshot(part));
     }
 
-    private KeyState translate(KeyRow row, long nowNanos) {
+    private KeyState translate(KeySnapshot row, long nowNanos) {
         return translator.translate(row, watchedQueues.getOrDefault(row.key(), 0), nowNanos);
     }
 
@@ -212,7 +212,7 @@ final class StateStream {
     }
 
     private void addChange(Key key, Delta.Builder delta, long nowNanos) {
-        KeyRow row = mirror.find(key);
+        KeySnapshot row = mirror.find(key);
         if (row != null && belongs(row, nowNanos)) {
             shown.add(key);
             delta.addChanged(translate(row, nowNanos));

@@ -20,7 +20,7 @@ final class StateTranslator {
     }
 
     /** With so many of its waiters; 0 for none of them. */
-    KeyState translate(KeyRow row, int queueLimit, long nowNanos) {
+    KeyState translate(KeySnapshot row, int queueLimit, long nowNanos) {
         KeyView view = row.view();
         KeyState.Builder state = KeyState.newBuilder()
                 .setKey(EventTranslator.bytes(view.key()))
@@ -45,7 +45,7 @@ final class StateTranslator {
         return view.isExpired(nowNanos) ? Holding.HOLDING_EXPIRED : Holding.HOLDING_HELD;
     }
 
-    private void addHolder(KeyRow row, KeyState.Builder state, long nowNanos) {
+    private void addHolder(KeySnapshot row, KeyState.Builder state, long nowNanos) {
         KeyView.HolderView holder = row.view().holder();
         if (holder == null) {
             return;
@@ -72,12 +72,12 @@ final class StateTranslator {
         }
     }
 
-    private static void addQueue(KeyRow row, KeyState.Builder state, int limit, long nowNanos) {
+    private static void addQueue(KeySnapshot row, KeyState.Builder state, int limit, long nowNanos) {
         row.queue().stream().limit(limit).forEach(queued -> state.addQueue(waiter(queued, nowNanos)));
         state.setQueueLeftOut(Math.max(0, row.view().waiters() - state.getQueueCount()));
     }
 
-    private static Waiter waiter(KeyRow.QueuedRow queued, long nowNanos) {
+    private static Waiter waiter(KeySnapshot.QueuedRow queued, long nowNanos) {
         KeyView.WaiterView view = queued.waiter();
         Waiter.Builder waiter = Waiter.newBuilder()
                 .setOwner(view.owner())

@@ -16,7 +16,7 @@ final class Admission {
     private final boolean mayFound;
     private final Set<Integer> notSeenEmpty;
     private boolean historyExists;
-    private Optional<NodeState> leader = Optional.empty();
+    private Optional<SurveyedNode> leader = Optional.empty();
 
     /** @param slots of all nodes that are configured */
     Admission(int slot, Set<Integer> slots, boolean mayFound) {
@@ -28,7 +28,7 @@ final class Admission {
 
     /** What the other nodes said. */
     void heard(Survey others) {
-        for (NodeState node : others.nodes()) {
+        for (SurveyedNode node : others.nodes()) {
             if (node.hasHistory()) {
                 historyExists = true;
             } else {
@@ -42,14 +42,14 @@ final class Admission {
     }
 
     /** Of every majority that this node may have been part of, another node has answered, and knows of no later leader. */
-    private static boolean isConfirmed(NodeState leader, Survey others) {
+    private static boolean isConfirmed(SurveyedNode leader, Survey others) {
         int members = leader.members().size();
         return others.votersAmong(leader.members().keySet()) > members - Peers.majorityOf(members);
     }
 
     /** With this node's help a leader of an earlier term, deposed without knowing it, could have a majority again. */
     long lowestTermToFollow() {
-        return leader.map(NodeState::term).orElse(FOLLOWS_NOBODY);
+        return leader.map(SurveyedNode::term).orElse(FOLLOWS_NOBODY);
     }
 
     /** @param commitIndex of this node's own log, -1 if that is empty */

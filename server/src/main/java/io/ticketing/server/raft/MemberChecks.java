@@ -42,7 +42,7 @@ final class MemberChecks {
     }
 
     /** @param there who answers at the address */
-    static Optional<String> ofAddition(int slot, HostPort address, Optional<NodeState> there, Survey cluster) {
+    static Optional<String> ofAddition(int slot, HostPort address, Optional<SurveyedNode> there, Survey cluster) {
         if (slot < 0 || slot > HIGHEST_SLOT) {
             return Optional.of("A slot is 0 to " + HIGHEST_SLOT + ", not " + slot + ".");
         }
@@ -55,7 +55,7 @@ final class MemberChecks {
                     + ". Start it with --join and the same fingerprint, and name the port of its log"
                     + " (its client port + 200, unless --raft says otherwise).");
         }
-        NodeState node = there.get();
+        SurveyedNode node = there.get();
         if (node.slot() != slot) {
             return Optional.of("The node at " + address + " has slot " + node.slot() + ", not " + slot
                     + ". A node's slot is the place of its --self in its --peers, counted from 0.");

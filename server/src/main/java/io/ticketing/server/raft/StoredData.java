@@ -101,7 +101,7 @@ final class StoredData {
     private List<LogEntryProto> entriesAfterSnapshot() throws IOException {
         long covered = newestSnapshot().map(SnapshotFile::index).orElse(-1L);
         List<LogEntryProto> entries = new ArrayList<>();
-        for (LogFile file : logFiles()) {
+        for (LogSegmentFile file : logFiles()) {
             file.entries().stream().filter(entry -> entry.getIndex() > covered).forEach(entries::add);
         }
         return entries;
@@ -114,12 +114,12 @@ final class StoredData {
             snapshot.get().check();
             covered = snapshot.get().index();
         }
-        for (LogFile file : logFiles()) {
+        for (LogSegmentFile file : logFiles()) {
             covered = Math.max(covered, checked(file, covered));
         }
     }
 
-    private static long checked(LogFile file, long covered) throws IOException {
+    private static long checked(LogSegmentFile file, long covered) throws IOException {
         if (file.first() > covered + 1) {
             throw new DamagedData(
                     file.path(),
@@ -128,10 +128,10 @@ final class StoredData {
         return file.check();
     }
 
-    private List<LogFile> logFiles() throws IOException {
+    private List<LogSegmentFile> logFiles() throws IOException {
         return filesIn(files.log()).stream()
-                .flatMap(path -> LogFile.of(path).stream())
-                .sorted(Comparator.comparingLong(LogFile::first))
+                .flatMap(path -> LogSegmentFile.of(path).stream())
+                .sorted(Comparator.comparingLong(LogSegmentFile::first))
                 .toList();
     }
 

@@ -27,7 +27,7 @@ final class Successor {
                 recentMillis,
                 slot -> disk.isSlow()
                         && others.node(slot)
-                                .map(NodeState::report)
+                                .map(SurveyedNode::report)
                                 .filter(report -> report.votes() && report.flushNanos() < disk.flushNanos() / FASTER_BY)
                                 .isPresent());
     }

@@ -9,29 +9,29 @@ import java.util.Set;
 import org.apache.ratis.protocol.RaftPeer;
 
 /** The nodes that answered when all were asked. Immutable. */
-record Survey(List<NodeState> nodes) {
+record Survey(List<SurveyedNode> nodes) {
     static final Survey NOBODY = new Survey(List.of());
 
-    Optional<NodeState> node(int slot) {
+    Optional<SurveyedNode> node(int slot) {
         return nodes.stream().filter(node -> node.slot() == slot).findFirst();
     }
 
     /** The node that leads, unless another knows of a later term. */
-    Optional<NodeState> leader() {
+    Optional<SurveyedNode> leader() {
         return nodes.stream()
                 .filter(node -> node.role() == Role.LEADER && node.report().votes() && node.term() == highestTerm())
                 .findFirst();
     }
 
     long highestTerm() {
-        return nodes.stream().mapToLong(NodeState::term).max().orElse(0);
+        return nodes.stream().mapToLong(SurveyedNode::term).max().orElse(0);
     }
 
     /** By slot, as the leader has them, or else the node that knows most. */
     Map<Integer, RaftPeer> members() {
         return leader().or(() -> nodes.stream()
-                        .max(Comparator.comparingLong(NodeState::term).thenComparingLong(NodeState::lastIndex)))
-                .map(NodeState::members)
+                        .max(Comparator.comparingLong(SurveyedNode::term).thenComparingLong(SurveyedNode::lastIndex)))
+                .map(SurveyedNode::members)
                 .orElse(Map.of());
     }
 

@@ -33,7 +33,7 @@ final class Surveyor {
 
     /** Waits for the slowest, some seconds at most. */
     Survey ask(Collection<Integer> slots) {
-        List<CompletableFuture<Optional<NodeState>>> answers = slots.stream()
+        List<CompletableFuture<Optional<SurveyedNode>>> answers = slots.stream()
                 .map(slot -> CompletableFuture.supplyAsync(() -> ask(slot), Thread::startVirtualThread))
                 .toList();
         return new Survey(
@@ -62,7 +62,7 @@ final class Surveyor {
 
     /** With the answers of the members that it tells of and that are not among the known ones, by slot and address. */
     Survey withNewMembers(Survey survey, Map<Integer, RaftPeer> known) {
-        List<NodeState> nodes = new ArrayList<>(survey.nodes());
+        List<SurveyedNode> nodes = new ArrayList<>(survey.nodes());
         survey.members().forEach((slot, member) -> {
             RaftPeer before = known.get(slot);
             if (before == null || !before.getAddress().equals(member.getAddress())) {
@@ -72,17 +72,17 @@ final class Surveyor {
         return new Survey(List.copyOf(nodes));
     }
 
-    private Optional<NodeState> askAt(RaftPeer member) {
+    private Optional<SurveyedNode> askAt(RaftPeer member) {
         try {
-            return Optional.of(NodeState.of(peers.infoAt(member, group, PATIENCE_MILLIS), nanoTime.getAsLong()));
+            return Optional.of(SurveyedNode.of(peers.infoAt(member, group, PATIENCE_MILLIS), nanoTime.getAsLong()));
         } catch (IOException noAnswer) {
             return Optional.empty();
         }
     }
 
-    private Optional<NodeState> ask(int slot) {
+    private Optional<SurveyedNode> ask(int slot) {
         Optional<HostPort> address = peers.addressOf(Peers.idOf(slot));
-        Optional<NodeState> answer = askAtAddressOf(slot).filter(node -> node.slot() == slot);
+        Optional<SurveyedNode> answer = askAtAddressOf(slot).filter(node -> node.slot() == slot);
         if (answer.isEmpty()) {
             address.ifPresent(wrong -> peers.tryOtherThan(Peers.idOf(slot), wrong));
         }
@@ -90,10 +90,10 @@ final class Surveyor {
     }
 
     /** Whichever node of this cluster is there. */
-    Optional<NodeState> askAtAddressOf(int slot) {
+    Optional<SurveyedNode> askAtAddressOf(int slot) {
         try {
             NodeInfo info = peers.info(Peers.idOf(slot), group, PATIENCE_MILLIS);
-            return Optional.of(NodeState.of(info, nanoTime.getAsLong()));
+            return Optional.of(SurveyedNode.of(info, nanoTime.getAsLong()));
         } catch (IOException noAnswer) {
             return Optional.empty();
         }

@@ -61,7 +61,7 @@ public final class ServerWire03 implements ServerWire {
 
     @Override
     public void encode(Effect.Reply reply, ByteBuf out) {
-        ReplyEncoder.encode(Replies.of(reply), out);
+        ReplyEncoder.encode(Replies03.of(reply), out);
     }
 
     /** This wire has no word for an unknown outcome, nor for a leader that it does not reach. */

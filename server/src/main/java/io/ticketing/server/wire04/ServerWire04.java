@@ -45,12 +45,12 @@ public final class ServerWire04 implements ServerWire {
 
     @Override
     public void encode(Effect.Reply reply, ByteBuf out) {
-        ReplyEncoder.encode(Replies.of(reply), out);
+        ReplyEncoder.encode(Replies04.of(reply), out);
     }
 
     @Override
     public boolean encode(Requester requester, NotServed why, ByteBuf out) {
-        ReplyEncoder.encode(Replies.of(requester, why), out);
+        ReplyEncoder.encode(Replies04.of(requester, why), out);
         return true;
     }
 

@@ -3,9 +3,9 @@ package io.ticketing.server.clustering;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ticketing.server.raft.Membership;
+import io.ticketing.server.raft.ClusterAdmin;
 import io.ticketing.server.raft.MembershipOutcome;
-import io.ticketing.server.raft.NewHistory;
+import io.ticketing.server.raft.NewGeneration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,7 +71,7 @@ final class LostDataTest {
                 .containsOnly(0L);
 
         cluster.stop(2);
-        try (NewHistory history = NewHistory.recovering(cluster.placeOf(2))) {
+        try (NewGeneration history = NewGeneration.recovering(cluster.placeOf(2))) {
             history.write(history.known().holders(), 1L << 60);
         }
         cluster.start(2);
@@ -89,13 +89,15 @@ final class LostDataTest {
 
     @Test
     void noNewHistoryIsBegunBesideOneThatRuns() throws IOException {
-        assertThatThrownBy(() -> NewHistory.recovering(cluster.placeOf(0))).hasMessageContaining("in use");
+        assertThatThrownBy(() -> NewGeneration.recovering(cluster.placeOf(0))).hasMessageContaining("in use");
         cluster.stop(0);
         cluster.awaitLeader();
-        assertThatThrownBy(() -> NewHistory.recovering(cluster.placeOf(0))).hasMessageContaining("has a leader");
-        assertThatThrownBy(() -> NewHistory.founding(cluster.placeOf(0))).hasMessageContaining("has data of a cluster");
+        assertThatThrownBy(() -> NewGeneration.recovering(cluster.placeOf(0))).hasMessageContaining("has a leader");
+        assertThatThrownBy(() -> NewGeneration.founding(cluster.placeOf(0)))
+                .hasMessageContaining("has data of a cluster");
         cluster.empty(0);
-        assertThatThrownBy(() -> NewHistory.recovering(cluster.placeOf(0))).hasMessageContaining("no data to recover");
+        assertThatThrownBy(() -> NewGeneration.recovering(cluster.placeOf(0)))
+                .hasMessageContaining("no data to recover");
     }
 
     @Test
@@ -108,7 +110,7 @@ final class LostDataTest {
         cluster.awaitPage(1, READY, "has not heard from the nodes at slots [2]");
 
         cluster.stop(0);
-        try (NewHistory history = NewHistory.founding(cluster.placeOf(0))) {
+        try (NewGeneration history = NewGeneration.founding(cluster.placeOf(0))) {
             history.write(List.of(), 0);
         }
         cluster.start(0);
@@ -156,7 +158,7 @@ final class LostDataTest {
     }
 
     private void add(int slot) throws IOException {
-        try (Membership members = Membership.of(cluster.placeOf(0))) {
+        try (ClusterAdmin members = ClusterAdmin.of(cluster.placeOf(0))) {
             assertThat(members.add(slot, cluster.raftAddress(slot))).isEqualTo(new MembershipOutcome.Done());
         }
     }

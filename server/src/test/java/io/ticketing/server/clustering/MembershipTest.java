@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.server.config.ServerConfig;
+import io.ticketing.server.raft.ClusterAdmin;
 import io.ticketing.server.raft.Member;
-import io.ticketing.server.raft.Membership;
 import io.ticketing.server.raft.MembershipOutcome;
 import io.ticketing.server.raft.RaftStatus.Role;
 import java.nio.file.Path;
@@ -25,13 +25,13 @@ final class MembershipTest {
     private Path directory;
 
     private TestCluster cluster;
-    private Membership membership;
+    private ClusterAdmin membership;
 
     @BeforeEach
     void startThreeNodes() throws Exception {
         cluster = TestCluster.start(directory);
         cluster.awaitLeader();
-        membership = Membership.of(cluster.placeOf(0));
+        membership = ClusterAdmin.of(cluster.placeOf(0));
     }
 
     @AfterEach

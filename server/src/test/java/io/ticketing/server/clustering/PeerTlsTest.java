@@ -7,8 +7,8 @@ import io.netty.pkitesting.CertificateBuilder;
 import io.ticketing.server.config.PeerTls;
 import io.ticketing.server.config.TlsFiles;
 import io.ticketing.server.endtoend.LogLines;
+import io.ticketing.server.raft.ClusterAdmin;
 import io.ticketing.server.raft.Member;
-import io.ticketing.server.raft.Membership;
 import io.ticketing.server.raft.MembershipOutcome;
 import io.ticketing.server.raft.RaftStatus.Role;
 import io.ticketing.server.tls.Pki;
@@ -53,7 +53,7 @@ final class PeerTlsTest {
             cluster.acquire("stock");
             cluster.awaitAgreement();
 
-            try (Membership members = Membership.of(cluster.placeOf(0))) {
+            try (ClusterAdmin members = ClusterAdmin.of(cluster.placeOf(0))) {
                 assertThat(members.list()).extracting(Member::slot).containsExactly(0, 1, 2);
                 int heir = (leader + 1) % TestCluster.SIZE;
                 assertThat(members.transferTo(heir)).isEqualTo(new MembershipOutcome.Done());
@@ -69,13 +69,13 @@ final class PeerTlsTest {
         try (TestCluster cluster = TestCluster.start(directory, List.of(good, good, good))) {
             cluster.awaitLeader();
 
-            try (Membership members = Membership.of(cluster.placeOf(0).withPeerTls(Optional.empty()))) {
+            try (ClusterAdmin members = ClusterAdmin.of(cluster.placeOf(0).withPeerTls(Optional.empty()))) {
                 assertThat(members.list()).isEmpty();
                 assertThat(members.whyNobodyAnswers()).contains("--raft-tls-ca");
             }
             assertThat(refusals("comes without TLS")).hasSize(TestCluster.SIZE);
-            try (Membership members =
-                    Membership.of(cluster.placeOf(0).withPeerTls(Optional.of(ofAnotherAuthority())))) {
+            try (ClusterAdmin members =
+                    ClusterAdmin.of(cluster.placeOf(0).withPeerTls(Optional.of(ofAnotherAuthority())))) {
                 assertThat(members.list()).isEmpty();
                 assertThat(members.whyNobodyAnswers())
                         .startsWith("The node at 127.0.0.1:")

@@ -19,7 +19,7 @@ import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.loop.FrontEndFigures;
 import io.ticketing.server.loop.ManualLoopThread;
 import io.ticketing.server.net.CalmLog;
-import io.ticketing.server.net.Farewell;
+import io.ticketing.server.net.LingeringClose;
 import io.ticketing.server.net.ServerTls;
 import io.ticketing.server.single.LockLoop;
 import io.ticketing.server.tls.Pki;
@@ -123,7 +123,7 @@ class TimeLimitsTest {
             assertCutOff(peer);
 
             EmbeddedChannel atAStop = connect(WireVersion.V0_4, Optional.of(tls));
-            Farewell.say(atAStop, Unpooled.EMPTY_BUFFER);
+            LingeringClose.say(atAStop, Unpooled.EMPTY_BUFFER);
             pass(atAStop, 1_000);
             assertThat(heard(atAStop)).isEmpty();
             assertThat(atAStop.isOpen()).isFalse();

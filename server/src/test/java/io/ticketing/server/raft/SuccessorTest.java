@@ -15,7 +15,7 @@ class SuccessorTest {
     private static final RaftStatus LEADER =
             new RaftStatus(Role.LEADER, 1, 0, 9, 9, List.of(new Follower(1, 9, 0), new Follower(2, 8, 0)));
 
-    private static Optional<Integer> after(FlushTimes times, long nowNanos, NodeState... others) {
+    private static Optional<Integer> after(FlushTimes times, long nowNanos, SurveyedNode... others) {
         return Successor.ofSlow(
                 LEADER,
                 new DiskState(times.flushNanos(nowNanos), times.isSlow(nowNanos), 0, Optional.empty()),

@@ -14,30 +14,30 @@ final class Surveys {
 
     private Surveys() {}
 
-    static Survey of(NodeState... nodes) {
+    static Survey of(SurveyedNode... nodes) {
         return new Survey(List.of(nodes));
     }
 
-    static NodeState empty(int slot) {
+    static SurveyedNode empty(int slot) {
         return node(slot, Role.FOLLOWER, -1, 3, new NodeReport(0, false, 0, GrantTimes.NONE));
     }
 
-    static NodeState leader(int slot, long term, int members) {
+    static SurveyedNode leader(int slot, long term, int members) {
         return node(slot, Role.LEADER, LAST_INDEX, members, new NodeReport(term, true, 0, GrantTimes.NONE));
     }
 
-    static NodeState follower(int slot, long term) {
+    static SurveyedNode follower(int slot, long term) {
         return follower(slot, term, 0);
     }
 
-    static NodeState follower(int slot, long term, long flushNanos) {
+    static SurveyedNode follower(int slot, long term, long flushNanos) {
         return node(slot, Role.FOLLOWER, LAST_INDEX, 3, new NodeReport(term, true, flushNanos, GrantTimes.NONE));
     }
 
-    private static NodeState node(int slot, Role role, long lastIndex, int members, NodeReport report) {
+    private static SurveyedNode node(int slot, Role role, long lastIndex, int members, NodeReport report) {
         List<RaftPeer> peers = IntStream.range(0, members)
                 .mapToObj(each -> Peers.peer(each, new HostPort("127.0.0.1", 1 + each)))
                 .toList();
-        return new NodeState(slot, role, lastIndex, Peers.bySlot(peers), true, Set.of(), report);
+        return new SurveyedNode(slot, role, lastIndex, Peers.bySlot(peers), true, Set.of(), report);
     }
 }

@@ -1,7 +1,7 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.intent.FateOf;
-import io.ticketing.app.state.Fate;
+import io.ticketing.app.intent.RequestStatuses;
+import io.ticketing.app.state.RequestStatus;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.NettyTicketingClient;
@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
             "  ticketing acquire job:nightly --lease 3600 -- ./backup.sh",
             "  token=$$(ticketing acquire order:42) && … && ticketing release order:42 $$token"
         })
-final class AcquireCommand extends Command {
+final class AcquireCommand extends BaseCommand {
     @Mixin
     private ServerOption server = new ServerOption();
 
@@ -80,18 +80,18 @@ final class AcquireCommand extends Command {
         CompletableFuture<Boolean> toldToEnd = new CompletableFuture<>();
         // From before the request on, so that no signal falls between the grant and the command.
         try (NettyTicketingClient client = server.openClient();
-                HeldEnd _ = HeldEnd.withoutLimit(() -> toldToEnd.complete(true))) {
+                DeferredShutdown _ = DeferredShutdown.withoutLimit(() -> toldToEnd.complete(true))) {
             audit.acquires(key, waitSeconds, leaseSeconds, asked);
             CompletableFuture<AcquireOutcome> reply =
                     client.acquire(new AcquireRequest(KeySet.of(key), waitSeconds, leaseSeconds, asked));
             CompletableFuture.anyOf(reply, toldToEnd).join();
             if (!reply.isDone()) {
                 String sentence = "Told to end while waiting for the lock.";
-                audit.ended(new Fate.Unknown(sentence));
+                audit.ended(new RequestStatus.Unknown(sentence));
                 return fail(ExitCode.UNKNOWN, sentence);
             }
             AcquireOutcome outcome = reply.join();
-            audit.ended(FateOf.acquire(outcome));
+            audit.ended(RequestStatuses.acquire(outcome));
             if (outcome instanceof AcquireOutcome.Granted granted && !command.isEmpty()) {
                 return new GuardedProgram(command, errors(), toldToEnd)
                         .run(
@@ -108,7 +108,7 @@ final class AcquireCommand extends Command {
         audit.releases(key, token);
         ReleaseOutcome outcome =
                 client.release(new ReleaseRequest(KeySet.of(key), token)).join();
-        audit.ended(FateOf.release(outcome));
+        audit.ended(RequestStatuses.release(outcome));
         return outcome instanceof ReleaseOutcome.Released
                 ? ExitCode.OK
                 : outcomes(json).tell(key, outcome);

@@ -1,7 +1,7 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.threshold.About;
 import io.ticketing.app.threshold.Alarm;
+import io.ticketing.app.threshold.AlarmSubject;
 import io.ticketing.app.threshold.Moment;
 import io.ticketing.app.ui.alarms.AlarmWords;
 import io.ticketing.app.ui.kit.Formats;
@@ -57,9 +57,9 @@ final class AlarmPrinter {
         object.put("number", alarm.number());
         object.put("threshold", alarm.threshold().text());
         switch (alarm.about()) {
-            case About.OfKey(Key key) -> object.put("key", key.text());
-            case About.OfNode(HostPort client) -> object.put("node", client.toString());
-            case About.OfServer _ -> {}
+            case AlarmSubject.OfKey(Key key) -> object.put("key", key.text());
+            case AlarmSubject.OfNode(HostPort client) -> object.put("node", client.toString());
+            case AlarmSubject.OfServer _ -> {}
         }
         object.put("worst", alarm.worstInSeconds());
         alarm.end()

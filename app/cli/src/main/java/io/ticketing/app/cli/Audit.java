@@ -4,9 +4,9 @@ import io.ticketing.app.audit.AuditFile;
 import io.ticketing.app.audit.AuditLog;
 import io.ticketing.app.audit.AuditTrail;
 import io.ticketing.app.settings.SettingsFile;
-import io.ticketing.app.state.Fate;
 import io.ticketing.app.state.RequestEntry;
 import io.ticketing.app.state.RequestEntry.Kind;
+import io.ticketing.app.state.RequestStatus;
 import io.ticketing.app.state.Target;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
@@ -54,7 +54,7 @@ final class Audit {
     }
 
     /** What became of the last request, as far as it is known by now. */
-    void ended(Fate fate) {
+    void ended(RequestStatus fate) {
         trail.ended(lastId, fate);
     }
 }

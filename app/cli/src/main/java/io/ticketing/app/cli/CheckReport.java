@@ -31,7 +31,7 @@ final class CheckReport {
     }
 
     private void line(String mark, String what, String sentence) {
-        out.line(Columns.left(mark, 5) + " " + Columns.left(what, WHAT_COLUMNS) + "  " + sentence);
+        out.line(TerminalText.left(mark, 5) + " " + TerminalText.left(what, WHAT_COLUMNS) + "  " + sentence);
     }
 
     private static String mark(Verdict verdict) {

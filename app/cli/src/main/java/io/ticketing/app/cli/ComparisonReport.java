@@ -1,10 +1,10 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.compare.AlignedMoment;
 import io.ticketing.app.compare.KeyFigures;
 import io.ticketing.app.compare.KeyPair;
-import io.ticketing.app.compare.Moment;
+import io.ticketing.app.compare.RecordingTotals;
 import io.ticketing.app.compare.Totals;
-import io.ticketing.app.compare.Whole;
 import io.ticketing.app.export.KeySheet;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.protocol.Key;
@@ -26,7 +26,7 @@ final class ComparisonReport {
 
     private ComparisonReport() {}
 
-    static void print(Printer out, Whole first, Whole second, List<KeyFigures> keys) {
+    static void print(Printer out, RecordingTotals first, RecordingTotals second, List<KeyFigures> keys) {
         out.line(row("", name(first), name(second)));
         out.line(row("length", seconds(first.lengthNanos() / 1_000_000), seconds(second.lengthNanos() / 1_000_000)));
         out.line(row("events", count(first.events()), count(second.events())));
@@ -42,15 +42,22 @@ final class ComparisonReport {
         out.line("");
         int keyColumns = keyColumns(keys.stream().map(KeyFigures::key));
         out.line(String.format(
-                KEY_ROW, Columns.padded("KEY", keyColumns), "GRANTS", "T", "B", "EXPIRED", "WAIT P99", "HOLD P99"));
+                KEY_ROW,
+                TerminalText.padded("KEY", keyColumns),
+                "GRANTS",
+                "T",
+                "B",
+                "EXPIRED",
+                "WAIT P99",
+                "HOLD P99"));
         keys.forEach(key -> out.line(line(key, keyColumns)));
     }
 
     private static int keyColumns(Stream<Key> keys) {
-        return Columns.widest(keys.map(KeyText::escaped), KEY_COLUMNS, KeyTable.MOST_KEY_COLUMNS);
+        return TerminalText.widest(keys.map(KeyText::escaped), KEY_COLUMNS, KeyTable.MOST_KEY_COLUMNS);
     }
 
-    private static String name(Whole recording) {
+    private static String name(RecordingTotals recording) {
         String name = String.valueOf(recording.file().getFileName());
         return name.length() <= 18 ? name : "…" + name.substring(name.length() - 17);
     }
@@ -59,7 +66,8 @@ final class ComparisonReport {
         return String.format(ROW, name, first, second).stripTrailing();
     }
 
-    private static void times(Printer out, String name, Whole first, Whole second, ToLongFunction<Totals> millis) {
+    private static void times(
+            Printer out, String name, RecordingTotals first, RecordingTotals second, ToLongFunction<Totals> millis) {
         out.line(row(name, seconds(millis.applyAsLong(first.all())), seconds(millis.applyAsLong(second.all()))));
     }
 
@@ -72,7 +80,7 @@ final class ComparisonReport {
     }
 
     /** Recordings of different lengths are compared by what happened in a second. */
-    private static String rate(Whole recording, ToLongFunction<Totals> count) {
+    private static String rate(RecordingTotals recording, ToLongFunction<Totals> count) {
         long counted = count.applyAsLong(recording.all());
         double seconds = Math.max(1e-3, recording.lengthNanos() / 1e9);
         return String.format(Locale.ROOT, "%d, %.2f/s", counted, counted / seconds);
@@ -83,7 +91,7 @@ final class ComparisonReport {
         Totals second = key.second();
         return String.format(
                 KEY_ROW,
-                Columns.padded(KeyText.escaped(key.key()), keyColumns),
+                TerminalText.padded(KeyText.escaped(key.key()), keyColumns),
                 change(count(first.grants()), count(second.grants())),
                 change(count(first.timeOuts()), count(second.timeOuts())),
                 change(count(first.busy()), count(second.busy())),
@@ -100,7 +108,7 @@ final class ComparisonReport {
         return first.equals(second) ? first : first + "→" + second;
     }
 
-    static Map<String, ?> json(Whole first, Whole second, List<KeyFigures> keys) {
+    static Map<String, ?> json(RecordingTotals first, RecordingTotals second, List<KeyFigures> keys) {
         Map<String, Object> object = new LinkedHashMap<>();
         object.put("first", json(first));
         object.put("second", json(second));
@@ -113,7 +121,7 @@ final class ComparisonReport {
         return object;
     }
 
-    private static Map<String, ?> json(Whole recording) {
+    private static Map<String, ?> json(RecordingTotals recording) {
         Map<String, Object> object = new LinkedHashMap<>();
         object.put("file", recording.file().toString());
         object.put("lengthMillis", recording.lengthNanos() / 1_000_000);
@@ -139,7 +147,7 @@ final class ComparisonReport {
     }
 
     /** Only these keys of the moment. */
-    static void print(Printer out, Moment then, List<KeyPair> keys) {
+    static void print(Printer out, AlignedMoment then, List<KeyPair> keys) {
         int keyColumns = keyColumns(keys.stream().map(KeyPair::key));
         out.line(sides(keyColumns, "KEY", "FIRST", "SECOND", "DIFFERS"));
         keys.forEach(key -> out.line(sides(
@@ -153,9 +161,9 @@ final class ComparisonReport {
     private static String sides(int keyColumns, String key, String first, String second, String differs) {
         return String.join(
                 " ",
-                Columns.padded(key, keyColumns),
-                Columns.padded(first, SIDE_COLUMNS),
-                Columns.padded(second, SIDE_COLUMNS),
+                TerminalText.padded(key, keyColumns),
+                TerminalText.padded(first, SIDE_COLUMNS),
+                TerminalText.padded(second, SIDE_COLUMNS),
                 differs);
     }
 
@@ -175,7 +183,7 @@ final class ComparisonReport {
                 .orElse("-");
     }
 
-    static Map<String, ?> json(Moment then, KeyPair key) {
+    static Map<String, ?> json(AlignedMoment then, KeyPair key) {
         Map<String, Object> object = new LinkedHashMap<>();
         object.put("key", key.key().text());
         object.put("differs", differences(key));

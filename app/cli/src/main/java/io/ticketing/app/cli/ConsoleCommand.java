@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
             "  ticketing console --server db7:5225,db8:5225,db9:5225",
             "  ticketing console monday.rec"
         })
-final class ConsoleCommand extends Command {
+final class ConsoleCommand extends BaseCommand {
     @Option(
             names = {"-s", "--server"},
             paramLabel = "HOST:PORT[,...]",

@@ -1,11 +1,11 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.archive.EventLine;
 import io.ticketing.app.export.Csv;
 import io.ticketing.app.export.EventSheet;
 import io.ticketing.app.export.Instants;
 import io.ticketing.app.export.KeySheet;
 import io.ticketing.app.export.Sheet;
-import io.ticketing.app.history.EventLine;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObserverSignal;

@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
                 + "without a display, the live table in the terminal.",
         footerHeading = "%nExamples:%n",
         footer = {"  ticketing demo", "  ticketing demo --seconds 30"})
-final class DemoCommand extends Command {
+final class DemoCommand extends BaseCommand {
     @Mixin
     private FilterOption filter = new FilterOption();
 
@@ -38,8 +38,8 @@ final class DemoCommand extends Command {
         }
         try (Sandbox sandbox = new EmbeddedSandbox(DemoLoad::start)) {
             return switch (sandbox.start(true)) {
-                case Sandbox.Outcome.Failed failed -> fail(ExitCode.USAGE, failed.sentence());
-                case Sandbox.Outcome.Running running -> watch(running.target());
+                case Sandbox.Start.Failed failed -> fail(ExitCode.USAGE, failed.sentence());
+                case Sandbox.Start.Running running -> watch(running.target());
             };
         }
     }
@@ -56,7 +56,7 @@ final class DemoCommand extends Command {
         boolean table = StandardStreams.isTerminal();
         errors().line("ticketing: the demo's server is on " + target.client() + ", its observer port on "
                 + target.observer() + ".");
-        try (Look look = Look.at(target, filter.subscription(!table))) {
+        try (ObservedTable look = ObservedTable.at(target, filter.subscription(!table))) {
             return table
                     ? new LiveTable(look, filter, errors()).run(endAfter.seconds())
                     : new EventPrinter(look, filter.checkedKeys(), words(), errors()).run(endAfter.seconds());

@@ -1,9 +1,9 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.doctor.CheckStatus;
+import io.ticketing.app.doctor.Diagnosis;
 import io.ticketing.app.doctor.Doctor;
-import io.ticketing.app.doctor.Findings;
-import io.ticketing.app.doctor.Question;
-import io.ticketing.app.doctor.Verdict;
+import io.ticketing.app.doctor.DoctorRequest;
 import io.ticketing.protocol.AddressText;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
             "  ticketing doctor db7:5225,db8:5225,db9:5225 --tls-ca ca.pem",
             "  ticketing doctor '[::1]:5225' --json | jq '.subjects[].steps[] | select(.verdict == \"failed\")'"
         })
-final class DoctorCommand extends Command {
+final class DoctorCommand extends BaseCommand {
     @Parameters(
             index = "0",
             arity = "0..1",
@@ -68,13 +68,13 @@ final class DoctorCommand extends Command {
         if (timeoutSeconds < 1 || timeoutSeconds > 60) {
             throw wrong("A time-out is 1 to 60 s, not " + timeoutSeconds + ".");
         }
-        List<Findings> findings = new Doctor(question(addresses, observers), InstantSource.system()).examine();
+        List<Diagnosis> findings = new Doctor(question(addresses, observers), InstantSource.system()).examine();
         new DoctorReport(new Printer(out(), json)).print(findings);
         return exitCode(findings);
     }
 
-    private Question question(List<String> addresses, List<String> observers) {
-        return new Question(
+    private DoctorRequest question(List<String> addresses, List<String> observers) {
+        return new DoctorRequest(
                 addresses,
                 observers,
                 tokens.clientToken(),
@@ -84,10 +84,12 @@ final class DoctorCommand extends Command {
                 Duration.ofSeconds(timeoutSeconds));
     }
 
-    private static ExitCode exitCode(List<Findings> findings) {
-        if (findings.stream().anyMatch(Findings::isWrongAddress)) {
+    private static ExitCode exitCode(List<Diagnosis> findings) {
+        if (findings.stream().anyMatch(Diagnosis::isWrongAddress)) {
             return ExitCode.USAGE;
         }
-        return findings.stream().anyMatch(one -> one.count(Verdict.FAILED) > 0) ? ExitCode.NO_CONNECTION : ExitCode.OK;
+        return findings.stream().anyMatch(one -> one.count(CheckStatus.FAILED) > 0)
+                ? ExitCode.NO_CONNECTION
+                : ExitCode.OK;
     }
 }

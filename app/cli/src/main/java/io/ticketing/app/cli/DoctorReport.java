@@ -1,8 +1,8 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.doctor.Findings;
-import io.ticketing.app.doctor.Step;
-import io.ticketing.app.doctor.Verdict;
+import io.ticketing.app.doctor.CheckResult;
+import io.ticketing.app.doctor.CheckStatus;
+import io.ticketing.app.doctor.Diagnosis;
 import java.util.List;
 import java.util.Locale;
 
@@ -16,7 +16,7 @@ final class DoctorReport {
         this.out = out;
     }
 
-    void print(List<Findings> findings) {
+    void print(List<Diagnosis> findings) {
         if (out.isJson()) {
             out.document(Printer.object(
                     "outcome",
@@ -29,14 +29,14 @@ final class DoctorReport {
         }
     }
 
-    private static Verdict worst(List<Findings> findings) {
-        if (sum(findings, Verdict.FAILED) > 0) {
-            return Verdict.FAILED;
+    private static CheckStatus worst(List<Diagnosis> findings) {
+        if (sum(findings, CheckStatus.FAILED) > 0) {
+            return CheckStatus.FAILED;
         }
-        return sum(findings, Verdict.WARNED) > 0 ? Verdict.WARNED : Verdict.PASSED;
+        return sum(findings, CheckStatus.WARNED) > 0 ? CheckStatus.WARNED : CheckStatus.PASSED;
     }
 
-    private static Object object(Findings one) {
+    private static Object object(Diagnosis one) {
         return Printer.object(
                 "subject",
                 one.subject(),
@@ -44,28 +44,29 @@ final class DoctorReport {
                 one.steps().stream().map(DoctorReport::object).toList());
     }
 
-    private static Object object(Step step) {
+    private static Object object(CheckResult step) {
         return Printer.object(
                 "step", step.name(), "verdict", word(step.verdict()), "detail", step.detail(), "advice", step.advice());
     }
 
-    private static String word(Verdict verdict) {
+    private static String word(CheckStatus verdict) {
         return verdict.name().toLowerCase(Locale.ROOT);
     }
 
-    private void printOne(Findings one) {
+    private void printOne(Diagnosis one) {
         out.line(one.subject());
         one.steps().forEach(this::printStep);
     }
 
-    private void printStep(Step step) {
-        out.line("  " + mark(step.verdict()) + " " + Columns.left(step.name(), NAME_COLUMNS) + "  " + step.detail());
+    private void printStep(CheckResult step) {
+        out.line("  " + mark(step.verdict()) + " " + TerminalText.left(step.name(), NAME_COLUMNS) + "  "
+                + step.detail());
         if (!step.advice().isEmpty()) {
             out.line(" ".repeat(NAME_COLUMNS + 9) + "-> " + step.advice());
         }
     }
 
-    private static String mark(Verdict verdict) {
+    private static String mark(CheckStatus verdict) {
         return switch (verdict) {
             case PASSED -> "ok  ";
             case WARNED -> "warn";
@@ -74,12 +75,12 @@ final class DoctorReport {
         };
     }
 
-    private static String summary(List<Findings> findings) {
-        return sum(findings, Verdict.PASSED) + " passed, " + sum(findings, Verdict.WARNED) + " with a warning, "
-                + sum(findings, Verdict.FAILED) + " failed";
+    private static String summary(List<Diagnosis> findings) {
+        return sum(findings, CheckStatus.PASSED) + " passed, " + sum(findings, CheckStatus.WARNED) + " with a warning, "
+                + sum(findings, CheckStatus.FAILED) + " failed";
     }
 
-    private static long sum(List<Findings> findings, Verdict verdict) {
+    private static long sum(List<Diagnosis> findings, CheckStatus verdict) {
         return findings.stream().mapToLong(one -> one.count(verdict)).sum();
     }
 }

@@ -4,7 +4,7 @@ import io.ticketing.app.drill.Drill;
 import io.ticketing.app.drill.DrillPlan;
 import io.ticketing.app.drill.DrillResult;
 import io.ticketing.app.drill.Fault;
-import io.ticketing.app.drill.Faults;
+import io.ticketing.app.drill.FaultInjector;
 import io.ticketing.app.drill.FaultsByHand;
 import io.ticketing.app.drill.LocalFaults;
 import io.ticketing.app.drill.ReportHtml;
@@ -17,7 +17,7 @@ import io.ticketing.app.localcluster.LocalCluster;
 import io.ticketing.app.localcluster.NodeEvents;
 import io.ticketing.app.localcluster.Transfers;
 import io.ticketing.app.recording.DiskTrouble;
-import io.ticketing.app.state.Care;
+import io.ticketing.app.state.Safeguards;
 import io.ticketing.app.state.Target;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.history.History;
@@ -49,7 +49,7 @@ import picocli.CommandLine.Option;
             "  ticketing drill --fault transfer --repeat 5 --json drill.json",
             "  ticketing drill --attach 10.0.0.1:5225,10.0.0.2:5225,10.0.0.3:5225"
         })
-final class DrillCommand extends Command {
+final class DrillCommand extends BaseCommand {
     private static final Duration WHOLE_PATIENCE = Duration.ofSeconds(90);
 
     @Option(
@@ -156,7 +156,7 @@ final class DrillCommand extends Command {
         Runtime.getRuntime().addShutdownHook(atInterrupt);
         try (cluster) {
             cluster.start();
-            Faults faults = faultsOf(cluster, what);
+            FaultInjector faults = faultsOf(cluster, what);
             for (int i = 0; i < repeat; i++) {
                 cluster.awaitWhole(tokens.observerToken(), WHOLE_PATIENCE);
                 results.add(drill(clientsOf(plan), plan.observers(), faults, what));
@@ -173,7 +173,7 @@ final class DrillCommand extends Command {
         return what.isCut() ? plan.withCuts() : plan;
     }
 
-    private Faults faultsOf(LocalCluster cluster, Fault what) {
+    private FaultInjector faultsOf(LocalCluster cluster, Fault what) {
         Transfers transfers = Transfers.in(cluster.plan(), certificate.tls(), certificate.raftTlsCa());
         return what == Fault.BY_HAND ? new FaultsByHand(this::askForIt) : new LocalFaults(cluster, transfers::awayFrom);
     }
@@ -194,7 +194,7 @@ final class DrillCommand extends Command {
 
     private List<DrillResult> onTheirs() throws IOException, InterruptedException {
         Fault what = fault == null ? Fault.BY_HAND : fault;
-        Faults faults =
+        FaultInjector faults =
                 switch (what) {
                     case BY_HAND -> new FaultsByHand(this::askForIt);
                     case TRANSFER -> new TransferAsked(this::mayTransfer, attach.transfers(certificate)::awayFrom);
@@ -213,7 +213,7 @@ final class DrillCommand extends Command {
 
     private Target notSpared(Target target) {
         KnownAccess.requireMarks(this::wrong);
-        if (!target.care().equals(Care.USUAL)) {
+        if (!target.care().equals(Safeguards.USUAL)) {
             throw wrong(
                     target.clientText() + " is marked as production or read-only: no drill puts load on it. Take the"
                             + " mark away in the console first.");
@@ -235,7 +235,7 @@ final class DrillCommand extends Command {
         return "yes".equals(StandardStreams.readLine());
     }
 
-    private DrillResult drill(ClientOptions clients, List<HostPort> observers, Faults faults, Fault what)
+    private DrillResult drill(ClientOptions clients, List<HostPort> observers, FaultInjector faults, Fault what)
             throws IOException, InterruptedException {
         DrillStrip strip = new DrillStrip(err());
         DrillResult result = new Drill(

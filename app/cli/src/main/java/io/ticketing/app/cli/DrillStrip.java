@@ -1,8 +1,8 @@
 package io.ticketing.app.cli;
 
 import io.ticketing.app.drill.DrillMoment;
+import io.ticketing.app.drill.DrillPhase;
 import io.ticketing.app.drill.Fault;
-import io.ticketing.app.drill.Phase;
 import java.io.PrintWriter;
 
 /** A drill as it goes: a mark for each tenth of a second, the higher the more grants came in it. Used by one thread. */
@@ -20,7 +20,7 @@ final class DrillStrip {
     }
 
     void show(DrillMoment moment, Fault fault) {
-        show(moment.phase() == Phase.FAULT ? fault.words() : moment.phase().words(), moment.grants());
+        show(moment.phase() == DrillPhase.FAULT ? fault.words() : moment.phase().words(), moment.grants());
     }
 
     private void show(String phaseNow, long grants) {

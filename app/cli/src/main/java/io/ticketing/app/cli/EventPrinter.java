@@ -13,19 +13,19 @@ import java.util.function.Predicate;
 
 /** Prints events as they come, one a line, and says where some are missing. */
 final class EventPrinter {
-    private final Look look;
+    private final ObservedTable look;
     private final Predicate<Key> passes;
     private final Printer out;
     private final Optional<CsvPrinter> table;
     private final Printer err;
     private final EventWords words = new EventWords();
 
-    EventPrinter(Look look, Predicate<Key> passes, Printer out, Printer err) {
+    EventPrinter(ObservedTable look, Predicate<Key> passes, Printer out, Printer err) {
         this(look, passes, out, Optional.empty(), err);
     }
 
     /** @param table where events go instead, if they are wanted as CSV */
-    EventPrinter(Look look, Predicate<Key> passes, Printer out, Optional<CsvPrinter> table, Printer err) {
+    EventPrinter(ObservedTable look, Predicate<Key> passes, Printer out, Optional<CsvPrinter> table, Printer err) {
         this.look = look;
         this.passes = passes;
         this.out = out;
@@ -51,7 +51,7 @@ final class EventPrinter {
         return ExitCode.OK;
     }
 
-    private void print(Look.Told told) {
+    private void print(ObservedTable.Told told) {
         table.ifPresentOrElse(csv -> csv.events(told.batch(), this::passes, told.node()), () -> print(told.batch()));
     }
 

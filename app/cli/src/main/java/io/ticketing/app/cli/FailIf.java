@@ -4,7 +4,7 @@ import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.threshold.Alarm;
 import io.ticketing.app.threshold.Moment;
 import io.ticketing.app.threshold.Threshold;
-import io.ticketing.app.threshold.Watchman;
+import io.ticketing.app.threshold.ThresholdMonitor;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,7 +12,7 @@ import java.util.Optional;
 final class FailIf {
     private static final long UNSEEN_NANOS = 10_000_000_000L;
 
-    private final Watchman watchman;
+    private final ThresholdMonitor watchman;
     private final AlarmPrinter out;
     private final Printer err;
     private final LinkNotices notices;
@@ -28,7 +28,7 @@ final class FailIf {
      */
     FailIf(
             List<Threshold> thresholds,
-            Watchman watchman,
+            ThresholdMonitor watchman,
             AlarmPrinter out,
             Printer err,
             Moment now,

@@ -1,8 +1,8 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.intent.FateOf;
-import io.ticketing.app.state.Fate;
-import io.ticketing.app.state.Fate.After;
+import io.ticketing.app.intent.RequestStatuses;
+import io.ticketing.app.state.RequestStatus;
+import io.ticketing.app.state.RequestStatus.After;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.client.ReleaseOutcome;
@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
             "  ticketing force-release order:42 --reason 'worker 7 hangs'",
             "  ticketing force-release order:42 --yes --token 5012"
         })
-final class ForceReleaseCommand extends Command {
+final class ForceReleaseCommand extends BaseCommand {
     private static final long PATIENCE_SECONDS = 15;
     private static final long AFTERMATH_SECONDS = 2;
     private static final long POLL_MILLIS = 50;
@@ -72,7 +72,7 @@ final class ForceReleaseCommand extends Command {
         ClientOptions client = server.clientOptions();
         ObserverSubscription subscription =
                 ObserverSubscription.EVERYTHING.withoutEvents().withQueuesOf(Set.of(key));
-        try (Look look = Look.at(server.observedTarget(), subscription)) {
+        try (ObservedTable look = ObservedTable.at(server.observedTarget(), subscription)) {
             if (look.snapshot(PATIENCE_SECONDS).isEmpty()) {
                 return fail(ExitCode.NO_CONNECTION, look.problem());
             }
@@ -95,7 +95,7 @@ final class ForceReleaseCommand extends Command {
         return !key.queue().isEmpty();
     }
 
-    private ExitCode release(ClientOptions options, Look look, ObservedKey seen, ObservedHolder holder)
+    private ExitCode release(ClientOptions options, ObservedTable look, ObservedKey seen, ObservedHolder holder)
             throws InterruptedException {
         long token = seenToken == null ? holder.fencingToken() : seenToken;
         if (!yes && token != holder.fencingToken()) {
@@ -112,7 +112,7 @@ final class ForceReleaseCommand extends Command {
         try (NettyTicketingClient client = NettyTicketingClient.open(toLeader(options, look))) {
             ReleaseOutcome outcome = client.release(new ReleaseRequest(seen.grantedKeys(), token))
                     .join();
-            audit.ended(FateOf.release(outcome));
+            audit.ended(RequestStatuses.release(outcome));
             return switch (outcome) {
                 case ReleaseOutcome.Released _ -> released(audit, look, token);
                 case ReleaseOutcome.NotCurrent _ -> notCurrent(look, token);
@@ -122,7 +122,7 @@ final class ForceReleaseCommand extends Command {
     }
 
     /** What was typed may be the only way there, such as a tunnel: it stays if it has the leader and differs from what nodes tell. */
-    private static ClientOptions toLeader(ClientOptions typed, Look look) {
+    private static ClientOptions toLeader(ClientOptions typed, ObservedTable look) {
         boolean hasLeader = typed.addresses().size() >= look.nodes().all().size()
                 || look.nodes().leader().filter(leader -> !leader.told()).isPresent();
         return hasLeader && !look.clientAddresses().containsAll(typed.addresses())
@@ -131,7 +131,8 @@ final class ForceReleaseCommand extends Command {
     }
 
     /** In production by the key's own name, which no habit types. */
-    private boolean isConfirmed(Look look, ObservedKey seen, ObservedHolder holder) throws InterruptedException {
+    private boolean isConfirmed(ObservedTable look, ObservedKey seen, ObservedHolder holder)
+            throws InterruptedException {
         List<String> accepted = server.isProduction(look.clientAddresses())
                 ? List.of(KeyText.escaped(key), key.text())
                 : List.of("yes");
@@ -176,13 +177,13 @@ final class ForceReleaseCommand extends Command {
         return "It goes to " + next.address() + " (owner " + Long.toUnsignedString(next.owner()) + ") next.";
     }
 
-    private ExitCode released(Audit audit, Look look, long token) throws InterruptedException {
+    private ExitCode released(Audit audit, ObservedTable look, long token) throws InterruptedException {
         Optional<ObservedHolder> next = look.key(key, AFTERMATH_SECONDS, now -> tokenOf(now) != token)
                 .flatMap(now -> Optional.ofNullable(now.holder()));
         if (next.isPresent() && next.get().fencingToken() == token) {
             return tellReleased("released " + key + "; what follows is not yet known", "");
         }
-        audit.ended(new Fate.Released(after(next)));
+        audit.ended(new RequestStatus.Released(after(next)));
         return next.isEmpty()
                 ? tellReleased("released " + key + "; nobody holds it now", "")
                 : tellReleased(
@@ -208,7 +209,7 @@ final class ForceReleaseCommand extends Command {
         return ExitCode.OK;
     }
 
-    private ExitCode notCurrent(Look look, long token) throws InterruptedException {
+    private ExitCode notCurrent(ObservedTable look, long token) throws InterruptedException {
         Optional<ObservedKey> seen = look.key(key, AFTERMATH_SECONDS, state -> tokenOf(state) != token);
         if (tokenOf(seen) == token) {
             return notCurrent("Who holds it now is not yet known.");

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
         description = "Check whether a correct lock service could have answered as a history tells.",
         footerHeading = "%nExample:%n",
         footer = "  ticketing drill --history drill.jsonl && ticketing history check drill.jsonl")
-final class HistoryCheckCommand extends Command {
+final class HistoryCheckCommand extends BaseCommand {
     private static final int MOST_SHOWN = 10;
     private static final long NANOS_PER_MILLI = 1_000_000;
 

@@ -46,7 +46,7 @@ final class KeyTable {
      * does without holder and row, so that tokens stay whole.
      */
     static KeyTable fitting(List<ObservedKey> keys, int columns) {
-        int tokens = Columns.widest(keys.stream().map(KeyTable::token), "TOKEN".length(), TOKEN_COLUMNS);
+        int tokens = TerminalText.widest(keys.stream().map(KeyTable::token), "TOKEN".length(), TOKEN_COLUMNS);
         boolean hasHolder = columns - besideKey(tokens, true) >= keyColumns(keys, LEAST_KEY_COLUMNS, KEY_COLUMNS);
         int room = columns - besideKey(tokens, hasHolder);
         return new KeyTable(
@@ -58,11 +58,11 @@ final class KeyTable {
     }
 
     private static int keyColumns(List<ObservedKey> keys, int least, int most) {
-        return Columns.widest(keys.stream().map(key -> KeyText.escaped(key.key())), least, most);
+        return TerminalText.widest(keys.stream().map(key -> KeyText.escaped(key.key())), least, most);
     }
 
     private String cell(String text, int columns) {
-        return cuts ? Columns.left(text, columns) : Columns.padded(text, columns);
+        return cuts ? TerminalText.left(text, columns) : TerminalText.padded(text, columns);
     }
 
     String header() {

@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
             "  ticketing keys --filter '/^order:/' --json",
             "  ticketing keys --csv > keys.csv"
         })
-final class KeysCommand extends Command {
+final class KeysCommand extends BaseCommand {
     private static final long PATIENCE_SECONDS = 15;
 
     @Mixin
@@ -38,7 +38,7 @@ final class KeysCommand extends Command {
     ExitCode run() throws InterruptedException {
         checkOneShape(json, csv);
         ObserverSubscription subscription = filter.subscription(false);
-        try (Look look = Look.at(server.observedTarget(), subscription)) {
+        try (ObservedTable look = ObservedTable.at(server.observedTarget(), subscription)) {
             Optional<List<ObservedKey>> keys = look.snapshot(PATIENCE_SECONDS);
             if (keys.isEmpty()) {
                 return fail(ExitCode.NO_CONNECTION, look.problem());

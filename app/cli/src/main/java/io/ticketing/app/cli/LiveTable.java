@@ -17,14 +17,14 @@ final class LiveTable {
     private static final long FRAME_MILLIS = 250;
     private static final char ESCAPE = 27;
 
-    private final Look look;
+    private final ObservedTable look;
     private final FilterOption filter;
     private final Printer err;
     private final boolean colours = StandardStreams.allowsColour();
     private boolean typing;
     private volatile boolean quit;
 
-    LiveTable(Look look, FilterOption filter, Printer err) {
+    LiveTable(ObservedTable look, FilterOption filter, Printer err) {
         this.look = look;
         this.filter = filter;
         this.err = err;

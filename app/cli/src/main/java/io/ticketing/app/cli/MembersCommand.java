@@ -6,8 +6,8 @@ import io.ticketing.server.config.ClusterConfig;
 import io.ticketing.server.config.ClusterConfigReader;
 import io.ticketing.server.config.ClusterFlags;
 import io.ticketing.server.config.TlsFlags;
+import io.ticketing.server.raft.ClusterAdmin;
 import io.ticketing.server.raft.Member;
-import io.ticketing.server.raft.Membership;
 import io.ticketing.server.raft.MembershipOutcome;
 import io.ticketing.server.raft.RaftStatus.Role;
 import java.io.IOException;
@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
             "  ticketing members remove 2      (then start its successor, and)",
             "  ticketing members add 2 10.0.0.9:5425"
         })
-final class MembersCommand extends Command {
+final class MembersCommand extends BaseCommand {
     @Option(
             names = ClusterFlags.PEERS,
             paramLabel = "[WIRE=]HOST:PORT,...",
@@ -85,7 +85,7 @@ final class MembersCommand extends Command {
         });
     }
 
-    private static Optional<Integer> anyFollower(Membership membership) {
+    private static Optional<Integer> anyFollower(ClusterAdmin membership) {
         return membership.list().stream()
                 .filter(member -> member.votes() && member.role().equals(Optional.of(Role.FOLLOWER)))
                 .map(Member::slot)
@@ -139,7 +139,7 @@ final class MembersCommand extends Command {
         return certificate.tls();
     }
 
-    private int with(Function<Membership, ExitCode> task) {
+    private int with(Function<ClusterAdmin, ExitCode> task) {
         return withCluster(cluster -> with(cluster, task));
     }
 
@@ -156,8 +156,8 @@ final class MembersCommand extends Command {
         return code.number();
     }
 
-    private ExitCode with(ClusterConfig cluster, Function<Membership, ExitCode> task) {
-        try (Membership membership = Membership.of(cluster)) {
+    private ExitCode with(ClusterConfig cluster, Function<ClusterAdmin, ExitCode> task) {
+        try (ClusterAdmin membership = ClusterAdmin.of(cluster)) {
             return task.apply(membership);
         } catch (IOException unusable) {
             return fail(ExitCode.USAGE, String.valueOf(unusable.getMessage()));

@@ -7,7 +7,7 @@ import io.ticketing.observer.ObserverToken;
 import io.ticketing.protocol.AddressText;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.server.config.ClusterConfig;
-import io.ticketing.server.raft.NewHistory;
+import io.ticketing.server.raft.NewGeneration;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
             "  ticketing members found --config server.yaml",
             "  ticketing members found --config server.yaml --from 127.0.0.1:5325"
         })
-final class MembersFoundCommand extends NewHistoryCommand {
+final class MembersFoundCommand extends NewGenerationCommand {
     /** Far more than a server grants between its last word to an observer and its end. */
     private static final long UNSEEN_TOKENS = 1_000_000_000L;
 
@@ -48,7 +48,7 @@ final class MembersFoundCommand extends NewHistoryCommand {
     @Override
     ExitCode run(ClusterConfig node, ObserverToken token) throws IOException, InterruptedException {
         Optional<ObserverOptions> server = Optional.ofNullable(from).map(address -> observerAt(address, token));
-        try (NewHistory history = NewHistory.founding(node)) {
+        try (NewGeneration history = NewGeneration.founding(node)) {
             if (!isConfirmed(LOSS)) {
                 return declined();
             }
@@ -66,7 +66,7 @@ final class MembersFoundCommand extends NewHistoryCommand {
         }
     }
 
-    private ExitCode follow(ObserverOptions server, ClusterConfig node, NewHistory history)
+    private ExitCode follow(ObserverOptions server, ClusterConfig node, NewGeneration history)
             throws IOException, InterruptedException {
         ServerCopy copy = new ServerCopy();
         try (var _ = ObserverClient.open(server, ObserverSubscription.EVERYTHING.withoutEvents(), copy)) {
@@ -80,7 +80,7 @@ final class MembersFoundCommand extends NewHistoryCommand {
         }
     }
 
-    private ExitCode beginWith(ServerCopy.Result copy, ClusterConfig node, NewHistory history) throws IOException {
+    private ExitCode beginWith(ServerCopy.Result copy, ClusterConfig node, NewGeneration history) throws IOException {
         Optional<String> doubt = copy.doubt();
         words().line("Kept: the server's " + (doubt.isEmpty() ? "final state" : "state as last seen") + "; holders: "
                 + copy.holders().size() + "; highest fencing token: " + copy.highestToken() + ".");

@@ -2,7 +2,7 @@ package io.ticketing.app.cli;
 
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.server.config.ClusterConfig;
-import io.ticketing.server.raft.NewHistory;
+import io.ticketing.server.raft.NewGeneration;
 import io.ticketing.server.replica.Replica;
 import java.io.IOException;
 import picocli.CommandLine;
@@ -15,10 +15,10 @@ import picocli.CommandLine;
                         + " its own, or a backup. Says what is kept and what is lost, and asks.",
         footerHeading = "%nExamples:%n",
         footer = "  ticketing members recover --config server.yaml")
-final class MembersRecoverCommand extends NewHistoryCommand {
+final class MembersRecoverCommand extends NewGenerationCommand {
     @Override
     ExitCode run(ClusterConfig node, ObserverToken token) throws IOException {
-        try (NewHistory history = NewHistory.recovering(node)) {
+        try (NewGeneration history = NewGeneration.recovering(node)) {
             Replica.Copy known = history.known();
             words().line("Kept: the log up to term " + history.lastTerm() + ", entry "
                     + known.standing().appliedIndex() + "; holders: "

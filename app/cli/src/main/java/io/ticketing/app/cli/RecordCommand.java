@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
             "  ticketing record monday.rec",
             "  ticketing record --server a:5225,b:5225,c:5225 --limit 500 --seconds 3600 monday.rec"
         })
-final class RecordCommand extends Command {
+final class RecordCommand extends BaseCommand {
     private static final int MAX_PENDING = 64;
     private static final long POLL_MILLIS = 200;
     private static final long BYTES_PER_MEBIBYTE = 1024L * 1024;
@@ -65,7 +65,7 @@ final class RecordCommand extends Command {
             throw wrong("--limit is 1 to " + MAX_LIMIT_MEBIBYTES + ", not " + limitMebibytes + ".");
         }
         Target target = server.observedTarget();
-        try (HeldEnd _ = HeldEnd.telling(() -> isStopped = true)) {
+        try (DeferredShutdown _ = DeferredShutdown.telling(() -> isStopped = true)) {
             ExitCode code = recordInto(begin(), target);
             if (isStopped) {
                 // A stop that was asked for is a success, and not 128 + the signal.
@@ -105,7 +105,7 @@ final class RecordCommand extends Command {
     private ExitCode record(Recorder recorder, Target target) throws InterruptedException, IOException {
         BlockingQueue<Reported> reports = new ArrayBlockingQueue<>(MAX_PENDING);
         try (Store store = new Store(System::nanoTime);
-                Watching _ = new Watching(store, target, reporting(Look.overTcp(target), reports));
+                Watching _ = new Watching(store, target, reporting(ObservedTable.overTcp(target), reports));
                 recorder) {
             return record(recorder, reports, store);
         }

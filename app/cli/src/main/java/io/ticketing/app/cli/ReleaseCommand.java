@@ -1,6 +1,6 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.intent.FateOf;
+import io.ticketing.app.intent.RequestStatuses;
 import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.client.ReleaseOutcome;
 import io.ticketing.client.ReleaseRequest;
@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
         description = "Release a key with the token of its grant.",
         footerHeading = "%nExample:%n",
         footer = "  ticketing release order:42 5012")
-final class ReleaseCommand extends Command {
+final class ReleaseCommand extends BaseCommand {
     @Mixin
     private ServerOption server = new ServerOption();
 
@@ -42,7 +42,7 @@ final class ReleaseCommand extends Command {
             audit.releases(key, token);
             ReleaseOutcome outcome =
                     client.release(new ReleaseRequest(KeySet.of(key), token)).join();
-            audit.ended(FateOf.release(outcome));
+            audit.ended(RequestStatuses.release(outcome));
             return keyArgument.explained(outcomes(json).tell(key, outcome));
         }
     }

@@ -1,13 +1,13 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.compare.AlignedMoment;
 import io.ticketing.app.compare.Comparison;
 import io.ticketing.app.compare.KeyFigures;
 import io.ticketing.app.compare.KeyPair;
-import io.ticketing.app.compare.Moment;
 import io.ticketing.app.export.Instants;
-import io.ticketing.app.recording.Entry;
 import io.ticketing.app.recording.Flaw;
 import io.ticketing.app.recording.NoRecording;
+import io.ticketing.app.recording.RecordedSignal;
 import io.ticketing.app.recording.Recording;
 import io.ticketing.app.replay.KeysThen;
 import io.ticketing.app.time.TimeText;
@@ -47,7 +47,7 @@ import picocli.CommandLine.Parameters;
             "  ticketing replay monday.rec --speed 10",
             "  ticketing replay monday.rec --compare tuesday.rec"
         })
-final class ReplayCommand extends Command {
+final class ReplayCommand extends BaseCommand {
     private static final double MIN_SPEED = 0.1;
     private static final double MAX_SPEED = 100;
 
@@ -146,7 +146,7 @@ final class ReplayCommand extends Command {
     }
 
     private void compareKeys(Comparison comparison, long offsetNanos) {
-        Moment then = comparison.after(offsetNanos);
+        AlignedMoment then = comparison.after(offsetNanos);
         List<KeyPair> keys = then.keys().stream()
                 .filter(key -> wanted.test(key.key()))
                 .filter(key -> key.first()
@@ -189,7 +189,7 @@ final class ReplayCommand extends Command {
         }
     }
 
-    private void print(Printer out, Entry entry, ObserverSignal.Events batch) {
+    private void print(Printer out, RecordedSignal entry, ObserverSignal.Events batch) {
         if (batch.missed() > 0) {
             out.print(batch.missed() + " events not seen", "missed", batch.missed());
         }

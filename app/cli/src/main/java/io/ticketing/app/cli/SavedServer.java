@@ -1,8 +1,8 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.keyring.KeyRingFailure;
 import io.ticketing.app.keyring.TokenSafe;
 import io.ticketing.app.keyring.TokenSafe.Lookup;
-import io.ticketing.app.keyring.Trouble;
 import io.ticketing.app.settings.Profile;
 import io.ticketing.app.settings.TokenPlace;
 import io.ticketing.app.state.Target;
@@ -83,7 +83,7 @@ final class SavedServer {
     private Tokens look() {
         return switch (safe.find(profile.tokens(), profile.client())) {
             case Lookup.Found(Tokens tokens) -> tokens;
-            case Lookup.Failed(Trouble trouble) -> throw noTokens(trouble);
+            case Lookup.Failed(KeyRingFailure trouble) -> throw noTokens(trouble);
             case Lookup.Sealed(boolean isNew) when isNew -> Tokens.NONE;
             case Lookup.Sealed _ -> {
                 safe.open(ask("Passphrase of the file of tokens:")).ifPresent(trouble -> {
@@ -94,7 +94,7 @@ final class SavedServer {
         };
     }
 
-    private RuntimeException noTokens(Trouble trouble) {
+    private RuntimeException noTokens(KeyRingFailure trouble) {
         return wrong.apply("The tokens of " + profile.name() + " cannot be read. " + trouble.sentence()
                 + " They can also be given by TICKETING_CLIENT_TOKEN and TICKETING_OBSERVER_TOKEN.");
     }

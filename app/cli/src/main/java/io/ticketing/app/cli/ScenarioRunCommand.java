@@ -1,10 +1,10 @@
 package io.ticketing.app.cli;
 
 import io.ticketing.app.scenario.Arrangeable;
-import io.ticketing.app.scenario.Problem;
 import io.ticketing.app.scenario.ReadOutcome;
 import io.ticketing.app.scenario.Scenario;
 import io.ticketing.app.scenario.ScenarioFiles;
+import io.ticketing.app.scenario.ScenarioProblem;
 import io.ticketing.app.scenario.ScenarioReader;
 import io.ticketing.app.scenario.ScenarioRun;
 import io.ticketing.app.scenario.ServerRun;
@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
             "  ticketing scenario run a1-new-key my/scenario.yaml",
             "  ticketing scenario run --server 127.0.0.1:5225 r1-hand-over"
         })
-final class ScenarioRunCommand extends Command {
+final class ScenarioRunCommand extends BaseCommand {
     @Mixin
     private ServerOption server = new ServerOption();
 
@@ -55,7 +55,7 @@ final class ScenarioRunCommand extends Command {
     ExitCode run() throws InterruptedException {
         List<String> wanted = files.isEmpty() ? ScenarioFiles.names() : files;
         List<ReadOutcome> read = wanted.stream().map(ScenarioRunCommand::read).toList();
-        List<Problem> problems =
+        List<ScenarioProblem> problems =
                 read.stream().flatMap(ScenarioRunCommand::problems).toList();
         if (!problems.isEmpty()) {
             problems.forEach(problem -> errors().line("ticketing: " + problem));
@@ -78,11 +78,11 @@ final class ScenarioRunCommand extends Command {
             return ScenarioReader.read(PathText.read(file));
         } catch (InvalidPathException noPath) {
             return new ReadOutcome.Unreadable(
-                    List.of(new Problem(file, "This is no path of a file (" + noPath.getReason() + ").")));
+                    List.of(new ScenarioProblem(file, "This is no path of a file (" + noPath.getReason() + ").")));
         }
     }
 
-    private static Stream<Problem> problems(ReadOutcome outcome) {
+    private static Stream<ScenarioProblem> problems(ReadOutcome outcome) {
         return outcome instanceof ReadOutcome.Unreadable unreadable ? unreadable.problems().stream() : Stream.empty();
     }
 

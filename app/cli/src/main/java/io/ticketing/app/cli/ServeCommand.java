@@ -41,7 +41,7 @@ import picocli.CommandLine.Option;
             "  socket_bind=127.0.0.1 server_port=6000 ticketing serve",
             "  ticketing serve --self 127.0.0.1:5226 --peers 127.0.0.1:5225,127.0.0.1:5226,127.0.0.1:5227"
         })
-final class ServeCommand extends Command {
+final class ServeCommand extends BaseCommand {
     private static final Logger LOG = LoggerFactory.getLogger(ServeCommand.class);
 
     /** A log that is broken, or a disk that hangs, may never close. */

@@ -3,8 +3,8 @@ package io.ticketing.app.cli;
 import io.ticketing.app.keyring.TokenSafe;
 import io.ticketing.app.settings.Profile;
 import io.ticketing.app.settings.SettingsFile;
-import io.ticketing.app.state.Care;
 import io.ticketing.app.state.Endpoint;
+import io.ticketing.app.state.Safeguards;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.state.Tokens;
 import io.ticketing.client.ClientOptions;
@@ -137,11 +137,11 @@ final class ServerOption {
     }
 
     /** A profile speaks for its whole cluster. */
-    private Care careOf(List<HostPort> nodes) {
+    private Safeguards careOf(List<HostPort> nodes) {
         return (saved().isPresent() ? target() : KnownAccess.to(typed(), nodes)).care();
     }
 
-    private void checkWritable(Care care) {
+    private void checkWritable(Safeguards care) {
         if (care.readOnly()) {
             throw wrong(target().clientText()
                     + " is marked as read-only: nothing is sent to it. Take the mark away in the console first.");

@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
         description = "Put versions, settings, logs and facts of this machine into a zip file, without tokens.",
         footerHeading = "%nExample:%n",
         footer = {"  ticketing support-bundle help.zip"})
-final class SupportBundleCommand extends Command {
+final class SupportBundleCommand extends BaseCommand {
     @Parameters(index = "0", paramLabel = "FILE.zip", description = "A file that is not there yet.")
     private Path file = Path.of("ticketing-support.zip");
 

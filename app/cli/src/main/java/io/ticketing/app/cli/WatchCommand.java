@@ -5,7 +5,7 @@ import io.ticketing.app.state.Store;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.threshold.Moment;
 import io.ticketing.app.threshold.Threshold;
-import io.ticketing.app.threshold.Watchman;
+import io.ticketing.app.threshold.ThresholdMonitor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
             "leader-changes>1/10min, node-down. Without --seconds it ends at the first.",
             "In the table: q quits, s changes the order, / filters."
         })
-final class WatchCommand extends Command {
+final class WatchCommand extends BaseCommand {
     private static final long LOOK_EVERY_MILLIS = 100;
 
     @Mixin
@@ -67,14 +67,14 @@ final class WatchCommand extends Command {
             return failIf();
         }
         boolean asLines = events || json || csv || !StandardStreams.isTerminal();
-        try (Look look = Look.at(server.observedTarget(), filter.subscription(asLines))) {
+        try (ObservedTable look = ObservedTable.at(server.observedTarget(), filter.subscription(asLines))) {
             return asLines
                     ? eventPrinter(look).run(endAfter.seconds())
                     : new LiveTable(look, filter, errors()).run(endAfter.seconds());
         }
     }
 
-    private EventPrinter eventPrinter(Look look) {
+    private EventPrinter eventPrinter(ObservedTable look) {
         Optional<CsvPrinter> table = csv ? Optional.of(new CsvPrinter(out())) : Optional.empty();
         return new EventPrinter(look, filter.checkedKeys(), new Printer(out(), json), table, errors());
     }
@@ -83,7 +83,7 @@ final class WatchCommand extends Command {
         if (events || csv) {
             throw wrong("--events and --csv print events, --fail-if alarms. Give one of them.");
         }
-        Watchman watchman = new Watchman(filter.checkedKeys());
+        ThresholdMonitor watchman = new ThresholdMonitor(filter.checkedKeys());
         Moment now = now();
         Optional<Long> end = endAfter.seconds() == 0
                 ? Optional.empty()
@@ -97,7 +97,7 @@ final class WatchCommand extends Command {
 
     private ExitCode watch(Store store, FailIf judge) throws InterruptedException {
         Target target = server.observedTarget();
-        try (Watching _ = new Watching(store, target, Look.overTcp(target))) {
+        try (Watching _ = new Watching(store, target, ObservedTable.overTcp(target))) {
             Optional<ExitCode> ended = Optional.empty();
             while (ended.isEmpty()) {
                 Thread.sleep(LOOK_EVERY_MILLIS);

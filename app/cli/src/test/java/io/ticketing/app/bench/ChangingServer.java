@@ -28,7 +28,7 @@ final class ChangingServer {
 
     public static void main(String[] arguments) throws Exception {
         Sandbox sandbox = new EmbeddedSandbox(DemoLoad::start);
-        Target target = ((Sandbox.Outcome.Running) sandbox.start(true)).target();
+        Target target = ((Sandbox.Start.Running) sandbox.start(true)).target();
         NettyTicketingClient client = NettyTicketingClient.open(ClientOptions.to(target.client()));
         ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
         long[] last = {0};

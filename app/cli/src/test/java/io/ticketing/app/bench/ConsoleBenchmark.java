@@ -1,9 +1,9 @@
 package io.ticketing.app.bench;
 
+import io.ticketing.app.archive.EventLine;
 import io.ticketing.app.console.ConsoleLauncher;
 import io.ticketing.app.console.ConsoleSecrets;
 import io.ticketing.app.fx.FxBridge;
-import io.ticketing.app.history.EventLine;
 import io.ticketing.app.state.Tokens;
 import io.ticketing.app.ui.shell.ConsoleWindow;
 import java.io.BufferedReader;

@@ -1,10 +1,10 @@
 package io.ticketing.app.bench;
 
+import io.ticketing.app.archive.DiskArchive;
 import io.ticketing.app.audit.AuditFile;
 import io.ticketing.app.drill.FakeDrills;
 import io.ticketing.app.fx.FxBridge;
 import io.ticketing.app.fx.Ticker;
-import io.ticketing.app.history.DiskArchive;
 import io.ticketing.app.insight.InsightFeed;
 import io.ticketing.app.intent.Intent;
 import io.ticketing.app.keyring.FakeKeyRing;
@@ -21,7 +21,7 @@ import io.ticketing.app.threshold.AlarmFeed;
 import io.ticketing.app.ui.connect.ConnectViewModel;
 import io.ticketing.app.ui.drill.DrillViewModel;
 import io.ticketing.app.ui.keys.KeyColumn;
-import io.ticketing.app.ui.kit.Clocks;
+import io.ticketing.app.ui.kit.WindowClocks;
 import io.ticketing.app.ui.recordings.RecordingsViewModel;
 import io.ticketing.app.ui.shell.ConsoleServices;
 import io.ticketing.app.ui.shell.ConsoleWindow;
@@ -96,7 +96,7 @@ public final class FxBenchmark extends Application {
                 settings,
                 servers,
                 FxBenchmark::ignore,
-                Clocks.ofPresent(System::nanoTime),
+                WindowClocks.ofPresent(System::nanoTime),
                 worker,
                 FxBridge::later,
                 random::nextLong,

@@ -46,7 +46,7 @@ class ClusterLookTest {
     private final StringWriter err = new StringWriter();
     private final LinkNotices notices = new LinkNotices(new Printer(new PrintWriter(err), false));
     private long nowNanos = 1;
-    private final Look look = new Look(cluster(), ORDERS, this::observe, () -> nowNanos);
+    private final ObservedTable look = new ObservedTable(cluster(), ORDERS, this::observe, () -> nowNanos);
 
     private ObserverSession observe(HostPort node, ObserverSubscription first, Consumer<ObserverSignal> signals) {
         asked.put(node, first);
@@ -72,9 +72,9 @@ class ClusterLookTest {
         look.close();
     }
 
-    private Optional<Look.Told> report(int slot, ObserverSignal signal) throws InterruptedException {
+    private Optional<ObservedTable.Told> report(int slot, ObserverSignal signal) throws InterruptedException {
         Objects.requireNonNull(sessions.get(observer(slot))).accept(signal);
-        Optional<Look.Told> told = look.next(0);
+        Optional<ObservedTable.Told> told = look.next(0);
         notices.tell(look.nodes());
         return told;
     }
@@ -113,7 +113,7 @@ class ClusterLookTest {
 
         assertThat(asked.values()).allMatch(ObserverSubscription::events);
         assertThat(report(1, Observations.tells(Observations.granted(KEY, 8, 7, 2, nowNanos))))
-                .map(Look.Told::node)
+                .map(ObservedTable.Told::node)
                 .contains("n1");
     }
 

@@ -58,7 +58,7 @@ class LiveTableTest {
                 "test",
                 server.addresses().getFirst().address(),
                 server.observerAddress().orElseThrow());
-        try (Look look = Look.at(target, options.filter.subscription(false))) {
+        try (ObservedTable look = ObservedTable.at(target, options.filter.subscription(false))) {
             Printer err = new Printer(new PrintWriter(new StringWriter()), false);
             return new LiveTable(look, options.filter, err).run(terminal, 60);
         } catch (IOException | InterruptedException bug) {

@@ -33,7 +33,7 @@ import io.ticketing.server.config.TlsFiles;
 import io.ticketing.server.lock.Held;
 import io.ticketing.server.lock.KeyView;
 import io.ticketing.server.loop.Clocks;
-import io.ticketing.server.raft.NewHistory;
+import io.ticketing.server.raft.NewGeneration;
 import io.ticketing.server.replica.Replica;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -276,7 +276,8 @@ final class NewHistoryCommandsTest {
                 Optional.empty());
         var read = (ConfigOutcome.Valid)
                 ServerConfigReader.read(Optional.empty(), System.getenv(), ServerFlags.NONE.withCluster(node));
-        try (NewHistory history = NewHistory.recovering(read.config().cluster().orElseThrow())) {
+        try (NewGeneration history =
+                NewGeneration.recovering(read.config().cluster().orElseThrow())) {
             return history.known();
         }
     }

@@ -2,7 +2,7 @@ package io.ticketing.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.recording.Entry;
+import io.ticketing.app.recording.RecordedSignal;
 import io.ticketing.app.recording.Recording;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.server.StartOutcome;
@@ -45,10 +45,10 @@ class RecordProcessTest {
     }
 
     private static List<ObserverSignal> signals(Path file) throws IOException {
-        List<Entry> entries = new ArrayList<>();
+        List<RecordedSignal> entries = new ArrayList<>();
         try (Recording recording = Recording.open(file)) {
             recording.forEach(entries::add);
         }
-        return entries.stream().map(Entry::signal).toList();
+        return entries.stream().map(RecordedSignal::signal).toList();
     }
 }

@@ -97,7 +97,7 @@ class WholeClusterCommandsTest {
     }
 
     private static int leaderOf(ClusterPlan plan) throws InterruptedException {
-        try (Look look = Look.at(Target.at(plan.client(0)), ObserverSubscription.EVERYTHING)) {
+        try (ObservedTable look = ObservedTable.at(Target.at(plan.client(0)), ObserverSubscription.EVERYTHING)) {
             assertThat(look.snapshot(RunningCommand.PATIENCE.toSeconds())).isPresent();
             return look.nodes().leader().orElseThrow().slot();
         }

@@ -23,8 +23,8 @@ class ClusterDoctorTest {
     @TempDir
     private Path directory;
 
-    private static List<Findings> examine(ClusterPlan plan, List<String> addresses) throws Exception {
-        Question question = new Question(
+    private static List<Diagnosis> examine(ClusterPlan plan, List<String> addresses) throws Exception {
+        DoctorRequest question = new DoctorRequest(
                 addresses,
                 List.of(),
                 ClientToken.NONE,
@@ -43,23 +43,25 @@ class ClusterDoctorTest {
             cluster.start();
             cluster.awaitWhole(ObserverToken.NONE, Duration.ofSeconds(120));
 
-            List<Findings> sound = examine(plan, addresses);
+            List<Diagnosis> sound = examine(plan, addresses);
             assertThat(sound).hasSize(4);
             assertThat(sound)
-                    .allSatisfy(one -> assertThat(one.count(Verdict.FAILED)).isZero());
+                    .allSatisfy(one -> assertThat(one.count(CheckStatus.FAILED)).isZero());
             assertThat(sound.getLast().steps())
-                    .extracting(Step::name)
+                    .extracting(CheckResult::name)
                     .containsExactly("members", "leader", "state", "requests");
 
-            List<Findings> wrongOrder = examine(plan, addresses.reversed());
+            List<Diagnosis> wrongOrder = examine(plan, addresses.reversed());
             assertThat(wrongOrder.getLast().steps().getFirst().detail())
                     .contains("and [")
                     .contains("was named");
 
             cluster.node(2).kill();
-            List<Findings> withoutOne = examine(plan, addresses);
-            assertThat(withoutOne.get(2).count(Verdict.FAILED)).isOne();
-            assertThat(withoutOne.getLast().steps()).extracting(Step::verdict).containsOnly(Verdict.PASSED);
+            List<Diagnosis> withoutOne = examine(plan, addresses);
+            assertThat(withoutOne.get(2).count(CheckStatus.FAILED)).isOne();
+            assertThat(withoutOne.getLast().steps())
+                    .extracting(CheckResult::verdict)
+                    .containsOnly(CheckStatus.PASSED);
         }
     }
 }

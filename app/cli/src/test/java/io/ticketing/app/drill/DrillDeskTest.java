@@ -3,7 +3,7 @@ package io.ticketing.app.drill;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.ticketing.app.state.Care;
+import io.ticketing.app.state.Safeguards;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.protocol.HostPort;
@@ -24,7 +24,7 @@ final class DrillDeskTest {
         final Queue<Integer> asked = new ConcurrentLinkedQueue<>();
         final Queue<DrillEnd> ends = new ConcurrentLinkedQueue<>();
 
-        boolean reached(Phase phase) {
+        boolean reached(DrillPhase phase) {
             return moments.stream().anyMatch(moment -> moment.phase() == phase);
         }
 
@@ -48,7 +48,7 @@ final class DrillDeskTest {
     void closingDuringADrillStopsTheNodesThatItStarted() {
         try (DrillDesk desk = new DrillDesk()) {
             desk.start(new DrillOrder(new DrillOrder.Own(3), Fault.BY_HAND, 2, 2, 1), notes);
-            await().atMost(PATIENCE).until(() -> !notes.asked.isEmpty() && notes.reached(Phase.WAITING));
+            await().atMost(PATIENCE).until(() -> !notes.asked.isEmpty() && notes.reached(DrillPhase.WAITING));
             assertThat(children()).isEqualTo(3);
 
             Notes second = new Notes();
@@ -56,7 +56,7 @@ final class DrillDeskTest {
             assertThat(second.ends).singleElement().isInstanceOf(DrillEnd.Failed.class);
         }
         assertThat(notes.ends).containsExactly(new DrillEnd.Stopped());
-        assertThat(notes.moments).extracting(DrillMoment::phase).contains(Phase.STARTING, Phase.LOAD);
+        assertThat(notes.moments).extracting(DrillMoment::phase).contains(DrillPhase.STARTING, DrillPhase.LOAD);
         assertThat(children()).isZero();
     }
 
@@ -74,7 +74,7 @@ final class DrillDeskTest {
     void nodesThatAreNotItsOwnAreNeitherStoppedNorCutOff() {
         HostPort nobody = new HostPort("127.0.0.1", 1);
         DrillOrder.Place theirs =
-                new DrillOrder.Running(ClientOptions.to(nobody), List.of(nobody), ObserverToken.NONE, Care.USUAL);
+                new DrillOrder.Running(ClientOptions.to(nobody), List.of(nobody), ObserverToken.NONE, Safeguards.USUAL);
         try (DrillDesk desk = new DrillDesk()) {
             desk.start(new DrillOrder(theirs, Fault.CUT, 2, 2, 1), notes);
             await().until(() -> !notes.ends.isEmpty());
@@ -86,7 +86,7 @@ final class DrillDeskTest {
     void nothingIsSentToAClusterThatMayOnlyBeLookedAt() {
         HostPort nobody = new HostPort("127.0.0.1", 1);
         DrillOrder.Place theirs = new DrillOrder.Running(
-                ClientOptions.to(nobody), List.of(nobody), ObserverToken.NONE, new Care(false, true));
+                ClientOptions.to(nobody), List.of(nobody), ObserverToken.NONE, new Safeguards(false, true));
         try (DrillDesk desk = new DrillDesk()) {
             desk.start(new DrillOrder(theirs, Fault.BY_HAND, 2, 2, 1), notes);
             await().until(() -> !notes.ends.isEmpty());

@@ -58,7 +58,7 @@ final class DrillTest {
                 : FreePorts.planOn(WireVersion.V0_4, directory);
     }
 
-    private static Drill drill(ClusterPlan plan, Faults faults, Fault fault) {
+    private static Drill drill(ClusterPlan plan, FaultInjector faults, Fault fault) {
         ClientOptions clients = ClientOptions.to(plan.client(0))
                 .withAddresses(plan.clients())
                 .withIdentity(Optional.of(plan.fingerprint()));

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.sandbox.EmbeddedSandbox;
-import io.ticketing.app.state.Fate;
-import io.ticketing.app.state.Fate.After;
 import io.ticketing.app.state.Link;
 import io.ticketing.app.state.RequestEntry;
+import io.ticketing.app.state.RequestStatus;
+import io.ticketing.app.state.RequestStatus.After;
 import io.ticketing.app.state.Store;
 import io.ticketing.app.state.Target;
 import io.ticketing.client.AcquireOutcome;
@@ -97,12 +97,12 @@ class IntentRunnerTest {
     @Test
     void anAcquireIsGrantedShownAsOursAndGivenBack() {
         runner.run(new Intent.Acquire(KEY, 0, 60, 42));
-        eventually(() -> assertThat(newest().fate()).isInstanceOf(Fate.Granted.class));
+        eventually(() -> assertThat(newest().fate()).isInstanceOf(RequestStatus.Granted.class));
         long token = newest().fencingToken();
         assertThat(store.state().ourTokens()).containsExactly(token);
 
         runner.run(new Intent.Release(KEY, token));
-        eventually(() -> assertThat(newest().fate()).isEqualTo(new Fate.Released(new After.Nobody())));
+        eventually(() -> assertThat(newest().fate()).isEqualTo(new RequestStatus.Released(new After.Nobody())));
         assertThat(store.state().ourTokens()).isEmpty();
     }
 
@@ -127,7 +127,7 @@ class IntentRunnerTest {
 
         long next = tokenOf(waiter);
         eventually(() -> assertThat(newest().fate())
-                .isInstanceOfSatisfying(Fate.Released.class, released -> assertThat(released.after())
+                .isInstanceOfSatisfying(RequestStatus.Released.class, released -> assertThat(released.after())
                         .isInstanceOfSatisfying(After.HeldBy.class, by -> {
                             assertThat(by.owner()).isEqualTo(2);
                             assertThat(by.fencingToken()).isEqualTo(next);
@@ -149,7 +149,7 @@ class IntentRunnerTest {
         runner.run(new Intent.ForceRelease(KEY, seen, ""));
 
         eventually(() -> assertThat(newest().fate())
-                .isInstanceOfSatisfying(Fate.NotCurrent.class, notCurrent -> assertThat(notCurrent.now())
+                .isInstanceOfSatisfying(RequestStatus.NotCurrent.class, notCurrent -> assertThat(notCurrent.now())
                         .isInstanceOfSatisfying(After.HeldBy.class, by -> assertThat(by.fencingToken())
                                 .isEqualTo(next))));
         assertThat(others.getLast()
@@ -162,7 +162,7 @@ class IntentRunnerTest {
     @Test
     void aReleaseOfAKeyThatNobodyHoldsSaysSo() {
         runner.run(new Intent.Release(KEY, 77));
-        eventually(() -> assertThat(newest().fate()).isEqualTo(new Fate.NotCurrent(new After.Nobody())));
+        eventually(() -> assertThat(newest().fate()).isEqualTo(new RequestStatus.NotCurrent(new After.Nobody())));
     }
 
     @Test
@@ -171,7 +171,7 @@ class IntentRunnerTest {
             runner.run(new Intent.Acquire(Key.of("k" + i), 0, 60, i));
         }
         eventually(() -> assertThat(store.state().requests()).hasSize(50).allSatisfy(entry -> assertThat(entry.fate())
-                .isInstanceOf(Fate.Granted.class)));
+                .isInstanceOf(RequestStatus.Granted.class)));
         assertThat(store.state().ourTokens()).hasSize(50);
     }
 
@@ -183,9 +183,9 @@ class IntentRunnerTest {
         eventually(() -> assertThat(store.state().link()).isInstanceOf(Link.Lost.class));
 
         runner.run(new Intent.Acquire(KEY, 0, 60, 42));
-        eventually(() -> assertThat(newest().fate()).isInstanceOf(Fate.Granted.class));
+        eventually(() -> assertThat(newest().fate()).isInstanceOf(RequestStatus.Granted.class));
         runner.run(new Intent.Release(KEY, newest().fencingToken()));
-        eventually(() -> assertThat(newest().fate()).isEqualTo(new Fate.Released(new After.NotYetKnown())));
+        eventually(() -> assertThat(newest().fate()).isEqualTo(new RequestStatus.Released(new After.NotYetKnown())));
         assertThat(store.state().ourTokens()).isEmpty();
     }
 
@@ -200,7 +200,7 @@ class IntentRunnerTest {
         runner.run(new Intent.Disconnect());
         runner.run(new Intent.Acquire(KEY, 0, 60, 42));
         eventually(() -> assertThat(newest().fate())
-                .isEqualTo(new Fate.Refused("No server is connected. Connect to one first.")));
+                .isEqualTo(new RequestStatus.Refused("No server is connected. Connect to one first.")));
         assertThat(newest().frames()).isEmpty();
     }
 
@@ -243,13 +243,13 @@ class IntentRunnerTest {
     /** A machine on which no server can start. */
     private static final class NoRoom implements Sandbox {
         @Override
-        public Outcome start(boolean withLoad) {
-            return new Outcome.Failed("No port is free.");
+        public Start start(boolean withLoad) {
+            return new Start.Failed("No port is free.");
         }
 
         @Override
-        public Outcome startCluster() {
-            return new Outcome.Failed("No port is free.");
+        public Start startCluster() {
+            return new Start.Failed("No port is free.");
         }
 
         @Override

@@ -1,5 +1,6 @@
 package io.ticketing.app.console;
 
+import io.ticketing.app.archive.DiskArchive;
 import io.ticketing.app.audit.AuditFile;
 import io.ticketing.app.audit.AuditTrail;
 import io.ticketing.app.demo.DemoLoad;
@@ -7,7 +8,6 @@ import io.ticketing.app.desktop.NotifySend;
 import io.ticketing.app.drill.DrillDesk;
 import io.ticketing.app.drill.Drills;
 import io.ticketing.app.fx.FxBridge;
-import io.ticketing.app.history.DiskArchive;
 import io.ticketing.app.insight.InsightFeed;
 import io.ticketing.app.intent.Intent;
 import io.ticketing.app.intent.IntentRunner;
@@ -23,8 +23,8 @@ import io.ticketing.app.state.Store;
 import io.ticketing.app.threshold.AlarmFeed;
 import io.ticketing.app.ui.connect.ConnectViewModel;
 import io.ticketing.app.ui.drill.DrillViewModel;
-import io.ticketing.app.ui.kit.Clocks;
 import io.ticketing.app.ui.kit.Languages;
+import io.ticketing.app.ui.kit.WindowClocks;
 import io.ticketing.app.ui.recordings.RecordingsViewModel;
 import io.ticketing.app.ui.shell.ConsoleServices;
 import io.ticketing.app.ui.shell.ConsoleWindow;
@@ -93,7 +93,7 @@ public final class ConsoleApp extends Application {
     @Override
     public void init() {
         LOG.info("The console begins, on Java {}, {}.", Runtime.version(), System.getProperty("os.name"));
-        store.listen(new Journal());
+        store.listen(new ConnectionJournal());
         SettingsFile file = Optional.ofNullable(named().get("settings"))
                 .map(Path::of)
                 .map(SettingsFile::new)
@@ -153,7 +153,7 @@ public final class ConsoleApp extends Application {
                 kept,
                 Objects.requireNonNull(servers),
                 this::run,
-                Clocks.ofPresent(nanoTime),
+                WindowClocks.ofPresent(nanoTime),
                 worker,
                 FxBridge::later,
                 owners::next,

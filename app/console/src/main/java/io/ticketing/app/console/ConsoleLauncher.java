@@ -44,7 +44,7 @@ public final class ConsoleLauncher {
         Path home = UserFolders.ofThisProcess().home().orElseGet(ConsoleLauncher::temporaryHome);
         LogFile.folder().ifPresent(folder -> LogFile.open(folder, Level.INFO));
         ToolkitLog.begin();
-        ToolkitRoom.find(home);
+        ToolkitCacheFolder.find(home);
         try {
             Application.launch(ConsoleApp.class, arguments.toArray(String[]::new));
             return true;

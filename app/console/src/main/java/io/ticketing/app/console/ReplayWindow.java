@@ -1,17 +1,17 @@
 package io.ticketing.app.console;
 
+import io.ticketing.app.archive.Archive;
 import io.ticketing.app.audit.AuditFile;
 import io.ticketing.app.drill.Drills;
 import io.ticketing.app.fx.FxBridge;
 import io.ticketing.app.fx.SteppedBridge;
-import io.ticketing.app.history.Archive;
 import io.ticketing.app.intent.Intent;
 import io.ticketing.app.replay.Replay;
 import io.ticketing.app.settings.SettingsKeeper;
 import io.ticketing.app.state.Action;
 import io.ticketing.app.ui.connect.ConnectViewModel;
 import io.ticketing.app.ui.drill.DrillViewModel;
-import io.ticketing.app.ui.kit.Clocks;
+import io.ticketing.app.ui.kit.WindowClocks;
 import io.ticketing.app.ui.recordings.ComparisonViewModel;
 import io.ticketing.app.ui.recordings.ReplayViewModel;
 import io.ticketing.app.ui.shell.ConsoleServices;
@@ -46,7 +46,7 @@ public record ReplayWindow(
                 settings,
                 servers,
                 intent -> carryOut(intent, replay),
-                new Clocks(replay::nowNanos, nanoTime),
+                new WindowClocks(replay::nowNanos, nanoTime),
                 worker,
                 FxBridge::later,
                 () -> 0,

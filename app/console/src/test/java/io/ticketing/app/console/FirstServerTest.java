@@ -10,8 +10,8 @@ import io.ticketing.app.settings.Settings;
 import io.ticketing.app.settings.SettingsFile;
 import io.ticketing.app.settings.SettingsKeeper;
 import io.ticketing.app.settings.TokenPlace;
-import io.ticketing.app.state.Care;
 import io.ticketing.app.state.Endpoint;
+import io.ticketing.app.state.Safeguards;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.state.Tokens;
 import io.ticketing.app.ui.connect.ConnectViewModel;
@@ -92,7 +92,7 @@ class FirstServerTest {
                 "link | ticketing://prod-eu"
             })
     void everyWayLeadsToTheClusterAsItIsSaved(String way, String name) {
-        assertThat(opened(Map.of(way, name))).isEqualTo(CLUSTER.with(KEPT).with(new Care(true, true)));
+        assertThat(opened(Map.of(way, name))).isEqualTo(CLUSTER.with(KEPT).with(new Safeguards(true, true)));
     }
 
     @ParameterizedTest
@@ -101,7 +101,7 @@ class FirstServerTest {
         Target node = new Target("prod-eu", List.of(node("b")), KEPT, new ClientTls.SystemRoots());
 
         assertThat(opened(Map.of(way, name)))
-                .isEqualTo(node.with(Optional.of(WireVersion.V0_4)).with(new Care(true, true)));
+                .isEqualTo(node.with(Optional.of(WireVersion.V0_4)).with(new Safeguards(true, true)));
     }
 
     @Test
@@ -115,7 +115,7 @@ class FirstServerTest {
         Target opened = opened(Map.of("link", "ticketing://a:5225,evil:5225"));
 
         assertThat(opened.tokens()).isEqualTo(Tokens.NONE);
-        assertThat(opened.care()).isEqualTo(new Care(true, true));
+        assertThat(opened.care()).isEqualTo(new Safeguards(true, true));
         assertThat(opened.tls()).isEqualTo(new ClientTls.SystemRoots());
     }
 

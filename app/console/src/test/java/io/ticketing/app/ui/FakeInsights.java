@@ -2,9 +2,9 @@ package io.ticketing.app.ui;
 
 import io.ticketing.app.insight.Figures;
 import io.ticketing.app.insight.Grouping;
+import io.ticketing.app.insight.InsightQuery;
 import io.ticketing.app.insight.InsightSnapshot;
 import io.ticketing.app.insight.Insights;
-import io.ticketing.app.insight.Look;
 import io.ticketing.app.insight.Window;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -12,7 +12,7 @@ import java.util.function.UnaryOperator;
 /** Says what a test lets it say. */
 public final class FakeInsights implements Insights {
     private InsightSnapshot newest = InsightSnapshot.NONE;
-    private Look look = Look.FIRST;
+    private InsightQuery look = InsightQuery.FIRST;
 
     @Override
     public InsightSnapshot newest() {
@@ -20,11 +20,11 @@ public final class FakeInsights implements Insights {
     }
 
     @Override
-    public void look(UnaryOperator<Look> change) {
+    public void look(UnaryOperator<InsightQuery> change) {
         look = change.apply(look);
     }
 
-    public Look look() {
+    public InsightQuery look() {
         return look;
     }
 
@@ -38,7 +38,7 @@ public final class FakeInsights implements Insights {
         return new InsightSnapshot(
                 now,
                 now,
-                Look.FIRST.by(grouping).over(window),
+                InsightQuery.FIRST.by(grouping).over(window),
                 List.of(figures),
                 1,
                 0,

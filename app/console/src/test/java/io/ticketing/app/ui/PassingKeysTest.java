@@ -12,7 +12,7 @@ import io.ticketing.app.state.Steps;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.ui.events.EventsViewModel;
 import io.ticketing.app.ui.keys.KeysViewModel;
-import io.ticketing.app.ui.kit.Clocks;
+import io.ticketing.app.ui.kit.WindowClocks;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObserverSignal;
@@ -36,7 +36,7 @@ class PassingKeysTest {
     private final Happenings happen = new Happenings(SECOND);
     private final Steps steps = new Steps(() -> happen.now);
     private final KeysViewModel keys =
-            new KeysViewModel(Clocks.ofPresent(() -> happen.now), Runnable::run, Runnable::run);
+            new KeysViewModel(WindowClocks.ofPresent(() -> happen.now), Runnable::run, Runnable::run);
     private final EventsViewModel events = new EventsViewModel(InstantSource.system(), Runnable::run, Runnable::run);
     private final Scene insight = Scene.ofLittleRoom();
     private long token;

@@ -38,15 +38,15 @@ public final class DemoLoad implements AutoCloseable {
 
     private void begin() {
         for (int i = 0; i < 6; i++) {
-            run(open(), DemoKeys.HOT, Habit.HASTY, 3);
+            run(open(), DemoKeys.HOT, WorkerTiming.HASTY, 3);
         }
         for (int i = 0; i < 4; i++) {
-            run(open(), DemoKeys.ALL, Habit.STEADY, 2);
+            run(open(), DemoKeys.ALL, WorkerTiming.STEADY, 2);
         }
-        run(open(), DemoKeys.SLOW, Habit.SLOW, 2);
-        run(open(), List.of(DemoKeys.CROWDED), Habit.CROWD, 72);
+        run(open(), DemoKeys.SLOW, WorkerTiming.SLOW, 2);
+        run(open(), List.of(DemoKeys.CROWDED), WorkerTiming.CROWD, 72);
         Random random = new Random(seeds.nextLong());
-        threads.execute(() -> new MortalHolder(() -> opener.apply(server), random).run());
+        threads.execute(() -> new CrashingHolder(() -> opener.apply(server), random).run());
     }
 
     private NettyTicketingClient open() {
@@ -55,7 +55,7 @@ public final class DemoLoad implements AutoCloseable {
         return client;
     }
 
-    private void run(NettyTicketingClient client, List<String> keys, Habit habit, int tasks) {
+    private void run(NettyTicketingClient client, List<String> keys, WorkerTiming habit, int tasks) {
         OwnerSource owners = new OwnerSource(seeds);
         for (int i = 0; i < tasks; i++) {
             Random random = new Random(seeds.nextLong());

@@ -15,10 +15,10 @@ final class Worker implements Runnable {
     private final TicketingClient client;
     private final LongSupplier owners;
     private final List<String> keys;
-    private final Habit habit;
+    private final WorkerTiming habit;
     private final Random random;
 
-    Worker(TicketingClient client, LongSupplier owners, List<String> keys, Habit habit, Random random) {
+    Worker(TicketingClient client, LongSupplier owners, List<String> keys, WorkerTiming habit, Random random) {
         this.client = client;
         this.owners = owners;
         this.keys = keys;

@@ -20,7 +20,7 @@ public final class Drill {
     private final ClientOptions cluster;
     private final List<HostPort> observers;
     private final ObserverToken observerToken;
-    private final Faults faults;
+    private final FaultInjector faults;
     private final DrillPlan plan;
     private final Progress progress;
     private final NodesSeen nodes = new NodesSeen();
@@ -42,7 +42,7 @@ public final class Drill {
             ClientOptions cluster,
             List<HostPort> observers,
             ObserverToken observerToken,
-            Faults faults,
+            FaultInjector faults,
             DrillPlan plan,
             Progress progress) {
         this.cluster = cluster;
@@ -78,17 +78,17 @@ public final class Drill {
     }
 
     private DrillResult underLoad(Load load, QueueProbe queue) throws IOException, InterruptedException {
-        Course course = new Course(load.tally().startNanos(), load, nodes);
+        DrillProgress course = new DrillProgress(load.tally().startNanos(), load, nodes);
         Injection injection;
         QueueProbe.Order order;
         long undoneNanos;
         long endNanos;
         try (load;
-                Pulse _ = new Pulse(STEP_MILLIS, () -> progress.at(course.moment(System.nanoTime())))) {
+                RepeatingTask _ = new RepeatingTask(STEP_MILLIS, () -> progress.at(course.moment(System.nanoTime())))) {
             load.start();
             pass(plan.before());
             queue.queueUp();
-            course.enter(plan.fault() == Fault.BY_HAND ? Phase.WAITING : Phase.FAULT);
+            course.enter(plan.fault() == Fault.BY_HAND ? DrillPhase.WAITING : DrillPhase.FAULT);
             injection = faults.inject(plan.fault(), nodes.leader());
             course.begun(injection);
             pass(plan.after());
@@ -100,7 +100,7 @@ public final class Drill {
             }
             endNanos = System.nanoTime();
             undoneNanos = plan.fault().isUndone() ? repairedNanos : endNanos;
-            course.enter(Phase.CHECKING);
+            course.enter(DrillPhase.CHECKING);
             order = queue.serve();
         }
         endIfStopped();

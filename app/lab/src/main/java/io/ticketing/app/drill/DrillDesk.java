@@ -3,7 +3,7 @@ package io.ticketing.app.drill;
 import io.ticketing.app.localcluster.ClusterPlan;
 import io.ticketing.app.localcluster.TemporaryCluster;
 import io.ticketing.app.localcluster.Transfers;
-import io.ticketing.app.state.Care;
+import io.ticketing.app.state.Safeguards;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.observer.ObserverToken;
 import java.io.IOException;
@@ -43,7 +43,7 @@ public final class DrillDesk implements Drills {
     }
 
     private DrillResult run(DrillOrder order, DrillListener listener) throws IOException, InterruptedException {
-        listener.at(DrillMoment.before(Phase.STARTING));
+        listener.at(DrillMoment.before(DrillPhase.STARTING));
         return switch (order.place()) {
             case DrillOrder.Own own -> onItsOwn(order, own, listener);
             case DrillOrder.Running there -> onTheirs(order, there, listener);
@@ -60,7 +60,7 @@ public final class DrillDesk implements Drills {
                     .withAddresses(plan.clients())
                     .withIdentity(Optional.of(plan.fingerprint()));
             Transfers transfers = Transfers.in(plan);
-            Faults faults = order.fault() == Fault.BY_HAND
+            FaultInjector faults = order.fault() == Fault.BY_HAND
                     ? new FaultsByHand(leader -> awaitSign(leader, listener))
                     : new LocalFaults(started.cluster(), transfers::awayFrom);
             return new Drill(clients, plan.observers(), ObserverToken.NONE, faults, order.plan(), listener::at).run();
@@ -69,13 +69,13 @@ public final class DrillDesk implements Drills {
 
     private DrillResult onTheirs(DrillOrder order, DrillOrder.Running there, DrillListener listener)
             throws IOException, InterruptedException {
-        if (!there.care().equals(Care.USUAL)) {
+        if (!there.care().equals(Safeguards.USUAL)) {
             throw new IOException(
                     "A drill puts load on a cluster, which this one is marked to be spared as production or"
                             + " read-only. Nothing was sent.");
         }
         Transfers transfers = Transfers.among(there.clients().addresses());
-        Faults faults =
+        FaultInjector faults =
                 switch (order.fault()) {
                     case BY_HAND -> new FaultsByHand(leader -> awaitSign(leader, listener));
                     case TRANSFER ->

@@ -14,7 +14,7 @@ import java.util.OptionalLong;
  * @param nodes as they were heard of last, by slot
  */
 public record DrillMoment(
-        Phase phase,
+        DrillPhase phase,
         long nowMillis,
         long grants,
         OptionalLong faultMillis,
@@ -27,7 +27,7 @@ public record DrillMoment(
     }
 
     /** Before any load. */
-    public static DrillMoment before(Phase phase) {
+    public static DrillMoment before(DrillPhase phase) {
         return new DrillMoment(
                 phase, 0, 0, OptionalLong.empty(), OptionalLong.empty(), OptionalLong.empty(), List.of());
     }

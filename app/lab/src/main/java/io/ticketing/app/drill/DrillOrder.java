@@ -1,6 +1,6 @@
 package io.ticketing.app.drill;
 
-import io.ticketing.app.state.Care;
+import io.ticketing.app.state.Safeguards;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.protocol.HostPort;
@@ -29,7 +29,7 @@ public record DrillOrder(Place place, Fault fault, int workers, int keys, int af
      * @param observers its observer ports in slot order
      * @param care how careful one has to be with it
      */
-    public record Running(ClientOptions clients, List<HostPort> observers, ObserverToken observerToken, Care care)
+    public record Running(ClientOptions clients, List<HostPort> observers, ObserverToken observerToken, Safeguards care)
             implements Place {
         /** Copies the list. */
         public Running {

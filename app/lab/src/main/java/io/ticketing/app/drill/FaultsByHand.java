@@ -3,7 +3,7 @@ package io.ticketing.app.drill;
 import java.io.IOException;
 
 /** Somebody does something to a cluster that is not ours, and says when. */
-public final class FaultsByHand implements Faults {
+public final class FaultsByHand implements FaultInjector {
     private final Sign sign;
 
     /** Waits for somebody. */

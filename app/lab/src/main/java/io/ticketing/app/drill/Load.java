@@ -38,7 +38,7 @@ final class Load implements AutoCloseable {
     private final TicketingClient client;
     private final OwnerSource owners;
     private final BoundedHistory kept = new BoundedHistory(KEPT_OPERATIONS);
-    private final Tally tally;
+    private final OperationCounts tally;
     private final HistoryRecorder recorder;
     private final List<Thread> workers = new ArrayList<>();
     private final AtomicLong grants = new AtomicLong();
@@ -49,7 +49,7 @@ final class Load implements AutoCloseable {
         this.plan = plan;
         this.client = client;
         this.owners = new OwnerSource(random);
-        this.tally = new Tally(System.nanoTime(), plan.keys());
+        this.tally = new OperationCounts(System.nanoTime(), plan.keys());
         this.recorder = new HistoryRecorder(System::nanoTime, kept.andThen(tally));
     }
 
@@ -154,7 +154,7 @@ final class Load implements AutoCloseable {
     }
 
     /** Of all that was asked and answered; to be read when the load has ended. */
-    Tally tally() {
+    OperationCounts tally() {
         return tally;
     }
 

@@ -7,7 +7,7 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** Faults of a cluster of processes on this machine. Used by one thread. */
-public final class LocalFaults implements Faults {
+public final class LocalFaults implements FaultInjector {
     private final LocalCluster cluster;
     private final Transfer transfer;
     private @Nullable LocalNode hit;

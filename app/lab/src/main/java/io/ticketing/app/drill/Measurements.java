@@ -15,11 +15,11 @@ final class Measurements {
     private static final double NANOS_PER_MILLI = 1_000_000.0;
 
     private final History history;
-    private final Tally tally;
+    private final OperationCounts tally;
     private final long undoneNanos;
     private final long endNanos;
     private final Injection injection;
-    private final List<LeaderChange> leaders;
+    private final List<LeaderSeen> leaders;
 
     /** A time without a grant. */
     private record Gap(long fromNanos, long toNanos) {
@@ -37,11 +37,11 @@ final class Measurements {
      */
     Measurements(
             History history,
-            Tally tally,
+            OperationCounts tally,
             long undoneNanos,
             long endNanos,
             Injection injection,
-            List<LeaderChange> leaders) {
+            List<LeaderSeen> leaders) {
         this.history = history;
         this.tally = tally;
         this.undoneNanos = undoneNanos;
@@ -81,12 +81,12 @@ final class Measurements {
     }
 
     /** As {@link #longest}, where the first began with the last grant before the fault. */
-    private Gap sinceFault(GrantTimes grants, long untilNanos) {
+    private Gap sinceFault(GrantInstants grants, long untilNanos) {
         return longest(grants, grants.lastUpTo(injection.atNanos(), tally.startNanos()), untilNanos);
     }
 
     /** The longest time in which nothing came, of those that began between these instants. The last one lasts to the end. */
-    private Gap longest(GrantTimes grants, long fromNanos, long untilNanos) {
+    private Gap longest(GrantInstants grants, long fromNanos, long untilNanos) {
         Gap longest = new Gap(fromNanos, fromNanos);
         long lastNanos = fromNanos;
         for (long atNanos : grants.after(fromNanos)) {

@@ -13,14 +13,14 @@ import java.util.concurrent.TimeUnit;
 final class NodesSeen implements LeaderWatch.Listener {
     private static final long LEADER_PATIENCE_SECONDS = 90;
 
-    private final List<LeaderChange> leaders = new ArrayList<>();
+    private final List<LeaderSeen> leaders = new ArrayList<>();
     private final Map<Integer, Heard> nodes = new TreeMap<>();
 
     private record Heard(NodeFigures figures, long atNanos) {}
 
     @Override
     public synchronized void leads(int slot, long term, long atNanos) {
-        leaders.add(new LeaderChange(slot, term, atNanos));
+        leaders.add(new LeaderSeen(slot, term, atNanos));
         notifyAll();
     }
 
@@ -51,7 +51,7 @@ final class NodesSeen implements LeaderWatch.Listener {
         return leaders.getLast().slot();
     }
 
-    synchronized List<LeaderChange> changes() {
+    synchronized List<LeaderSeen> changes() {
         return List.copyOf(leaders);
     }
 

@@ -28,7 +28,7 @@ public final class ReportJson {
     }
 
     private static Map<String, Object> medians(List<DrillResult> results) {
-        Summary summary = Summary.of(results);
+        RunsSummary summary = RunsSummary.of(results);
         Map<String, Object> medians = new LinkedHashMap<>();
         medians.put("outageMillis", times(summary.outage()));
         medians.put("worstKeyOutageMillis", times(summary.worstKeyOutage()));

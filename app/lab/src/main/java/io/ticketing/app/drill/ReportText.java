@@ -81,7 +81,7 @@ public final class ReportText {
         if (results.size() < 2) {
             return List.of();
         }
-        Summary summary = Summary.of(results);
+        RunsSummary summary = RunsSummary.of(results);
         return List.of(
                 new Line("runs", "runs", Integer.toString(summary.runs())),
                 new Line("medianoutage", "median outage", words(summary.outage())),

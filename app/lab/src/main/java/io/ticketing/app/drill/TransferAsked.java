@@ -3,7 +3,7 @@ package io.ticketing.app.drill;
 import java.io.IOException;
 
 /** Leadership of a cluster that is not ours is handed over, once somebody says yes to it. */
-public final class TransferAsked implements Faults {
+public final class TransferAsked implements FaultInjector {
     private final Question question;
     private final LocalFaults.Transfer transfer;
 

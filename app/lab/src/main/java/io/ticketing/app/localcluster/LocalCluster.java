@@ -95,7 +95,7 @@ public final class LocalCluster implements AutoCloseable {
      * @throws IOException with a sentence for people, if they do not within the time
      */
     public void awaitWhole(ObserverToken token, Duration patience) throws IOException, InterruptedException {
-        Wholeness wholeness = new Wholeness(plan.size());
+        CaughtUpCheck wholeness = new CaughtUpCheck(plan.size());
         CountDownLatch whole = new CountDownLatch(1);
         try (FiguresWatch _ = FiguresWatch.open(plan.observers(), token, plan.tls(), (slot, figures, _) -> {
             synchronized (wholeness) {
@@ -111,7 +111,7 @@ public final class LocalCluster implements AutoCloseable {
         }
     }
 
-    private IOException notWhole(Wholeness wholeness, Duration patience) {
+    private IOException notWhole(CaughtUpCheck wholeness, Duration patience) {
         synchronized (wholeness) {
             return new IOException("Not all nodes were there after " + patience.toSeconds() + " s: "
                     + wholeness.missing() + ". Their logs are in " + plan.directory() + ".");

@@ -1,8 +1,8 @@
 package io.ticketing.app.localcluster;
 
-import io.ticketing.app.network.Link;
-import io.ticketing.app.network.Network;
-import io.ticketing.app.network.Way;
+import io.ticketing.app.network.LinkDirection;
+import io.ticketing.app.network.ProxiedLink;
+import io.ticketing.app.network.ProxyNetwork;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
 import java.io.IOException;
@@ -20,12 +20,12 @@ import java.util.stream.Stream;
 public final class LocalNetwork implements AutoCloseable {
     private static final HostPort ANY = new HostPort("127.0.0.1", 0);
 
-    private final Network network = new Network();
+    private final ProxyNetwork network = new ProxyNetwork();
     /** By the slot that connects and the one that it connects to. */
-    private final Map<Pair, Link> peers = new HashMap<>();
+    private final Map<Pair, ProxiedLink> peers = new HashMap<>();
 
     private final Map<Integer, List<HostPort>> detoursOf = new HashMap<>();
-    private final Map<Integer, List<Link>> clients = new HashMap<>();
+    private final Map<Integer, List<ProxiedLink>> clients = new HashMap<>();
 
     private record Pair(int from, int to) {}
 
@@ -53,7 +53,7 @@ public final class LocalNetwork implements AutoCloseable {
     private void detour(ClusterPlan plan, int from) throws IOException {
         List<HostPort> detours = new ArrayList<>();
         for (int to = 0; to < plan.size(); to++) {
-            Link link = new Link(plan.raft(to));
+            ProxiedLink link = new ProxiedLink(plan.raft(to));
             peers.put(new Pair(from, to), link);
             detours.add(to == from ? plan.raft(to) : network.forward(ANY, link));
         }
@@ -61,9 +61,9 @@ public final class LocalNetwork implements AutoCloseable {
     }
 
     private void standIn(ClusterPlan plan, int slot) throws IOException {
-        List<Link> links = new ArrayList<>();
+        List<ProxiedLink> links = new ArrayList<>();
         for (WireVersion wire : plan.wires()) {
-            Link link = new Link(plan.listener(wire, slot));
+            ProxiedLink link = new ProxiedLink(plan.listener(wire, slot));
             links.add(link);
             network.forward(plan.client(wire, slot), link);
         }
@@ -83,30 +83,30 @@ public final class LocalNetwork implements AutoCloseable {
 
     /** What the node sends to the other nodes does not arrive; what they send does. */
     public void cutSending(int slot) {
-        sending(slot).forEach(Way::cut);
+        sending(slot).forEach(LinkDirection::cut);
     }
 
     /** What the other nodes send to the node does not arrive; what it sends does. */
     public void cutHearing(int slot) {
-        hearing(slot).forEach(Way::cut);
+        hearing(slot).forEach(LinkDirection::cut);
     }
 
     /** The node and its clients hear nothing of each other any more. */
     public void cutFromClients(int slot) {
-        clients.getOrDefault(slot, List.of()).forEach(Link::cut);
+        clients.getOrDefault(slot, List.of()).forEach(ProxiedLink::cut);
     }
 
-    private Stream<Way> sending(int slot) {
+    private Stream<LinkDirection> sending(int slot) {
         return Stream.concat(
-                links(slot, true).map(Link::there), links(slot, false).map(Link::back));
+                links(slot, true).map(ProxiedLink::there), links(slot, false).map(ProxiedLink::back));
     }
 
-    private Stream<Way> hearing(int slot) {
+    private Stream<LinkDirection> hearing(int slot) {
         return Stream.concat(
-                links(slot, true).map(Link::back), links(slot, false).map(Link::there));
+                links(slot, true).map(ProxiedLink::back), links(slot, false).map(ProxiedLink::there));
     }
 
-    private Stream<Link> links(int slot, boolean ofItsOwn) {
+    private Stream<ProxiedLink> links(int slot, boolean ofItsOwn) {
         return peers.entrySet().stream()
                 .filter(entry ->
                         (ofItsOwn ? entry.getKey().from() : entry.getKey().to()) == slot)
@@ -115,8 +115,8 @@ public final class LocalNetwork implements AutoCloseable {
 
     /** Everything passes again. */
     public void heal() {
-        peers.values().forEach(Link::heal);
-        clients.values().forEach(links -> links.forEach(Link::heal));
+        peers.values().forEach(ProxiedLink::heal);
+        clients.values().forEach(links -> links.forEach(ProxiedLink::heal));
     }
 
     @Override

@@ -6,8 +6,8 @@ import io.ticketing.server.config.ClusterConfig;
 import io.ticketing.server.config.ClusterConfigReader;
 import io.ticketing.server.config.ClusterFlags;
 import io.ticketing.server.config.TlsFlags;
+import io.ticketing.server.raft.ClusterAdmin;
 import io.ticketing.server.raft.Member;
-import io.ticketing.server.raft.Membership;
 import io.ticketing.server.raft.MembershipOutcome;
 import io.ticketing.server.raft.RaftStatus.Role;
 import java.io.IOException;
@@ -70,7 +70,7 @@ public final class Transfers {
      * @throws IOException with a sentence for people, if it was not done
      */
     public long awayFrom(int leaderSlot) throws IOException {
-        try (Membership membership = Membership.of(config())) {
+        try (ClusterAdmin membership = ClusterAdmin.of(config())) {
             List<Member> members = membership.list();
             int heir = heir(members, leaderSlot)
                     .orElseThrow(() -> new IOException(

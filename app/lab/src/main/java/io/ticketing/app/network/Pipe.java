@@ -15,14 +15,14 @@ import org.jspecify.annotations.Nullable;
  * read is written, so that a slow receiver slows the sender down, and a cut holds back no more than was read at that moment.
  */
 final class Pipe extends ChannelInboundHandlerAdapter {
-    private final Way way;
+    private final LinkDirection way;
     private final Channel to;
     private final Queue<Object> held = new ArrayDeque<>();
     private final Runnable wake = this::wake;
     private @Nullable ChannelHandlerContext from;
     private boolean hasEnded;
 
-    Pipe(Way way, Channel to) {
+    Pipe(LinkDirection way, Channel to) {
         this.way = way;
         this.to = to;
     }

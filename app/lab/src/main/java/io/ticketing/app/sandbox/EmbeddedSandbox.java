@@ -38,7 +38,7 @@ public final class EmbeddedSandbox implements Sandbox {
     }
 
     @Override
-    public Outcome start(boolean withLoad) {
+    public Start start(boolean withLoad) {
         if (server != null) {
             return runningAt(server, withLoad);
         }
@@ -47,11 +47,11 @@ public final class EmbeddedSandbox implements Sandbox {
                 server = started;
                 yield runningAt(started, withLoad);
             }
-            case StartOutcome.Failed(String problem) -> new Outcome.Failed(problem);
+            case StartOutcome.Failed(String problem) -> new Start.Failed(problem);
         };
     }
 
-    private Outcome runningAt(TicketingServer started, boolean withLoad) {
+    private Start runningAt(TicketingServer started, boolean withLoad) {
         HostPort client = started.addresses().getFirst().address();
         if (!withLoad) {
             closeQuietly(running);
@@ -60,18 +60,18 @@ public final class EmbeddedSandbox implements Sandbox {
             running = load.apply(client);
         }
         HostPort observer = started.observerAddress().orElse(client.observerByConvention());
-        return new Outcome.Running(new Target("Sandbox", client, observer));
+        return new Start.Running(new Target("Sandbox", client, observer));
     }
 
     @Override
-    public Outcome startCluster() {
+    public Start startCluster() {
         try {
             TemporaryCluster started =
                     cluster == null ? TemporaryCluster.start(NODES, WireVersion.V0_3, false) : cluster;
             cluster = started;
-            return new Outcome.Running(targetOf(started.cluster().plan()));
+            return new Start.Running(targetOf(started.cluster().plan()));
         } catch (IOException cannot) {
-            return new Outcome.Failed(String.valueOf(cannot.getMessage()));
+            return new Start.Failed(String.valueOf(cannot.getMessage()));
         }
     }
 

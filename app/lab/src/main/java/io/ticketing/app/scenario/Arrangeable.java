@@ -49,7 +49,7 @@ public final class Arrangeable {
     private static boolean repliesAsWritten(ScenarioRun run) {
         while (!run.isOver()) {
             StepReport report = run.next();
-            if (Comparison.replies(report.step().expected(), report.happenings())
+            if (ExpectationCheck.replies(report.step().expected(), report.happenings())
                     .isPresent()) {
                 return false;
             }

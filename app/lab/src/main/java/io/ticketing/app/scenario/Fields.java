@@ -21,16 +21,16 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 /** The names and values of one mapping of a file, read strictly: what is wrong becomes a problem with its line. */
 final class Fields {
     private final Node node;
-    private final Problems problems;
+    private final ScenarioProblems problems;
     private final Map<String, Node> values = new LinkedHashMap<>();
 
-    private Fields(Node node, Problems problems) {
+    private Fields(Node node, ScenarioProblems problems) {
         this.node = node;
         this.problems = problems;
     }
 
     /** The mapping's fields; none, and a problem, when the node is something else. */
-    static Fields of(Node node, Problems problems) {
+    static Fields of(Node node, ScenarioProblems problems) {
         Fields fields = new Fields(node, problems);
         if (node instanceof MappingNode mapping) {
             mapping.getValue().forEach(fields::add);
@@ -48,7 +48,7 @@ final class Fields {
     }
 
     int line() {
-        return Problems.lineOf(node);
+        return ScenarioProblems.lineOf(node);
     }
 
     boolean has(String name) {

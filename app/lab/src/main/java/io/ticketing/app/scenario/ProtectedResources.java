@@ -18,7 +18,7 @@ final class ProtectedResources {
         boolean accepted = write(step.resource(), token.getAsLong());
         return accepted == step.accepted()
                 ? Optional.empty()
-                : Optional.of(Comparison.sentence(word(step.accepted()), word(accepted)));
+                : Optional.of(ExpectationCheck.sentence(word(step.accepted()), word(accepted)));
     }
 
     private static String word(boolean accepted) {

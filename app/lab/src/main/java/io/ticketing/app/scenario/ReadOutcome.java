@@ -8,5 +8,5 @@ public sealed interface ReadOutcome {
     record Readable(Scenario scenario) implements ReadOutcome {}
 
     /** It cannot, for these reasons; at least one. */
-    record Unreadable(List<Problem> problems) implements ReadOutcome {}
+    record Unreadable(List<ScenarioProblem> problems) implements ReadOutcome {}
 }

@@ -28,11 +28,11 @@ public final class ScenarioReader {
     private static final int MOST_ACTORS = 16;
 
     private final String file;
-    private final Problems problems;
+    private final ScenarioProblems problems;
 
     private ScenarioReader(String file) {
         this.file = file;
-        this.problems = new Problems(file);
+        this.problems = new ScenarioProblems(file);
     }
 
     /** Reads a file of the disk. */
@@ -46,14 +46,14 @@ public final class ScenarioReader {
     }
 
     private static ReadOutcome unreadable(String file, String sentence) {
-        return new ReadOutcome.Unreadable(List.of(new Problem(file, sentence)));
+        return new ReadOutcome.Unreadable(List.of(new ScenarioProblem(file, sentence)));
     }
 
     /** Reads a text that stands in this file. */
     public static ReadOutcome read(String file, String text) {
         ScenarioReader reader = new ScenarioReader(file);
         Optional<Scenario> scenario = reader.compose(text).map(reader::scenario);
-        List<Problem> found = reader.problems.list();
+        List<ScenarioProblem> found = reader.problems.list();
         return scenario.isPresent() && found.isEmpty()
                 ? new ReadOutcome.Readable(scenario.get())
                 : new ReadOutcome.Unreadable(found);

@@ -16,7 +16,7 @@ public final class ScenarioRun {
     private final Scenario scenario;
     private final VirtualServer server;
     private final TokenBook tokens = new TokenBook();
-    private final Requests requests = new Requests();
+    private final RequestNumbers requests = new RequestNumbers();
     private final ProtectedResources resources = new ProtectedResources();
     private final Deque<Step> ahead;
 
@@ -74,20 +74,20 @@ public final class ScenarioRun {
         Step step = ahead.removeFirst();
         List<KeyPicture> before = server.pictures();
         Did did = act(step);
-        List<Happening> happened = server.drain();
+        List<StepEffect> happened = server.drain();
         Optional<String> mismatch = did.problem().or(() -> take(happened)).or(() -> compare(step, happened));
         return new StepReport(step, server.nowNanos(), did.asked(), happened, before, server.pictures(), mismatch);
     }
 
-    private Optional<String> compare(Step step, List<Happening> happened) {
-        return scenario.isOpen() ? Optional.empty() : Comparison.ordered(step.expected(), happened);
+    private Optional<String> compare(Step step, List<StepEffect> happened) {
+        return scenario.isOpen() ? Optional.empty() : ExpectationCheck.ordered(step.expected(), happened);
     }
 
     /** What a step sent, and why it could not be done or did not go as written by itself. */
-    private record Did(@Nullable Asked asked, Optional<String> problem) {
+    private record Did(@Nullable SentRequest asked, Optional<String> problem) {
         static final Did WELL = new Did(null, Optional.empty());
 
-        static Did sent(Asked asked) {
+        static Did sent(SentRequest asked) {
             return new Did(asked, Optional.empty());
         }
 
@@ -108,12 +108,12 @@ public final class ScenarioRun {
                 yield Did.WELL;
             }
             case Step.Write write -> Did.problem(resources.write(write, tokens));
-            case Step.Check check -> Did.problem(Comparison.check(check, server.picture(check.key())));
+            case Step.Check check -> Did.problem(ExpectationCheck.check(check, server.picture(check.key())));
         };
     }
 
     private Did acquire(Step.Acquire step) {
-        Asked.Acquire asked = requests.acquire(step, scenario.ownerOf(step.actor()));
+        SentRequest.Acquire asked = requests.acquire(step, scenario.ownerOf(step.actor()));
         step.as().ifPresent(name -> tokens.expect(asked, name));
         server.send(asked);
         return Did.sent(asked);
@@ -124,7 +124,7 @@ public final class ScenarioRun {
         if (token.isEmpty()) {
             return Did.problem(Optional.of(TokenBook.NONE_YET));
         }
-        Asked.Release asked = requests.release(step, token.getAsLong());
+        SentRequest.Release asked = requests.release(step, token.getAsLong());
         server.send(asked);
         return Did.sent(asked);
     }
@@ -160,9 +160,9 @@ public final class ScenarioRun {
         return "More than " + Scenario.MOST_SECONDS + " s would go by, which is the limit; let less time pass.";
     }
 
-    private Optional<String> take(List<Happening> happened) {
+    private Optional<String> take(List<StepEffect> happened) {
         return happened.stream()
-                .filter(happening -> happening.outcome() == Outcome.GRANTED)
+                .filter(happening -> happening.outcome() == StepOutcome.GRANTED)
                 .flatMap(grant -> tokens.grant(grant).stream())
                 .findFirst();
     }

@@ -32,7 +32,7 @@ public final class ServerRun implements AutoCloseable {
     private static final long REPLY_MILLIS = 5_000;
 
     /** What a client told: a reply, or why there is none. */
-    private record Told(Asked asked, @Nullable Happening happening, String problem) {}
+    private record Told(SentRequest asked, @Nullable StepEffect happening, String problem) {}
 
     private record Held(String actor, KeySet keys, long token) {}
 
@@ -44,10 +44,10 @@ public final class ServerRun implements AutoCloseable {
     private final String prefix;
     private final Map<String, TicketingClient> clients = new HashMap<>();
     private final BlockingQueue<Told> told = new LinkedBlockingQueue<>();
-    private final List<Asked> open = new ArrayList<>();
+    private final List<SentRequest> open = new ArrayList<>();
     private final List<Held> held = new ArrayList<>();
     private final TokenBook tokens = new TokenBook();
-    private final Requests requests = new Requests();
+    private final RequestNumbers requests = new RequestNumbers();
     private final ProtectedResources resources = new ProtectedResources();
 
     /**
@@ -88,11 +88,11 @@ public final class ServerRun implements AutoCloseable {
                 : act(step);
         List<Told> arrived = problem.isPresent()
                 ? List.of()
-                : collect(Comparison.repliesOf(step.expected()).size());
-        List<Happening> happened =
+                : collect(ExpectationCheck.repliesOf(step.expected()).size());
+        List<StepEffect> happened =
                 arrived.stream().map(Told::happening).filter(Objects::nonNull).toList();
         Optional<String> mismatch =
-                problem.or(() -> trouble(arrived)).or(() -> Comparison.replies(step.expected(), happened));
+                problem.or(() -> trouble(arrived)).or(() -> ExpectationCheck.replies(step.expected(), happened));
         return new StepReport(step, nanoTime.getAsLong() - startNanos, null, happened, List.of(), List.of(), mismatch);
     }
 
@@ -132,7 +132,7 @@ public final class ServerRun implements AutoCloseable {
     }
 
     private void acquire(Step.Acquire step) {
-        Asked.Acquire asked = requests.acquire(step, scenario.ownerOf(step.actor()));
+        SentRequest.Acquire asked = requests.acquire(step, scenario.ownerOf(step.actor()));
         step.as().ifPresent(name -> tokens.expect(asked, name));
         open.add(asked);
         clientOf(step.actor())
@@ -140,11 +140,11 @@ public final class ServerRun implements AutoCloseable {
                 .thenAccept(outcome -> told.add(told(asked, outcome)));
     }
 
-    private static Told told(Asked.Acquire asked, AcquireOutcome outcome) {
+    private static Told told(SentRequest.Acquire asked, AcquireOutcome outcome) {
         return switch (outcome) {
-            case AcquireOutcome.Granted granted -> reply(asked, Outcome.GRANTED, granted.fencingToken());
-            case AcquireOutcome.TimedOut _ -> reply(asked, Outcome.TIMED_OUT, 0);
-            case AcquireOutcome.Busy _ -> reply(asked, Outcome.BUSY, 0);
+            case AcquireOutcome.Granted granted -> reply(asked, StepOutcome.GRANTED, granted.fencingToken());
+            case AcquireOutcome.TimedOut _ -> reply(asked, StepOutcome.TIMED_OUT, 0);
+            case AcquireOutcome.Busy _ -> reply(asked, StepOutcome.BUSY, 0);
             case AcquireOutcome.Moved moved -> noReply(asked, "the leader is " + moved.leader() + ".");
             case AcquireOutcome.Refused refused ->
                 noReply(asked, refused.refusal().sentence());
@@ -157,7 +157,7 @@ public final class ServerRun implements AutoCloseable {
         if (token.isEmpty()) {
             return Optional.of(TokenBook.NONE_YET);
         }
-        Asked.Release asked = requests.release(step, token.getAsLong());
+        SentRequest.Release asked = requests.release(step, token.getAsLong());
         open.add(asked);
         clientOf(step.actor())
                 .release(new ReleaseRequest(own(step.keys()), asked.fencingToken()))
@@ -165,11 +165,11 @@ public final class ServerRun implements AutoCloseable {
         return Optional.empty();
     }
 
-    private static Told told(Asked.Release asked, ReleaseOutcome outcome) {
+    private static Told told(SentRequest.Release asked, ReleaseOutcome outcome) {
         return switch (outcome) {
-            case ReleaseOutcome.Released _ -> reply(asked, Outcome.RELEASED, asked.fencingToken());
+            case ReleaseOutcome.Released _ -> reply(asked, StepOutcome.RELEASED, asked.fencingToken());
             case ReleaseOutcome.NotCurrent _, ReleaseOutcome.OtherKeySet _ ->
-                reply(asked, Outcome.NOT_CURRENT, asked.fencingToken());
+                reply(asked, StepOutcome.NOT_CURRENT, asked.fencingToken());
             case ReleaseOutcome.Moved moved -> noReply(asked, "the leader is " + moved.leader() + ".");
             case ReleaseOutcome.Refused refused ->
                 noReply(asked, refused.refusal().sentence());
@@ -177,12 +177,12 @@ public final class ServerRun implements AutoCloseable {
         };
     }
 
-    private static Told reply(Asked asked, Outcome outcome, long token) {
-        long owner = asked instanceof Asked.Acquire acquire ? acquire.owner() : 0;
-        return new Told(asked, new Happening(null, outcome, asked.actor(), asked, asked.keys(), owner, token), "");
+    private static Told reply(SentRequest asked, StepOutcome outcome, long token) {
+        long owner = asked instanceof SentRequest.Acquire acquire ? acquire.owner() : 0;
+        return new Told(asked, new StepEffect(null, outcome, asked.actor(), asked, asked.keys(), owner, token), "");
     }
 
-    private static Told noReply(Asked asked, String why) {
+    private static Told noReply(SentRequest asked, String why) {
         return new Told(asked, null, "The server gave " + asked.actor() + " no reply: " + why);
     }
 
@@ -197,7 +197,7 @@ public final class ServerRun implements AutoCloseable {
     }
 
     private boolean isOpen(String actor) {
-        List<Asked> answered = told.stream().map(Told::asked).toList();
+        List<SentRequest> answered = told.stream().map(Told::asked).toList();
         return open.stream().anyMatch(asked -> asked.actor().equals(actor) && !answered.contains(asked));
     }
 
@@ -205,7 +205,7 @@ public final class ServerRun implements AutoCloseable {
     private void disconnect(String actor) {
         TicketingClient client = clients.remove(actor);
         if (client != null) {
-            List<Asked> dropped =
+            List<SentRequest> dropped =
                     open.stream().filter(asked -> asked.actor().equals(actor)).toList();
             client.close();
             open.removeAll(dropped);
@@ -233,11 +233,11 @@ public final class ServerRun implements AutoCloseable {
     }
 
     private void note(Told one) {
-        Happening happening = one.happening();
-        if (happening != null && happening.outcome() == Outcome.GRANTED) {
+        StepEffect happening = one.happening();
+        if (happening != null && happening.outcome() == StepOutcome.GRANTED) {
             held.add(new Held(happening.actor(), happening.keys(), happening.fencingToken()));
             tokens.grant(happening);
-        } else if (happening != null && happening.outcome() == Outcome.RELEASED) {
+        } else if (happening != null && happening.outcome() == StepOutcome.RELEASED) {
             held.removeIf(lock -> lock.token() == happening.fencingToken());
         }
     }

@@ -12,7 +12,7 @@ public sealed interface Step {
     Note note();
 
     /** What it must bring about, in order, and nothing else. */
-    List<Expected> expected();
+    List<Expectation> expected();
 
     /**
      * What every step has.
@@ -38,29 +38,30 @@ public sealed interface Step {
             int waitSeconds,
             int leaseSeconds,
             Optional<String> as,
-            List<Expected> expected)
+            List<Expectation> expected)
             implements Step {}
 
     /** Gives a lock back. */
-    record Release(Note note, String actor, KeySet keys, TokenChoice token, List<Expected> expected) implements Step {}
+    record Release(Note note, String actor, KeySet keys, TokenChoice token, List<Expectation> expected)
+            implements Step {}
 
     /**
      * Time goes by.
      *
      * @param lateTimers whether the server's timers have not fired yet at its end
      */
-    record Pass(Note note, long millis, boolean lateTimers, List<Expected> expected) implements Step {}
+    record Pass(Note note, long millis, boolean lateTimers, List<Expectation> expected) implements Step {}
 
     /** Time goes by until every request of the actor is answered. */
-    record Await(Note note, String actor, List<Expected> expected) implements Step {}
+    record Await(Note note, String actor, List<Expectation> expected) implements Step {}
 
     /** The actor's connection closes; it may open another one. */
-    record Disconnect(Note note, String actor, List<Expected> expected) implements Step {}
+    record Disconnect(Note note, String actor, List<Expectation> expected) implements Step {}
 
     /** A write to a resource that refuses every token lower than the highest it has seen. */
     record Write(Note note, String actor, String resource, TokenChoice token, boolean accepted) implements Step {
         @Override
-        public List<Expected> expected() {
+        public List<Expectation> expected() {
             return List.of();
         }
     }
@@ -72,7 +73,7 @@ public sealed interface Step {
         public static final String NOBODY = "nobody";
 
         @Override
-        public List<Expected> expected() {
+        public List<Expectation> expected() {
             return List.of();
         }
     }

@@ -20,11 +20,11 @@ final class StepReader {
     private static final int DEEPEST = 3;
 
     private final List<String> actors;
-    private final Problems problems;
+    private final ScenarioProblems problems;
     private final Set<String> tokenNames = new HashSet<>();
     private boolean tooMany;
 
-    StepReader(List<String> actors, Problems problems) {
+    StepReader(List<String> actors, ScenarioProblems problems) {
         this.actors = actors;
         this.problems = problems;
     }
@@ -223,15 +223,15 @@ final class StepReader {
         }
     }
 
-    private List<Expected> expected(Fields fields) {
-        List<Expected> expected = new ArrayList<>();
+    private List<Expectation> expected(Fields fields) {
+        List<Expectation> expected = new ArrayList<>();
         for (String text : fields.texts("expect", "what comes of the step, such as [A1 granted ada]")) {
             expected(fields, text).ifPresent(expected::add);
         }
         return List.copyOf(expected);
     }
 
-    private Optional<Expected> expected(Fields fields, String text) {
+    private Optional<Expectation> expected(Fields fields, String text) {
         String[] words = text.split(" +");
         if (words.length < 3 || words.length > 4) {
             fields.problem(
@@ -240,14 +240,15 @@ final class StepReader {
                             + " \"A1 granted ada\".");
             return Optional.empty();
         }
-        Optional<Outcome> outcome = Outcome.of(words[1]);
+        Optional<StepOutcome> outcome = StepOutcome.of(words[1]);
         if (ScenarioReader.rowOf(words[0]).isEmpty()) {
             fields.problem("expect", "\"" + words[0] + "\" is no row; rows are " + ScenarioReader.allRows() + ".");
         } else if (outcome.isEmpty()) {
-            fields.problem("expect", "\"" + words[1] + "\" is no outcome; " + NearName.hint(words[1], Outcome.words()));
+            fields.problem(
+                    "expect", "\"" + words[1] + "\" is no outcome; " + NearName.hint(words[1], StepOutcome.words()));
         } else if (known(fields, "expect", words[2])) {
             Optional<Key> key = words.length == 4 ? Optional.of(keyOf(fields, words[3])) : Optional.empty();
-            return Optional.of(new Expected(ScenarioReader.rowOf(words[0]).get(), outcome.get(), words[2], key));
+            return Optional.of(new Expectation(ScenarioReader.rowOf(words[0]).get(), outcome.get(), words[2], key));
         }
         return Optional.empty();
     }

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 public record StepReport(
         Step step,
         long atNanos,
-        @Nullable Asked asked,
-        List<Happening> happenings,
+        @Nullable SentRequest asked,
+        List<StepEffect> happenings,
         List<KeyPicture> before,
         List<KeyPicture> after,
         Optional<String> mismatch) {}

@@ -17,18 +17,18 @@ final class TokenBook {
 
     private record Entry(String actor, KeySet keys, long token) {}
 
-    private final Map<Asked, String> names = new HashMap<>();
+    private final Map<SentRequest, String> names = new HashMap<>();
     private final Map<String, Long> named = new HashMap<>();
     private final List<Entry> granted = new ArrayList<>();
     private long highest;
 
     /** The token that this request gets has a name. */
-    void expect(Asked request, String name) {
+    void expect(SentRequest request, String name) {
         names.put(request, name);
     }
 
     /** Takes a grant in; a sentence when its token is not higher than every one before it. */
-    Optional<String> grant(Happening grant) {
+    Optional<String> grant(StepEffect grant) {
         granted.add(new Entry(grant.actor(), grant.keys(), grant.fencingToken()));
         String name = grant.asked() == null ? null : names.get(grant.asked());
         if (name != null) {

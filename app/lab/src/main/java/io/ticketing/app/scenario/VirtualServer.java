@@ -26,9 +26,9 @@ final class VirtualServer {
     private final boolean cluster;
     private final LockTable table;
     private final Map<String, Long> connections = new HashMap<>();
-    private final Map<Long, Asked> requests = new HashMap<>();
+    private final Map<Long, SentRequest> requests = new HashMap<>();
     private final Map<Long, String> holders = new HashMap<>();
-    private List<Happening> happened = new ArrayList<>();
+    private List<StepEffect> happened = new ArrayList<>();
     private long nowNanos;
     private long nextSweepNanos;
     private long connectionNumbers;
@@ -46,29 +46,29 @@ final class VirtualServer {
     }
 
     /** What happened since this was asked before. */
-    List<Happening> drain() {
-        List<Happening> drained = List.copyOf(happened);
+    List<StepEffect> drain() {
+        List<StepEffect> drained = List.copyOf(happened);
         happened = new ArrayList<>();
         return drained;
     }
 
-    void send(Asked asked) {
+    void send(SentRequest asked) {
         long correlation = ++correlations;
         requests.put(correlation, asked);
         Requester requester = new Requester(connectionOf(asked.actor()), correlation);
         table.apply(commandOf(asked, requester), nowNanos);
     }
 
-    private static Command commandOf(Asked asked, Requester requester) {
+    private static Command commandOf(SentRequest asked, Requester requester) {
         return switch (asked) {
-            case Asked.Acquire acquire ->
+            case SentRequest.Acquire acquire ->
                 new Command.Acquire(
                         requester,
                         acquire.keys(),
                         acquire.owner(),
                         Nanos.ofSeconds(acquire.waitSeconds()),
                         Nanos.ofSeconds(acquire.leaseSeconds()));
-            case Asked.Release release -> new Command.Release(requester, release.keys(), release.fencingToken());
+            case SentRequest.Release release -> new Command.Release(requester, release.keys(), release.fencingToken());
         };
     }
 
@@ -143,7 +143,7 @@ final class VirtualServer {
     }
 
     private String actorOf(Requester requester) {
-        Asked asked = requests.get(requester.correlation());
+        SentRequest asked = requests.get(requester.correlation());
         return asked == null ? "" : asked.actor();
     }
 
@@ -152,18 +152,18 @@ final class VirtualServer {
             case Effect.Queued queued -> open(queued, queued.requester(), queued.owner());
             case Effect.Granted granted -> {
                 holders.put(granted.fencingToken(), actorOf(granted.requester()));
-                answer(granted, Outcome.GRANTED, granted.owner(), granted.fencingToken());
+                answer(granted, StepOutcome.GRANTED, granted.owner(), granted.fencingToken());
             }
-            case Effect.TimedOut timedOut -> answer(timedOut, Outcome.TIMED_OUT, timedOut.owner(), 0);
-            case Effect.Busy busy -> answer(busy, Outcome.BUSY, busy.owner(), 0);
+            case Effect.TimedOut timedOut -> answer(timedOut, StepOutcome.TIMED_OUT, timedOut.owner(), 0);
+            case Effect.Busy busy -> answer(busy, StepOutcome.BUSY, busy.owner(), 0);
             case Effect.Released released ->
-                answer(released, Outcome.RELEASED, released.owner(), released.fencingToken());
-            case Effect.NotCurrent refused -> answer(refused, Outcome.NOT_CURRENT, 0, refused.fencingToken());
-            case Effect.OtherKeySet other -> answer(other, Outcome.NOT_CURRENT, 0, other.fencingToken());
+                answer(released, StepOutcome.RELEASED, released.owner(), released.fencingToken());
+            case Effect.NotCurrent refused -> answer(refused, StepOutcome.NOT_CURRENT, 0, refused.fencingToken());
+            case Effect.OtherKeySet other -> answer(other, StepOutcome.NOT_CURRENT, 0, other.fencingToken());
             case Effect.Expired expired -> ofHolder(expired, expired.owner(), expired.fencingToken());
             case Effect.WaiterDropped dropped -> {
-                Asked asked = requests.remove(dropped.requester().correlation());
-                add(dropped, Outcome.DROPPED, asked, dropped.keys(), dropped.owner(), 0);
+                SentRequest asked = requests.remove(dropped.requester().correlation());
+                add(dropped, StepOutcome.DROPPED, asked, dropped.keys(), dropped.owner(), 0);
             }
             // Nothing that anybody was promised has changed; undelivered grants do not occur here.
             case Effect.Lapsed _, Effect.GrantReturned _ -> {}
@@ -171,21 +171,22 @@ final class VirtualServer {
     }
 
     private void open(Effect effect, Requester requester, long owner) {
-        add(effect, Outcome.QUEUED, requests.get(requester.correlation()), effect.keys(), owner, 0);
+        add(effect, StepOutcome.QUEUED, requests.get(requester.correlation()), effect.keys(), owner, 0);
     }
 
-    private void answer(Effect.Reply reply, Outcome outcome, long owner, long token) {
-        Asked asked = requests.remove(reply.requester().correlation());
+    private void answer(Effect.Reply reply, StepOutcome outcome, long owner, long token) {
+        SentRequest asked = requests.remove(reply.requester().correlation());
         add(reply, outcome, asked, reply.keys(), owner, token);
     }
 
     private void ofHolder(Effect effect, long owner, long token) {
-        happened.add(new Happening(
-                effect.row(), Outcome.EXPIRED, holders.getOrDefault(token, ""), null, effect.keys(), owner, token));
+        happened.add(new StepEffect(
+                effect.row(), StepOutcome.EXPIRED, holders.getOrDefault(token, ""), null, effect.keys(), owner, token));
     }
 
-    private void add(Effect effect, Outcome outcome, @Nullable Asked asked, KeySet keys, long owner, long token) {
+    private void add(
+            Effect effect, StepOutcome outcome, @Nullable SentRequest asked, KeySet keys, long owner, long token) {
         String actor = asked == null ? "" : asked.actor();
-        happened.add(new Happening(effect.row(), outcome, actor, asked, keys, owner, token));
+        happened.add(new StepEffect(effect.row(), outcome, actor, asked, keys, owner, token));
     }
 }

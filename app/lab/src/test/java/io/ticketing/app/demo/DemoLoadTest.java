@@ -25,7 +25,7 @@ class DemoLoadTest {
     @Test
     void showsWithinAShortWhileAllThatCanHappenToAKey() {
         try (Sandbox sandbox = new EmbeddedSandbox(DemoLoad::start)) {
-            Sandbox.Outcome.Running running = (Sandbox.Outcome.Running) sandbox.start(true);
+            Sandbox.Start.Running running = (Sandbox.Start.Running) sandbox.start(true);
             ObserverOptions options = ObserverOptions.to(running.target().observer(), "test");
             try (ObserverClient _ = ObserverClient.open(options, ObserverSubscription.EVERYTHING, this::see)) {
                 await().atMost(Duration.ofSeconds(45)).untilAsserted(this::assertAllWasSeen);

@@ -68,12 +68,12 @@ class DoctorTest {
         return server.addresses().getFirst().address();
     }
 
-    private Findings examine(TicketingServer server) throws Exception {
+    private Diagnosis examine(TicketingServer server) throws Exception {
         return examine(clientPort(server).toString(), server.observerAddress().map(HostPort::toString));
     }
 
-    private Findings examine(String address, Optional<String> observer) throws Exception {
-        Question question = new Question(
+    private Diagnosis examine(String address, Optional<String> observer) throws Exception {
+        DoctorRequest question = new DoctorRequest(
                 List.of(address),
                 observer.stream().toList(),
                 clientToken,
@@ -84,7 +84,7 @@ class DoctorTest {
         return new Doctor(question, InstantSource.system()).examine().getFirst();
     }
 
-    private static Step step(Findings findings, String name) {
+    private static CheckResult step(Diagnosis findings, String name) {
         return findings.steps().stream()
                 .filter(step -> step.name().equals(name))
                 .findFirst()
@@ -96,10 +96,10 @@ class DoctorTest {
     void aSoundServerPassesEveryStepOnEitherWire(WireVersion wire) throws Exception {
         TicketingServer server = serve(on(wire, ClientToken.NONE));
 
-        Findings findings = examine(server);
+        Diagnosis findings = examine(server);
 
         assertThat(findings.steps())
-                .extracting(Step::name)
+                .extracting(CheckResult::name)
                 .containsExactly(
                         "address",
                         "name",
@@ -110,7 +110,7 @@ class DoctorTest {
                         "requests",
                         "observer",
                         "clock");
-        assertThat(findings.count(Verdict.PASSED)).isEqualTo(8);
+        assertThat(findings.count(CheckStatus.PASSED)).isEqualTo(8);
         assertThat(step(findings, "wire").detail()).isEqualTo(wire.label());
         assertThat(step(findings, "requests").detail()).contains("5 tries");
         assertThat(step(findings, "observer").detail()).contains("single mode", "server version");
@@ -134,7 +134,7 @@ class DoctorTest {
         "' ', An address needs a host"
     })
     void whatIsNoAddressIsSaidFirst(String text, String sentence) throws Exception {
-        Findings findings = examine(text, Optional.empty());
+        Diagnosis findings = examine(text, Optional.empty());
         assertThat(findings.isWrongAddress()).isTrue();
         assertThat(step(findings, "address").detail()).contains(sentence);
         assertThat(step(findings, "address").advice()).isNotEmpty();
@@ -144,9 +144,9 @@ class DoctorTest {
     void anIpv6AddressMayHaveBracketsAndWithoutThemHasNoPort() throws Exception {
         int port = aFreePort();
         assertThat(step(examine("[::1]:" + port, Optional.empty()), "address"))
-                .isEqualTo(new Step("address", Verdict.PASSED, "host ::1, port " + port, ""));
-        Step bare = step(examine("::1", Optional.empty()), "address");
-        assertThat(bare.verdict()).isEqualTo(Verdict.WARNED);
+                .isEqualTo(new CheckResult("address", CheckStatus.PASSED, "host ::1, port " + port, ""));
+        CheckResult bare = step(examine("::1", Optional.empty()), "address");
+        assertThat(bare.verdict()).isEqualTo(CheckStatus.WARNED);
         assertThat(bare.detail()).contains("IPv6 address ::1 and port 5225");
     }
 
@@ -158,14 +158,14 @@ class DoctorTest {
 
     @Test
     void aHostThatDoesNotResolveEndsAtItsName() throws Exception {
-        Findings findings = examine("no-such-host.invalid:5225", Optional.empty());
+        Diagnosis findings = examine("no-such-host.invalid:5225", Optional.empty());
         assertThat(step(findings, "name").detail()).isEqualTo("no-such-host.invalid is not known.");
-        assertThat(findings.steps().getLast().verdict()).isEqualTo(Verdict.SKIPPED);
+        assertThat(findings.steps().getLast().verdict()).isEqualTo(CheckStatus.SKIPPED);
     }
 
     @Test
     void aPortWhereNothingListensEndsAtTheConnection() throws Exception {
-        Step connection = step(examine("127.0.0.1:" + aFreePort(), Optional.empty()), "connection");
+        CheckResult connection = step(examine("127.0.0.1:" + aFreePort(), Optional.empty()), "connection");
         assertThat(connection.detail()).startsWith("Nothing listens on ");
         assertThat(connection.advice()).contains("Start the server");
     }
@@ -184,14 +184,14 @@ class DoctorTest {
     void anObserverPortThatWantsATokenIsToldFromAClientPortToo() throws Exception {
         TicketingServer server =
                 serve(ServerConfig.sandbox().withObserverToken(ObserverToken.of("what observers know")));
-        Findings findings = examine(server.observerAddress().orElseThrow().toString(), Optional.empty());
+        Diagnosis findings = examine(server.observerAddress().orElseThrow().toString(), Optional.empty());
         assertThat(step(findings, "wire").advice()).startsWith("It is an observer port.");
     }
 
     @Test
     void anObserverPortIsToldFromAClientPort() throws Exception {
         TicketingServer server = serve(ServerConfig.sandbox());
-        Findings findings = examine(server.observerAddress().orElseThrow().toString(), Optional.empty());
+        Diagnosis findings = examine(server.observerAddress().orElseThrow().toString(), Optional.empty());
         assertThat(step(findings, "wire").advice()).startsWith("It is an observer port.");
     }
 
@@ -199,8 +199,8 @@ class DoctorTest {
     void aServerThatStaysSilentForAllIsSaidToBeSilent() throws Exception {
         ServerSocket silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
         open.add(silent);
-        Step wire = step(examine("127.0.0.1:" + silent.getLocalPort(), Optional.empty()), "wire");
-        assertThat(wire.verdict()).isEqualTo(Verdict.FAILED);
+        CheckResult wire = step(examine("127.0.0.1:" + silent.getLocalPort(), Optional.empty()), "wire");
+        assertThat(wire.verdict()).isEqualTo(CheckStatus.FAILED);
         assertThat(wire.detail()).contains("said nothing for 2 s");
     }
 
@@ -211,9 +211,9 @@ class DoctorTest {
 
         assertThat(step(examine(server), "authentication").advice()).contains("TICKETING_CLIENT_TOKEN");
         clientToken = ClientToken.of("quite another one, and as long");
-        Findings findings = examine(server);
+        Diagnosis findings = examine(server);
         assertThat(step(findings, "authentication").advice()).contains("Compare the token");
-        assertThat(step(findings, "observer").verdict()).isEqualTo(Verdict.PASSED);
+        assertThat(step(findings, "observer").verdict()).isEqualTo(CheckStatus.PASSED);
         assertThat(findings.toString()).doesNotContain("quite another one");
 
         clientToken = ClientToken.of(TOKEN);
@@ -225,24 +225,24 @@ class DoctorTest {
         TicketingServer server =
                 serve(ServerConfig.sandbox().withObserverToken(ObserverToken.of("what observers know")));
         observerToken = ObserverToken.of("something else");
-        Findings findings = examine(server);
-        assertThat(step(findings, "observer").verdict()).isEqualTo(Verdict.FAILED);
-        assertThat(step(findings, "requests").verdict()).isEqualTo(Verdict.PASSED);
+        Diagnosis findings = examine(server);
+        assertThat(step(findings, "observer").verdict()).isEqualTo(CheckStatus.FAILED);
+        assertThat(step(findings, "requests").verdict()).isEqualTo(CheckStatus.PASSED);
     }
 
     @Test
     void aServerWithoutObserverPortIsFineForClients() throws Exception {
         TicketingServer server = serve(ServerConfig.sandbox());
-        Findings findings = examine(clientPort(server).toString(), Optional.empty());
-        assertThat(step(findings, "observer").verdict()).isEqualTo(Verdict.WARNED);
-        assertThat(findings.count(Verdict.FAILED)).isZero();
+        Diagnosis findings = examine(clientPort(server).toString(), Optional.empty());
+        assertThat(step(findings, "observer").verdict()).isEqualTo(CheckStatus.WARNED);
+        assertThat(findings.count(CheckStatus.FAILED)).isZero();
     }
 
     @Test
     void anObserverPortThatWasNamedMustBeThere() throws Exception {
         TicketingServer server = serve(ServerConfig.sandbox());
-        Findings findings = examine(clientPort(server).toString(), Optional.of("127.0.0.1:" + aFreePort()));
-        assertThat(step(findings, "observer").verdict()).isEqualTo(Verdict.FAILED);
+        Diagnosis findings = examine(clientPort(server).toString(), Optional.of("127.0.0.1:" + aFreePort()));
+        assertThat(step(findings, "observer").verdict()).isEqualTo(CheckStatus.FAILED);
     }
 
     private TlsFiles certificate(Instant notAfter) throws Exception {
@@ -272,8 +272,8 @@ class DoctorTest {
         TlsFiles files = certificate(Instant.now().plus(300, ChronoUnit.DAYS));
         TicketingServer server = serve(ServerConfig.sandbox().withTls(files));
         tls = new ClientTls.CaFile(files.certificate());
-        Findings findings = examine(server);
-        assertThat(findings.count(Verdict.PASSED)).isEqualTo(9);
+        Diagnosis findings = examine(server);
+        assertThat(findings.count(CheckStatus.PASSED)).isEqualTo(9);
         assertThat(step(findings, "TLS").detail()).contains("TLSv1.3", "CN=server by CN=server until 20");
 
         TlsFiles ending = certificate(Instant.now().plus(3, ChronoUnit.DAYS));

@@ -44,7 +44,7 @@ public final class DrillStories {
         long now = tenth * 100L;
         boolean broken = tenth >= FAULT_TENTH;
         boolean led = tenth >= SERVED_AGAIN_TENTH - 1;
-        Phase phase = tenth >= UNDONE_TENTH ? Phase.UNDONE : broken ? Phase.FAULT : Phase.LOAD;
+        DrillPhase phase = tenth >= UNDONE_TENTH ? DrillPhase.UNDONE : broken ? DrillPhase.FAULT : DrillPhase.LOAD;
         return new DrillMoment(
                 phase,
                 now,

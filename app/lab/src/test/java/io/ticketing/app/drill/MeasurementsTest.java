@@ -22,7 +22,7 @@ final class MeasurementsTest {
     private static final QueueProbe.Order NO_QUEUE = new QueueProbe.Order(List.of(), List.of());
 
     private final List<Operation> operations = new ArrayList<>();
-    private final List<LeaderChange> leaders = new ArrayList<>();
+    private final List<LeaderSeen> leaders = new ArrayList<>();
     private long token;
 
     @Test
@@ -78,8 +78,8 @@ final class MeasurementsTest {
     @Test
     void theNextLeaderIsTheFirstThatSaysSoAfterTheFault() {
         held("a", 900);
-        leaders.add(new LeaderChange(0, 1, 100 * MILLI));
-        leaders.add(new LeaderChange(2, 2, 1_640 * MILLI));
+        leaders.add(new LeaderSeen(0, 1, 100 * MILLI));
+        leaders.add(new LeaderSeen(2, 2, 1_640 * MILLI));
 
         assertThat(resultOfAFaultAt(1_000).newLeaderMillis()).hasValue(640);
     }
@@ -271,8 +271,8 @@ final class MeasurementsTest {
         return new Measurements(history, tally(), 2_000 * MILLI, 2_000 * MILLI, injection, leaders).result(NO_QUEUE);
     }
 
-    private Tally tally() {
-        Tally tally = new Tally(0, 1);
+    private OperationCounts tally() {
+        OperationCounts tally = new OperationCounts(0, 1);
         operations.forEach(tally);
         return tally;
     }

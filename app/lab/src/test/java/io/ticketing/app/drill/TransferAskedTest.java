@@ -13,7 +13,7 @@ final class TransferAskedTest {
 
     @Test
     void aNoLeavesTheLeaderAlone() {
-        Faults faults = new TransferAsked(_ -> false, this::transfer);
+        FaultInjector faults = new TransferAsked(_ -> false, this::transfer);
 
         assertThatThrownBy(() -> faults.inject(Fault.TRANSFER, 1)).isInstanceOf(TransferAsked.Declined.class);
         assertThat(transferred).isEmpty();
@@ -22,7 +22,7 @@ final class TransferAskedTest {
     @Test
     void aYesHandsOverFromTheNodeThatWasAskedFor() throws Exception {
         List<Integer> asked = new ArrayList<>();
-        Faults faults = new TransferAsked(
+        FaultInjector faults = new TransferAsked(
                 leader -> {
                     asked.add(leader);
                     return true;
@@ -36,7 +36,7 @@ final class TransferAskedTest {
 
     @Test
     void whatCannotBeHandedOverIsTold() {
-        Faults faults = new TransferAsked(_ -> true, _ -> {
+        FaultInjector faults = new TransferAsked(_ -> true, _ -> {
             throw new IOException("There is no follower that answers and could lead.");
         });
 

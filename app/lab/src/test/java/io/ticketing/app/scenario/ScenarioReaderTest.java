@@ -19,8 +19,8 @@ class ScenarioReaderTest {
     Path folder;
 
     private static List<String> problems(ReadOutcome outcome) {
-        return outcome instanceof ReadOutcome.Unreadable(List<Problem> problems)
-                ? problems.stream().map(Problem::toString).toList()
+        return outcome instanceof ReadOutcome.Unreadable(List<ScenarioProblem> problems)
+                ? problems.stream().map(ScenarioProblem::toString).toList()
                 : List.of();
     }
 

@@ -68,7 +68,7 @@ public record AuditLine(
     }
 
     /** The line that tells what became of this one. */
-    AuditLine ended(String at, Outcome end) {
+    AuditLine ended(String at, AuditOutcome end) {
         return new AuditLine(
                 id,
                 Stage.OUTCOME,

@@ -1,7 +1,7 @@
 package io.ticketing.app.audit;
 
-import io.ticketing.app.state.Fate;
 import io.ticketing.app.state.RequestEntry;
+import io.ticketing.app.state.RequestStatus;
 import io.ticketing.app.state.Target;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
@@ -29,7 +29,7 @@ public final class AuditTrail implements AutoCloseable {
     private static final class Followed {
         private final AuditLine intent;
         private boolean listed;
-        private @Nullable Outcome written;
+        private @Nullable AuditOutcome written;
 
         Followed(AuditLine intent) {
             this.intent = intent;
@@ -96,10 +96,10 @@ public final class AuditTrail implements AutoCloseable {
     }
 
     /** Writes down what is newly known of a request that began here and does not run any more. */
-    public void ended(long id, Fate fate) {
+    public void ended(long id, RequestStatus fate) {
         Followed known = followed.get(id);
         if (known != null) {
-            write(known, Outcome.of(fate));
+            write(known, AuditOutcome.of(fate));
         }
     }
 
@@ -120,17 +120,17 @@ public final class AuditTrail implements AutoCloseable {
         }
         known.listed = true;
         if (!entry.isRunning()) {
-            write(known, Outcome.of(entry.fate()));
+            write(known, AuditOutcome.of(entry.fate()));
         }
     }
 
     private void unknownUnlessWritten(Followed known, String detail) {
         if (known.written == null) {
-            write(known, Outcome.unknown(detail));
+            write(known, AuditOutcome.unknown(detail));
         }
     }
 
-    private void write(Followed known, Outcome outcome) {
+    private void write(Followed known, AuditOutcome outcome) {
         if (!outcome.equals(known.written)) {
             known.written = outcome;
             log.append(known.intent.ended(clock.instant().toString(), outcome)).ifPresent(problems);

@@ -20,16 +20,16 @@ import java.util.TreeSet;
 public final class Comparison implements AutoCloseable {
     private final Recording first;
     private final Recording second;
-    private final Whole firstWhole;
-    private final Whole secondWhole;
+    private final RecordingTotals firstWhole;
+    private final RecordingTotals secondWhole;
     private final KeysThen firstKeys;
     private final KeysThen secondKeys;
 
     private Comparison(Recording first, Recording second) {
         this.first = first;
         this.second = second;
-        this.firstWhole = Whole.of(first);
-        this.secondWhole = Whole.of(second);
+        this.firstWhole = RecordingTotals.of(first);
+        this.secondWhole = RecordingTotals.of(second);
         this.firstKeys = new KeysThen(first);
         this.secondKeys = new KeysThen(second);
     }
@@ -60,12 +60,12 @@ public final class Comparison implements AutoCloseable {
     }
 
     /** The first one, counted. */
-    public Whole first() {
+    public RecordingTotals first() {
         return firstWhole;
     }
 
     /** The second one, counted. */
-    public Whole second() {
+    public RecordingTotals second() {
         return secondWhole;
     }
 
@@ -84,7 +84,7 @@ public final class Comparison implements AutoCloseable {
      *
      * @throws UncheckedIOException if a file cannot be read any more
      */
-    public Moment after(long offsetNanos) {
+    public AlignedMoment after(long offsetNanos) {
         long firstNanos = instantIn(first, offsetNanos);
         long secondNanos = instantIn(second, offsetNanos);
         Map<Key, ObservedKey> one = firstKeys.at(firstNanos);
@@ -94,7 +94,7 @@ public final class Comparison implements AutoCloseable {
         List<KeyPair> keys = all.stream()
                 .map(key -> new KeyPair(key, Optional.ofNullable(one.get(key)), Optional.ofNullable(other.get(key))))
                 .toList();
-        return new Moment(firstNanos, secondNanos, keys);
+        return new AlignedMoment(firstNanos, secondNanos, keys);
     }
 
     private static long instantIn(Recording recording, long offsetNanos) {

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 /** The figures of a key in two recordings. */
 public record KeyFigures(Key key, Totals first, Totals second) {
     /** Of every key that something happened to in either; first those whose waits differ most, then those with other counts. */
-    public static List<KeyFigures> of(Whole first, Whole second) {
+    public static List<KeyFigures> of(RecordingTotals first, RecordingTotals second) {
         return Stream.concat(first.byKey().keySet().stream(), second.byKey().keySet().stream())
                 .distinct()
                 .map(key -> new KeyFigures(

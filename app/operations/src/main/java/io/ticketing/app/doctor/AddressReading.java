@@ -11,7 +11,7 @@ final class AddressReading {
     private AddressReading() {}
 
     /** The address, or empty after a step that failed. */
-    static Optional<HostPort> read(String text, Notes notes) {
+    static Optional<HostPort> read(String text, DiagnosisBuilder notes) {
 
         try {
             return usable(text, AddressText.toConnect(text, HostPort.DEFAULT), notes);
@@ -20,7 +20,7 @@ final class AddressReading {
         }
     }
 
-    private static Optional<HostPort> usable(String text, HostPort address, Notes notes) {
+    private static Optional<HostPort> usable(String text, HostPort address, DiagnosisBuilder notes) {
 
         boolean isBare = address.host().indexOf(':') >= 0 && !text.contains("[");
         if (isBare) {
@@ -34,7 +34,7 @@ final class AddressReading {
         return Optional.of(address);
     }
 
-    private static Optional<HostPort> wrong(Notes notes, String detail, String advice) {
+    private static Optional<HostPort> wrong(DiagnosisBuilder notes, String detail, String advice) {
         notes.failed(STEP, detail, advice);
         return Optional.empty();
     }

@@ -11,23 +11,23 @@ import java.util.stream.IntStream;
 
 /** Looks at all that a question names, at once, and then at what they say of each other. */
 public final class Doctor {
-    private final Question question;
+    private final DoctorRequest question;
     private final InstantSource wall;
 
     /** @param wall for the ends of certificates */
-    public Doctor(Question question, InstantSource wall) {
+    public Doctor(DoctorRequest question, InstantSource wall) {
         this.question = question;
         this.wall = wall;
     }
 
     /** One for each address in their order, and of a cluster one for all together. Changes nothing at the servers. */
-    public List<Findings> examine() throws InterruptedException {
+    public List<Diagnosis> examine() throws InterruptedException {
         List<Examined> nodes = examineEach();
         try {
-            List<Findings> findings =
+            List<Diagnosis> findings =
                     new ArrayList<>(nodes.stream().map(Examined::findings).toList());
-            if (nodes.size() > 1 && findings.stream().noneMatch(Findings::isWrongAddress)) {
-                findings.add(new Comparing(question, nodes).compare());
+            if (nodes.size() > 1 && findings.stream().noneMatch(Diagnosis::isWrongAddress)) {
+                findings.add(new ClusterChecks(question, nodes).compare());
             }
             return findings;
         } finally {

@@ -7,10 +7,10 @@ import java.util.Optional;
 
 /** All steps of one server, in the order in which one needs the other. */
 final class Examination {
-    private final Question question;
+    private final DoctorRequest question;
     private final InstantSource wall;
 
-    Examination(Question question, InstantSource wall) {
+    Examination(DoctorRequest question, InstantSource wall) {
         this.question = question;
         this.wall = wall;
     }
@@ -18,21 +18,21 @@ final class Examination {
     /** @param index in the question's addresses */
     Examined examine(int index) throws InterruptedException {
         String text = question.addresses().get(index);
-        Notes notes = new Notes(text);
+        DiagnosisBuilder notes = new DiagnosisBuilder(text);
         Optional<HostPort> address = AddressReading.read(text, notes);
-        Optional<Observing> look = Optional.empty();
+        Optional<ObserverProbe> look = Optional.empty();
         if (address.isPresent() && isSpokenTo(address.get(), notes)) {
-            look = new Looking(question, notes).look(address.get(), observer(index));
+            look = new ObserverChecks(question, notes).look(address.get(), observer(index));
         } else {
             notes.skipped("the rest", "needs what failed");
         }
         return new Examined(text, notes.findings(), look);
     }
 
-    private boolean isSpokenTo(HostPort address, Notes notes) throws InterruptedException {
-        return new Reaching(address, question.patience(), notes).isReached()
-                && new Handshaking(address, question.patience(), wall, notes).isSecured(TlsSetup.of(question.tls()))
-                && new Speaking(address, question, notes).speak();
+    private boolean isSpokenTo(HostPort address, DiagnosisBuilder notes) throws InterruptedException {
+        return new ReachabilityChecks(address, question.patience(), notes).isReached()
+                && new TlsProbe(address, question.patience(), wall, notes).isSecured(TlsSetup.of(question.tls()))
+                && new ClientPortChecks(address, question, notes).speak();
     }
 
     private Optional<String> observer(int index) {

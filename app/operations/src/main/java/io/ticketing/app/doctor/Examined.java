@@ -7,9 +7,9 @@ import java.util.Optional;
  *
  * @param look goes on until closed, for what only several nodes together can tell
  */
-record Examined(String address, Findings findings, Optional<Observing> look) implements AutoCloseable {
+record Examined(String address, Diagnosis findings, Optional<ObserverProbe> look) implements AutoCloseable {
     @Override
     public void close() {
-        look.ifPresent(Observing::close);
+        look.ifPresent(ObserverProbe::close);
     }
 }

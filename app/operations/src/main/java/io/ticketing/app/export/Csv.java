@@ -14,11 +14,11 @@ public final class Csv {
     private static final String FORMULA = "=+-@\t\r";
     private static final String END = "\r\n";
 
-    private final Zoned zoned;
+    private final IsoTimes zoned;
 
     /** @param zone of all times */
     public Csv(ZoneId zone) {
-        this.zoned = new Zoned(zone);
+        this.zoned = new IsoTimes(zone);
     }
 
     void write(Sheet<?> sheet, Writer to) throws IOException {

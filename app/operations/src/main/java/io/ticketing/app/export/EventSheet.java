@@ -1,6 +1,6 @@
 package io.ticketing.app.export;
 
-import io.ticketing.app.history.EventLine;
+import io.ticketing.app.archive.EventLine;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;

@@ -24,7 +24,7 @@ public sealed interface Exportable {
     }
 
     /** A table; {@code now} is asked on the thread of the views, and what it returns on another. */
-    record Table(String id, Supplier<? extends Captured> now) implements Exportable {}
+    record Table(String id, Supplier<? extends TableSnapshot> now) implements Exportable {}
 
     /** A chart; {@code drawing} is asked likewise. */
     record Chart(String id, Supplier<Drawing> drawing) implements Exportable {}

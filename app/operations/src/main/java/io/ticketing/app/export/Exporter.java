@@ -27,7 +27,7 @@ public final class Exporter {
     }
 
     /** Writes a table. */
-    public Outcome write(Sheet<?> sheet, Format format, Path file, Progress progress) {
+    public ExportOutcome write(Sheet<?> sheet, Format format, Path file, Progress progress) {
         RowCount count = new RowCount(progress);
         Sheet<?> counted = sheet.countedBy(count);
         WholeFile.Body body =
@@ -35,12 +35,12 @@ public final class Exporter {
                     case CSV -> text(to -> new Csv(zone).write(counted, to));
                     case JSON_LINES -> text(to -> new JsonRows(zone).write(counted, to));
                 };
-        return write(file, body, () -> new Outcome.Written(file, count.rows(), count.leftOut()));
+        return write(file, body, () -> new ExportOutcome.Written(file, count.rows(), count.leftOut()));
     }
 
     /** Writes a picture. */
-    public Outcome write(Picture picture, Path file) {
-        return write(file, picture::writeTo, () -> new Outcome.Written(file, 0, List.of()));
+    public ExportOutcome write(Picture picture, Path file) {
+        return write(file, picture::writeTo, () -> new ExportOutcome.Written(file, 0, List.of()));
     }
 
     /** Writes characters. */
@@ -61,14 +61,14 @@ public final class Exporter {
         return new OutputStreamWriter(out, StandardCharsets.UTF_8);
     }
 
-    private Outcome write(Path file, WholeFile.Body body, Supplier<Outcome> written) {
+    private ExportOutcome write(Path file, WholeFile.Body body, Supplier<ExportOutcome> written) {
         try {
             files.write(file, body);
             return written.get();
         } catch (RowCount.Stopped stopped) {
-            return new Outcome.Stopped(file);
+            return new ExportOutcome.Stopped(file);
         } catch (IOException failed) {
-            return new Outcome.Failed(file, DiskTrouble.cause(failed));
+            return new ExportOutcome.Failed(file, DiskTrouble.cause(failed));
         }
     }
 }

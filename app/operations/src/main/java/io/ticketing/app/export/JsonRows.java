@@ -14,10 +14,10 @@ import tools.jackson.databind.json.JsonMapper;
 final class JsonRows {
     private static final ObjectMapper JSON = JsonMapper.builder().build();
 
-    private final Zoned zoned;
+    private final IsoTimes zoned;
 
     JsonRows(ZoneId zone) {
-        this.zoned = new Zoned(zone);
+        this.zoned = new IsoTimes(zone);
     }
 
     void write(Sheet<?> sheet, Writer to) throws IOException {

@@ -9,7 +9,7 @@ import java.util.function.Function;
  *
  * @param <R> what a row is of
  */
-public record Sheet<R>(List<Column<R>> columns, Rows<R> rows) implements Captured {
+public record Sheet<R>(List<Column<R>> columns, Rows<R> rows) implements TableSnapshot {
     /**
      * A column.
      *

@@ -25,7 +25,7 @@ public record Bar(
         boolean beginSeen,
         long fromNanos,
         long toNanos,
-        Outcome outcome) {
+        Ending outcome) {
     /** What it is. */
     public enum Kind {
         HOLD,
@@ -33,7 +33,7 @@ public record Bar(
     }
 
     /** How it ended. */
-    public enum Outcome {
+    public enum Ending {
         LASTS,
         RELEASED,
         EXPIRED,
@@ -46,6 +46,6 @@ public record Bar(
     }
 
     boolean isOf(Subject subject) {
-        return Who.isOf(subject, keys, owner, connection, address);
+        return RequestSubjects.isOf(subject, keys, owner, connection, address);
     }
 }

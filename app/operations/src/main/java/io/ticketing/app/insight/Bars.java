@@ -6,7 +6,7 @@ import io.ticketing.observer.ObservedEvent;
 final class Bars {
     private Bars() {}
 
-    static Bar hold(Hold hold, long toNanos, Bar.Outcome outcome) {
+    static Bar hold(Hold hold, long toNanos, Bar.Ending outcome) {
         return new Bar(
                 Bar.Kind.HOLD,
                 hold.fencingToken(),
@@ -23,12 +23,12 @@ final class Bars {
     }
 
     /** Its grant was not seen; how long it was held came with its end. */
-    static Bar unseenHold(ObservedEvent end, long fromNanos, Bar.Outcome outcome) {
+    static Bar unseenHold(ObservedEvent end, long fromNanos, Bar.Ending outcome) {
         return unseen(end, Bar.Kind.HOLD, fromNanos, outcome);
     }
 
     /** @param fencingToken with which it ended, or 0 */
-    static Bar wait(Wait wait, long toNanos, Bar.Outcome outcome, long fencingToken) {
+    static Bar wait(Wait wait, long toNanos, Bar.Ending outcome, long fencingToken) {
         return new Bar(
                 Bar.Kind.WAIT,
                 wait.sequence(),
@@ -44,11 +44,11 @@ final class Bars {
                 outcome);
     }
 
-    static Bar unseenWait(ObservedEvent end, long fromNanos, Bar.Outcome outcome) {
+    static Bar unseenWait(ObservedEvent end, long fromNanos, Bar.Ending outcome) {
         return unseen(end, Bar.Kind.WAIT, fromNanos, outcome);
     }
 
-    private static Bar unseen(ObservedEvent end, Bar.Kind kind, long fromNanos, Bar.Outcome outcome) {
+    private static Bar unseen(ObservedEvent end, Bar.Kind kind, long fromNanos, Bar.Ending outcome) {
         return new Bar(
                 kind,
                 end.sequence(),

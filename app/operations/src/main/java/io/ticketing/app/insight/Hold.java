@@ -40,6 +40,6 @@ record Hold(
     }
 
     boolean isOf(Subject subject) {
-        return Who.isOf(subject, keys, owner, connection, address);
+        return RequestSubjects.isOf(subject, keys, owner, connection, address);
     }
 }

@@ -30,7 +30,7 @@ final class Insight {
     private final ServerClock clock = new ServerClock();
     private final EventLag lag = new EventLag();
     private List<Figures> rows = List.of();
-    private Look counted = Look.FIRST;
+    private InsightQuery counted = InsightQuery.FIRST;
     private long figuresNanos;
     private long tidiedNanos;
     private boolean hasFigures;
@@ -93,7 +93,7 @@ final class Insight {
         if (events > 0) {
             timeLine.add(new Gap(lastNanos, nowNanos, 0));
         }
-        queues.removeIf(_ -> true).forEach(wait -> timeLine.add(Bars.wait(wait, nowNanos, Bar.Outcome.NOT_SEEN, 0)));
+        queues.removeIf(_ -> true).forEach(wait -> timeLine.add(Bars.wait(wait, nowNanos, Bar.Ending.NOT_SEEN, 0)));
     }
 
     private void gap(Changes changes, long nowNanos) {
@@ -121,10 +121,10 @@ final class Insight {
             case GRANTED -> granted(event);
             case TIMED_OUT -> timedOut(event);
             case BUSY -> busy(event);
-            case RELEASED -> holdEnded(event, Bar.Outcome.RELEASED);
-            case EXPIRED -> holdEnded(event, Bar.Outcome.EXPIRED);
-            case GRANT_RETURNED -> holdEnded(event, Bar.Outcome.RETURNED);
-            case WAITER_DROPPED -> waitEnded(event, queues.find(event), Bar.Outcome.DROPPED);
+            case RELEASED -> holdEnded(event, Bar.Ending.RELEASED);
+            case EXPIRED -> holdEnded(event, Bar.Ending.EXPIRED);
+            case GRANT_RETURNED -> holdEnded(event, Bar.Ending.RETURNED);
+            case WAITER_DROPPED -> waitEnded(event, queues.find(event), Bar.Ending.DROPPED);
             case ACQUIRE_REQUESTED, RELEASE_REQUESTED, NOT_CURRENT -> {}
         }
     }
@@ -136,7 +136,8 @@ final class Insight {
             tallies.hurtKeys(List.of(key), event.atNanos(), slot -> Tallies.atLeast(slot, waiting));
         }
         if (wait != null) {
-            Who.of(wait).forEach(who -> tallies.noteQueued(who, queues.of(who).size(), event.atNanos()));
+            RequestSubjects.of(wait)
+                    .forEach(who -> tallies.noteQueued(who, queues.of(who).size(), event.atNanos()));
         }
     }
 
@@ -145,19 +146,19 @@ final class Insight {
         Wait wait = fromQueue ? queues.find(event) : null;
         fairness.granted(event, wait, queues);
         if (fromQueue) {
-            waitEnded(event, wait, Bar.Outcome.GRANTED);
+            waitEnded(event, wait, Bar.Ending.GRANTED);
             count(event, slot -> slot.handOvers++);
         }
         Hold unended = holds.add(Hold.of(event));
         if (unended != null) {
-            timeLine.add(Bars.hold(unended, event.atNanos(), Bar.Outcome.NOT_SEEN));
+            timeLine.add(Bars.hold(unended, event.atNanos(), Bar.Ending.NOT_SEEN));
         }
     }
 
     private void timedOut(ObservedEvent event) {
         count(event, slot -> slot.timeOuts++);
         if (event.row() == MatrixRow.A4) {
-            waitEnded(event, queues.find(event), Bar.Outcome.TIMED_OUT);
+            waitEnded(event, queues.find(event), Bar.Ending.TIMED_OUT);
         }
     }
 
@@ -165,7 +166,7 @@ final class Insight {
         count(event, slot -> slot.busy++);
     }
 
-    private void waitEnded(ObservedEvent event, @Nullable Wait wait, Bar.Outcome outcome) {
+    private void waitEnded(ObservedEvent event, @Nullable Wait wait, Bar.Ending outcome) {
         long at = event.atNanos();
         long waited = exact(event.waitedMillis(), wait == null ? 0 : at - wait.sinceNanos());
         count(event, slot -> {
@@ -180,18 +181,18 @@ final class Insight {
         }
     }
 
-    private void holdEnded(ObservedEvent event, Bar.Outcome outcome) {
+    private void holdEnded(ObservedEvent event, Bar.Ending outcome) {
         Hold hold = holds.remove(event.fencingToken());
         long at = event.atNanos();
         long held = exact(event.heldMillis(), hold == null ? 0 : at - hold.sinceNanos());
-        Who who = hold == null
-                ? Who.of(event.owner(), event.connection(), event.address())
-                : Who.of(hold.owner(), hold.connection(), hold.address());
-        if (outcome == Bar.Outcome.EXPIRED) {
+        RequestSubjects who = hold == null
+                ? RequestSubjects.of(event.owner(), event.connection(), event.address())
+                : RequestSubjects.of(hold.owner(), hold.connection(), hold.address());
+        if (outcome == Bar.Ending.EXPIRED) {
             tallies.hurtKeys(event.keys(), at, slot -> slot.expiries++);
             tallies.hurt(who, at, slot -> slot.expiries++);
         }
-        if (outcome != Bar.Outcome.RETURNED) {
+        if (outcome != Bar.Ending.RETURNED) {
             tallies.calmKeys(event.keys(), at, slot -> slot.holds.add(held));
             tallies.calm(who, at, slot -> slot.holds.add(held));
         }
@@ -200,7 +201,7 @@ final class Insight {
 
     private void count(ObservedEvent event, Consumer<Slot> count) {
         tallies.hurtKeys(event.keys(), event.atNanos(), count);
-        tallies.hurt(Who.of(event.owner(), event.connection(), event.address()), event.atNanos(), count);
+        tallies.hurt(RequestSubjects.of(event.owner(), event.connection(), event.address()), event.atNanos(), count);
     }
 
     /** The server says whole milliseconds; what was seen here tells which part of one, and no more than that. */
@@ -221,7 +222,7 @@ final class Insight {
     }
 
     /** What can be said now. Figures are counted again once a second, or when others are wanted. */
-    InsightSnapshot snapshot(Look look, long nowNanos) {
+    InsightSnapshot snapshot(InsightQuery look, long nowNanos) {
         timeLine.look(look.focus());
         tidy(nowNanos);
         boolean others = look.grouping() != counted.grouping() || look.window() != counted.window();
@@ -247,15 +248,15 @@ final class Insight {
                 timeLine.snapshot(lasting(look, nowNanos), firstNanos, nowNanos, clock));
     }
 
-    private List<Bar> lasting(Look look, long nowNanos) {
+    private List<Bar> lasting(InsightQuery look, long nowNanos) {
         List<Bar> bars = new ArrayList<>();
         look.focus().ifPresent(focus -> {
             holds.all().forEach(hold -> {
                 if (hold.isOf(focus)) {
-                    bars.add(Bars.hold(hold, nowNanos, Bar.Outcome.LASTS));
+                    bars.add(Bars.hold(hold, nowNanos, Bar.Ending.LASTS));
                 }
             });
-            queues.of(focus, wait -> bars.add(Bars.wait(wait, nowNanos, Bar.Outcome.LASTS, 0)));
+            queues.of(focus, wait -> bars.add(Bars.wait(wait, nowNanos, Bar.Ending.LASTS, 0)));
         });
         return bars;
     }
@@ -268,11 +269,11 @@ final class Insight {
         tidiedNanos = nowNanos;
         queues.removeIf(wait -> isOver(wait, nowNanos))
                 .forEach(wait -> timeLine.add(
-                        Bars.wait(wait, timeLine.latestEnd(wait.sinceNanos(), nowNanos), Bar.Outcome.NOT_SEEN, 0)));
+                        Bars.wait(wait, timeLine.latestEnd(wait.sinceNanos(), nowNanos), Bar.Ending.NOT_SEEN, 0)));
         if (keys.isRead()) {
             holds.removeIf(hold -> isOver(hold, nowNanos))
                     .forEach(hold -> timeLine.add(
-                            Bars.hold(hold, timeLine.latestEnd(hold.sinceNanos(), nowNanos), Bar.Outcome.NOT_SEEN)));
+                            Bars.hold(hold, timeLine.latestEnd(hold.sinceNanos(), nowNanos), Bar.Ending.NOT_SEEN)));
         }
     }
 

@@ -15,13 +15,13 @@ public final class InsightFeed implements Insights, AutoCloseable {
     private static final long EVERY_MILLIS = 250;
     private static final long NANOS_PER_MILLI = 1_000_000L;
 
-    private final Backlog backlog = new Backlog(MAX_EVENTS);
+    private final EventBacklog backlog = new EventBacklog(MAX_EVENTS);
     private final Insight insight = new Insight(Limits.USUAL);
     private final LongSupplier nanoTime;
     private final Store.Subscription subscription;
     private final Thread thread;
     private volatile InsightSnapshot newest = InsightSnapshot.NONE;
-    private volatile Look look = Look.FIRST;
+    private volatile InsightQuery look = InsightQuery.FIRST;
     private volatile boolean isHeard;
 
     /**
@@ -66,7 +66,7 @@ public final class InsightFeed implements Insights, AutoCloseable {
     }
 
     @Override
-    public synchronized void look(UnaryOperator<Look> change) {
+    public synchronized void look(UnaryOperator<InsightQuery> change) {
         look = change.apply(look);
     }
 

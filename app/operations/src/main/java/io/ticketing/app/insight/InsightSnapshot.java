@@ -16,7 +16,7 @@ import java.util.List;
 public record InsightSnapshot(
         long atNanos,
         long figuresNanos,
-        Look look,
+        InsightQuery look,
         List<Figures> rows,
         long events,
         long missed,
@@ -28,7 +28,7 @@ public record InsightSnapshot(
     public static final InsightSnapshot NONE = new InsightSnapshot(
             0,
             0,
-            Look.FIRST,
+            InsightQuery.FIRST,
             List.of(),
             0,
             0,

@@ -37,7 +37,7 @@ final class Queues {
         all.add(wait);
         wait.keys().forEach(key -> byKey.computeIfAbsent(key, _ -> new LinkedHashSet<>())
                 .add(wait));
-        Who.of(wait).forEach(who -> byWho.computeIfAbsent(who, _ -> new LinkedHashSet<>())
+        RequestSubjects.of(wait).forEach(who -> byWho.computeIfAbsent(who, _ -> new LinkedHashSet<>())
                 .add(wait));
         return wait;
     }
@@ -77,7 +77,7 @@ final class Queues {
     void remove(Wait wait) {
         all.remove(wait);
         wait.keys().forEach(key -> removeFrom(byKey, key, wait));
-        Who.of(wait).forEach(who -> removeFrom(byWho, who, wait));
+        RequestSubjects.of(wait).forEach(who -> removeFrom(byWho, who, wait));
     }
 
     private static <K> void removeFrom(Map<K, LinkedHashSet<Wait>> index, K of, Wait wait) {

@@ -15,7 +15,7 @@ public final class SteppedInsights implements Insights {
 
     private final Insight insight = new Insight(Limits.USUAL);
     private volatile InsightSnapshot newest = InsightSnapshot.NONE;
-    private volatile Look look = Look.FIRST;
+    private volatile InsightQuery look = InsightQuery.FIRST;
     private long passedNanos;
 
     /** Nothing was seen yet. */
@@ -51,7 +51,7 @@ public final class SteppedInsights implements Insights {
     }
 
     @Override
-    public synchronized void look(UnaryOperator<Look> change) {
+    public synchronized void look(UnaryOperator<InsightQuery> change) {
         look = change.apply(look);
     }
 }

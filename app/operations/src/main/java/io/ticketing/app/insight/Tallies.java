@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 /** The figures of keys and of everybody, and what they come to. */
 final class Tallies {
     private final Map<Grouping, TallyBook> books = new EnumMap<>(Grouping.class);
-    private final Summary summary = new Summary();
+    private final SlotSummer summary = new SlotSummer();
 
     Tallies(Limits limits) {
         for (Grouping grouping : Grouping.values()) {
@@ -32,7 +32,7 @@ final class Tallies {
     }
 
     /** Counts for an owner, and where they are known for its connection and machine. */
-    void hurt(Who who, long atNanos, Consumer<Slot> count) {
+    void hurt(RequestSubjects who, long atNanos, Consumer<Slot> count) {
         book(Grouping.OWNER).hurt(who.owner(), atNanos, count);
         if (!who.connection().address().isEmpty()) {
             book(Grouping.CONNECTION).hurt(who.connection(), atNanos, count);
@@ -40,7 +40,7 @@ final class Tallies {
         }
     }
 
-    void calm(Who who, long atNanos, Consumer<Slot> count) {
+    void calm(RequestSubjects who, long atNanos, Consumer<Slot> count) {
         book(Grouping.OWNER).calm(who.owner(), atNanos, count);
         book(Grouping.CONNECTION).calm(who.connection(), atNanos, count);
         book(Grouping.ADDRESS).calm(who.address(), atNanos, count);
@@ -73,11 +73,11 @@ final class Tallies {
     }
 
     /** Everybody that hurts. */
-    List<Figures> figures(Look look, Queues queues, KeyStates keys, long firstNanos, long nowNanos) {
+    List<Figures> figures(InsightQuery look, Queues queues, KeyStates keys, long firstNanos, long nowNanos) {
         SeenPart seen = SeenPart.of(look.window(), firstNanos, nowNanos);
         List<Figures> rows = new ArrayList<>();
         book(look.grouping()).forEach((subject, tally) -> {
-            Standing standing = Standing.of(subject, queues, keys);
+            CurrentWaiters standing = CurrentWaiters.of(subject, queues, keys);
             Figures row = summary.of(
                     subject, tally, look.window(), nowNanos, seen, standing.waiting(), standing.longestSinceNanos());
             if (row.hurts()) {
@@ -92,12 +92,12 @@ final class Tallies {
 
     /** Keys that are waited for, and of which no event was seen. */
     private void addKeysOfState(
-            List<Figures> rows, Look look, Queues queues, KeyStates keys, SeenPart seen, long nowNanos) {
+            List<Figures> rows, InsightQuery look, Queues queues, KeyStates keys, SeenPart seen, long nowNanos) {
         keys.forEachContended(key -> {
             Subject subject = new Subject.OfKey(key.key());
             if (rows.size() < 2 * book(Grouping.KEY).limit()
                     && !book(Grouping.KEY).has(subject)) {
-                Standing standing = Standing.of(subject, queues, keys);
+                CurrentWaiters standing = CurrentWaiters.of(subject, queues, keys);
                 rows.add(summary.of(
                         subject,
                         null,

@@ -20,7 +20,7 @@ final class Connections implements AutoCloseable {
     private final Store store;
     private final Network network;
     private final Target target;
-    private final Looks looks = new Looks(this::observe);
+    private final ObserverSessions looks = new ObserverSessions(this::observe);
     private List<HostPort> clientAddresses = List.of();
     private @Nullable TicketingClient client;
 
@@ -45,7 +45,7 @@ final class Connections implements AutoCloseable {
     }
 
     /** Opens, changes and closes what differs. */
-    void become(Wanted wanted) {
+    void become(WantedConnections wanted) {
         if (!wanted.clientAddresses().equals(clientAddresses)) {
             reopenClient(wanted.clientAddresses());
         }

@@ -3,8 +3,8 @@ package io.ticketing.app.intent;
 import io.ticketing.app.audit.AuditTrail;
 import io.ticketing.app.state.Action;
 import io.ticketing.app.state.ConsoleState;
-import io.ticketing.app.state.Fate;
 import io.ticketing.app.state.RequestEntry;
+import io.ticketing.app.state.RequestStatus;
 import io.ticketing.app.state.Store;
 import io.ticketing.app.state.Target;
 import io.ticketing.client.AcquireRequest;
@@ -45,7 +45,7 @@ public final class IntentRunner implements AutoCloseable {
     private Set<Key> watched = Set.of();
     private long lastRequestId;
     /** On the state thread only. */
-    private Wanted lastWanted = Wanted.of(ConsoleState.EMPTY);
+    private WantedConnections lastWanted = WantedConnections.of(ConsoleState.EMPTY);
     /** On the state thread only. */
     private List<RequestEntry> lastRequests = List.of();
 
@@ -67,7 +67,7 @@ public final class IntentRunner implements AutoCloseable {
 
     /** What nodes there are, and which of them leads, is known to the state alone: the connections follow it. */
     private void follow(ConsoleState state) {
-        Wanted wanted = Wanted.of(state);
+        WantedConnections wanted = WantedConnections.of(state);
         if (!wanted.equals(lastWanted)) {
             lastWanted = wanted;
             execute(() -> adjust(wanted));
@@ -79,7 +79,7 @@ public final class IntentRunner implements AutoCloseable {
         }
     }
 
-    private void adjust(Wanted wanted) {
+    private void adjust(WantedConnections wanted) {
         Connections current = connections;
         if (current != null && wanted.target().filter(current::isTo).isPresent()) {
             current.become(wanted);
@@ -130,7 +130,7 @@ public final class IntentRunner implements AutoCloseable {
         Connections opened = new Connections(store, network, target);
         connections = opened;
         opened.watchQueues(watched);
-        opened.become(Wanted.first(target));
+        opened.become(WantedConnections.first(target));
     }
 
     private void startSandbox(boolean withLoad) {
@@ -145,10 +145,10 @@ public final class IntentRunner implements AutoCloseable {
         show(sandbox.startCluster(), false);
     }
 
-    private void show(Sandbox.Outcome outcome, boolean isSandbox) {
+    private void show(Sandbox.Start outcome, boolean isSandbox) {
         switch (outcome) {
-            case Sandbox.Outcome.Running running -> connect(running.target(), isSandbox);
-            case Sandbox.Outcome.Failed failed -> store.dispatch(new Action.SandboxFailed(failed.sentence()));
+            case Sandbox.Start.Running running -> connect(running.target(), isSandbox);
+            case Sandbox.Start.Failed failed -> store.dispatch(new Action.SandboxFailed(failed.sentence()));
         }
     }
 
@@ -176,7 +176,7 @@ public final class IntentRunner implements AutoCloseable {
         AcquireRequest request = new AcquireRequest(
                 KeySet.of(wanted.key()), wanted.waitSeconds(), wanted.leaseSeconds(), wanted.owner());
         ask(entry, request.keys(), whyNot, client -> client.acquire(request, tap(client, entry.id()))
-                .thenApply(FateOf::acquire));
+                .thenApply(RequestStatuses::acquire));
     }
 
     private void release(Intent.Release wanted, Optional<String> whyNot) {
@@ -204,7 +204,7 @@ public final class IntentRunner implements AutoCloseable {
     private void release(RequestEntry entry, KeySet keys, Optional<String> whyNot) {
         ReleaseRequest request = new ReleaseRequest(keys, entry.fencingToken());
         ask(entry, keys, whyNot, client -> client.release(request, tap(client, entry.id()))
-                .thenApply(FateOf::release));
+                .thenApply(RequestStatuses::release));
     }
 
     /** Sends a request, if it may be sent and stands in the audit trail; otherwise it ends at once and says why. */
@@ -212,19 +212,20 @@ public final class IntentRunner implements AutoCloseable {
             RequestEntry entry,
             KeySet keys,
             Optional<String> whyNot,
-            Function<TicketingClient, CompletableFuture<Fate>> request) {
+            Function<TicketingClient, CompletableFuture<RequestStatus>> request) {
         start(entry);
         Connections current = connections;
         TicketingClient client = current == null ? null : current.client();
         if (current == null || client == null) {
-            end(entry.id(), new Fate.Refused("No server is connected. Connect to one first."));
+            end(entry.id(), new RequestStatus.Refused("No server is connected. Connect to one first."));
             return;
         }
         whyNot.or(() -> permission.whyNot(current.target()))
                 .or(() -> audit.begin(current.target(), nodeOf(client), entry, keys)
                         .map(why -> why + " Nothing was sent, as it could not be written down."))
-                .ifPresentOrElse(reason -> end(entry.id(), new Fate.Refused(reason)), () -> request.apply(client)
-                        .thenAccept(fate -> end(entry.id(), fate)));
+                .ifPresentOrElse(
+                        reason -> end(entry.id(), new RequestStatus.Refused(reason)),
+                        () -> request.apply(client).thenAccept(fate -> end(entry.id(), fate)));
     }
 
     private Optional<Target> target() {
@@ -241,7 +242,7 @@ public final class IntentRunner implements AutoCloseable {
         store.dispatch(new Action.RequestStarted(entry));
     }
 
-    private void end(long id, Fate fate) {
+    private void end(long id, RequestStatus fate) {
         store.dispatch(new Action.RequestEnded(id, fate, nanoTime.getAsLong()));
     }
 

@@ -1,6 +1,6 @@
 package io.ticketing.app.intent;
 
-import io.ticketing.app.state.Care;
+import io.ticketing.app.state.Safeguards;
 import io.ticketing.app.state.Target;
 import java.util.Optional;
 
@@ -12,7 +12,7 @@ import java.util.Optional;
 record Permission(boolean readOnly) {
     /** The target with the care that the console adds, so that all views show it. */
     Target withCare(Target target) {
-        return readOnly ? target.with(new Care(target.care().production(), true)) : target;
+        return readOnly ? target.with(new Safeguards(target.care().production(), true)) : target;
     }
 
     /** Why nothing may be sent to this target, or empty. */

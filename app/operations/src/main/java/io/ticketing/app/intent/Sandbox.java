@@ -5,21 +5,21 @@ import io.ticketing.app.state.Target;
 /** An embedded server and a cluster on this machine, for demos and teaching. */
 public interface Sandbox extends AutoCloseable {
     /** Starts it if it does not run, with a demo load or without, and says where it is or why it is not. */
-    Outcome start(boolean withLoad);
+    Start start(boolean withLoad);
 
     /** Starts three nodes as processes of this machine if they do not run, without waiting until one leads. */
-    Outcome startCluster();
+    Start startCluster();
 
     /** Ends load, server and nodes. */
     @Override
     void close();
 
     /** What became of a start. */
-    sealed interface Outcome {
+    sealed interface Start {
         /** It runs here. */
-        record Running(Target target) implements Outcome {}
+        record Running(Target target) implements Start {}
 
         /** It does not, for this reason. */
-        record Failed(String sentence) implements Outcome {}
+        record Failed(String sentence) implements Start {}
     }
 }

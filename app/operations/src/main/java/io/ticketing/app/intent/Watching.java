@@ -26,10 +26,10 @@ public final class Watching implements AutoCloseable {
     private final Store store;
     private final Target target;
     private final Observing network;
-    private final Looks looks = new Looks(this::observe);
+    private final ObserverSessions looks = new ObserverSessions(this::observe);
     private final Store.Subscription following;
     /** On the state thread only. */
-    private List<Wanted.Look> last = List.of();
+    private List<WantedConnections.Look> last = List.of();
 
     /** On the state thread only. */
     private ObserverSubscription scope;
@@ -63,7 +63,7 @@ public final class Watching implements AutoCloseable {
     }
 
     private void follow(ConsoleState state) {
-        List<Wanted.Look> wanted = Wanted.of(state).looks().stream()
+        List<WantedConnections.Look> wanted = WantedConnections.of(state).looks().stream()
                 .map(look -> look.within(scope))
                 .toList();
         if (!wanted.equals(last)) {
@@ -72,7 +72,7 @@ public final class Watching implements AutoCloseable {
         }
     }
 
-    private void become(List<Wanted.Look> wanted, Set<Key> queues) {
+    private void become(List<WantedConnections.Look> wanted, Set<Key> queues) {
         try {
             thread.execute(() -> {
                 looks.watchQueues(queues);

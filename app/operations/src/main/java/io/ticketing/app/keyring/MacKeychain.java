@@ -39,35 +39,35 @@ final class MacKeychain implements KeyRing {
         }
     }
 
-    private static String service(Entry entry) {
+    private static String service(SecretId entry) {
         return "Ticketing " + entry.secret().title();
     }
 
     @Override
-    public Reading read(Entry entry) {
+    public KeyRingLookup read(SecretId entry) {
         try (Arena memory = Arena.ofConfined()) {
             MemorySegment length = memory.allocate(JAVA_INT);
             MemorySegment content = memory.allocate(ADDRESS);
             int status = find(entry, memory, length, content, NULL);
             if (status != DONE) {
-                return status == NOT_FOUND ? new Reading.Nothing() : new Reading.Failed(trouble(status));
+                return status == NOT_FOUND ? new KeyRingLookup.Nothing() : new KeyRingLookup.Failed(trouble(status));
             }
             MemorySegment secret = content.get(ADDRESS, 0);
             String text = ForeignLibrary.text(secret, length.get(JAVA_INT, 0));
             freeContent.call(NULL, secret);
-            return new Reading.Found(SecretText.of(text));
+            return new KeyRingLookup.Found(SecretText.of(text));
         }
     }
 
-    private int find(Entry entry, Arena memory, MemorySegment length, MemorySegment content, MemorySegment item) {
+    private int find(SecretId entry, Arena memory, MemorySegment length, MemorySegment content, MemorySegment item) {
         Bytes service = Bytes.of(service(entry), memory);
         Bytes account = Bytes.of(entry.server(), memory);
         return find.number(NULL, service.count(), service.at(), account.count(), account.at(), length, content, item);
     }
 
     @Override
-    public Optional<Trouble> write(Entry entry, SecretText secret) {
-        Optional<Trouble> stuck = remove(entry);
+    public Optional<KeyRingFailure> write(SecretId entry, SecretText secret) {
+        Optional<KeyRingFailure> stuck = remove(entry);
         if (stuck.isPresent()) {
             return stuck;
         }
@@ -88,7 +88,7 @@ final class MacKeychain implements KeyRing {
     }
 
     @Override
-    public Optional<Trouble> remove(Entry entry) {
+    public Optional<KeyRingFailure> remove(SecretId entry) {
         try (Arena memory = Arena.ofConfined()) {
             MemorySegment item = memory.allocate(ADDRESS);
             int status = find(entry, memory, NULL, NULL, item);
@@ -101,14 +101,14 @@ final class MacKeychain implements KeyRing {
         }
     }
 
-    private static Optional<Trouble> outcome(int status) {
+    private static Optional<KeyRingFailure> outcome(int status) {
         return status == DONE ? Optional.empty() : Optional.of(trouble(status));
     }
 
-    private static Trouble trouble(int status) {
+    private static KeyRingFailure trouble(int status) {
         return switch (status) {
-            case CANCELLED, NOT_ALLOWED, NO_WINDOW -> new Trouble(Trouble.Kind.LOCKED);
-            default -> new Trouble(Trouble.Kind.REFUSED, "OSStatus " + status);
+            case CANCELLED, NOT_ALLOWED, NO_WINDOW -> new KeyRingFailure(KeyRingFailure.Kind.LOCKED);
+            default -> new KeyRingFailure(KeyRingFailure.Kind.REFUSED, "OSStatus " + status);
         };
     }
 }

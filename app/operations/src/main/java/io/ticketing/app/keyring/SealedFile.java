@@ -34,7 +34,7 @@ public final class SealedFile implements KeyRing {
     private sealed interface Content {
         record Tokens(Map<String, String> byName) implements Content {}
 
-        record Unknown(Trouble trouble) implements Content {}
+        record Unknown(KeyRingFailure trouble) implements Content {}
     }
 
     /** The file there, which need not exist. */
@@ -59,7 +59,7 @@ public final class SealedFile implements KeyRing {
     }
 
     /** Opens the file, or makes one; empty, or why it stays closed. The passphrase is wiped. */
-    public synchronized Optional<Trouble> open(char[] passphrase) {
+    public synchronized Optional<KeyRingFailure> open(char[] passphrase) {
         try {
             return exists() ? openExisting(passphrase) : KeptFile.locked(path, () -> begin(passphrase));
         } catch (IOException unreadable) {
@@ -69,56 +69,56 @@ public final class SealedFile implements KeyRing {
         }
     }
 
-    private Optional<Trouble> begin(char[] passphrase) throws IOException {
+    private Optional<KeyRingFailure> begin(char[] passphrase) throws IOException {
         if (exists()) {
             // Another console was quicker.
             return openExisting(passphrase);
         }
         Sealing sealing = sealings.apply(fresh(Sealing.SALT_BYTES));
         Opened first = new Opened(sealing, sealing.key(passphrase));
-        Optional<Trouble> stuck = write(first, Map.of());
+        Optional<KeyRingFailure> stuck = write(first, Map.of());
         if (stuck.isEmpty()) {
             opened = first;
         }
         return stuck;
     }
 
-    private Optional<Trouble> openExisting(char[] passphrase) throws IOException {
+    private Optional<KeyRingFailure> openExisting(char[] passphrase) throws IOException {
         Optional<SealedBytes> file = SealedBytes.read(Files.readAllBytes(path));
         if (file.isEmpty()) {
-            return Optional.of(new Trouble(Trouble.Kind.DAMAGED, path.toString()));
+            return Optional.of(new KeyRingFailure(KeyRingFailure.Kind.DAMAGED, path.toString()));
         }
         Sealing sealing = file.get().sealing();
         SecretKeySpec key = sealing.key(passphrase);
         if (file.get().open(key).isEmpty()) {
-            return Optional.of(new Trouble(Trouble.Kind.WRONG_PASSPHRASE));
+            return Optional.of(new KeyRingFailure(KeyRingFailure.Kind.WRONG_PASSPHRASE));
         }
         opened = new Opened(sealing, key);
         return Optional.empty();
     }
 
     @Override
-    public synchronized Reading read(Entry entry) {
+    public synchronized KeyRingLookup read(SecretId entry) {
         return switch (content()) {
-            case Content.Unknown(Trouble trouble) -> new Reading.Failed(trouble);
+            case Content.Unknown(KeyRingFailure trouble) -> new KeyRingLookup.Failed(trouble);
             case Content.Tokens(Map<String, String> byName) -> {
                 String secret = byName.get(name(entry));
-                yield secret == null ? new Reading.Nothing() : new Reading.Found(SecretText.of(secret));
+                yield secret == null ? new KeyRingLookup.Nothing() : new KeyRingLookup.Found(SecretText.of(secret));
             }
         };
     }
 
     @Override
-    public synchronized Optional<Trouble> write(Entry entry, SecretText secret) {
+    public synchronized Optional<KeyRingFailure> write(SecretId entry, SecretText secret) {
         return change(tokens -> tokens.put(name(entry), secret.reveal()));
     }
 
     @Override
-    public synchronized Optional<Trouble> remove(Entry entry) {
+    public synchronized Optional<KeyRingFailure> remove(SecretId entry) {
         return change(tokens -> tokens.remove(name(entry)));
     }
 
-    private Optional<Trouble> change(Consumer<Map<String, String>> change) {
+    private Optional<KeyRingFailure> change(Consumer<Map<String, String>> change) {
         try {
             return KeptFile.locked(path, () -> readAndWrite(change));
         } catch (IOException failed) {
@@ -126,10 +126,10 @@ public final class SealedFile implements KeyRing {
         }
     }
 
-    private Optional<Trouble> readAndWrite(Consumer<Map<String, String>> change) {
+    private Optional<KeyRingFailure> readAndWrite(Consumer<Map<String, String>> change) {
         Opened now = opened;
         return switch (content()) {
-            case Content.Unknown(Trouble trouble) -> Optional.of(trouble);
+            case Content.Unknown(KeyRingFailure trouble) -> Optional.of(trouble);
             case Content.Tokens(Map<String, String> byName) -> {
                 Map<String, String> next = new TreeMap<>(byName);
                 change.accept(next);
@@ -141,12 +141,13 @@ public final class SealedFile implements KeyRing {
     private Content content() {
         Opened now = opened;
         if (now == null) {
-            return new Content.Unknown(new Trouble(Trouble.Kind.SEALED));
+            return new Content.Unknown(new KeyRingFailure(KeyRingFailure.Kind.SEALED));
         }
         try {
             return SealedBytes.read(Files.readAllBytes(path))
                     .map(file -> content(file, now))
-                    .orElseGet(() -> new Content.Unknown(new Trouble(Trouble.Kind.DAMAGED, path.toString())));
+                    .orElseGet(() ->
+                            new Content.Unknown(new KeyRingFailure(KeyRingFailure.Kind.DAMAGED, path.toString())));
         } catch (IOException unreadable) {
             return new Content.Unknown(disk(unreadable));
         }
@@ -158,11 +159,11 @@ public final class SealedFile implements KeyRing {
                 .<Content>map(plain -> new Content.Tokens(parsed(new String(plain, StandardCharsets.UTF_8))))
                 .orElseGet(() -> {
                     opened = null;
-                    return new Content.Unknown(new Trouble(Trouble.Kind.SEALED));
+                    return new Content.Unknown(new KeyRingFailure(KeyRingFailure.Kind.SEALED));
                 });
     }
 
-    private Optional<Trouble> write(Opened now, Map<String, String> tokens) {
+    private Optional<KeyRingFailure> write(Opened now, Map<String, String> tokens) {
         byte[] plain = text(tokens).getBytes(StandardCharsets.UTF_8);
         SealedBytes file = SealedBytes.of(now.sealing(), now.key(), fresh(Sealing.NONCE_BYTES), plain);
         try {
@@ -173,8 +174,8 @@ public final class SealedFile implements KeyRing {
         }
     }
 
-    private static Trouble disk(IOException failed) {
-        return new Trouble(Trouble.Kind.DISK, failed.toString());
+    private static KeyRingFailure disk(IOException failed) {
+        return new KeyRingFailure(KeyRingFailure.Kind.DISK, failed.toString());
     }
 
     private byte[] fresh(int count) {
@@ -184,7 +185,7 @@ public final class SealedFile implements KeyRing {
     }
 
     /** Neither a kind nor a server has a NUL, and neither has a token that was typed. */
-    private static String name(Entry entry) {
+    private static String name(SecretId entry) {
         return entry.kind() + " " + entry.server();
     }
 

@@ -56,7 +56,7 @@ final class SecretService implements KeyRing {
         private final MemorySegment attributes =
                 newTable.address(library.symbol("g_str_hash"), library.symbol("g_str_equal"));
 
-        Call(Entry entry) {
+        Call(SecretId entry) {
             put.call(attributes, memory.allocateFrom(SERVER), memory.allocateFrom(entry.server()));
             put.call(attributes, memory.allocateFrom(SECRET), memory.allocateFrom(entry.kind()));
         }
@@ -65,7 +65,7 @@ final class SecretService implements KeyRing {
             return memory.allocateFrom(text);
         }
 
-        Optional<Trouble> trouble() {
+        Optional<KeyRingFailure> trouble() {
             MemorySegment raised = error.get(ADDRESS, 0);
             if (ForeignLibrary.isNull(raised)) {
                 return Optional.empty();
@@ -73,7 +73,7 @@ final class SecretService implements KeyRing {
             MemorySegment fields = raised.reinterpret(ERROR_BYTES);
             String domain = ForeignLibrary.text(domainName.address(fields.get(JAVA_INT, 0)));
             String message = ForeignLibrary.text(fields.get(ADDRESS, 8));
-            Trouble trouble = new Trouble(kind(domain, fields.get(JAVA_INT, 4)), message);
+            KeyRingFailure trouble = new KeyRingFailure(kind(domain, fields.get(JAVA_INT, 4)), message);
             freeError.call(raised);
             return Optional.of(trouble);
         }
@@ -86,44 +86,44 @@ final class SecretService implements KeyRing {
     }
 
     /** Source: SecretError of libsecret; GDBusError and GIOErrorEnum of GLib, which say so when no bus or no service is there. */
-    private static Trouble.Kind kind(String domain, int code) {
+    private static KeyRingFailure.Kind kind(String domain, int code) {
         boolean locked = domain.startsWith("secret") && code == 2;
         boolean noService = domain.startsWith("g-dbus") && code == 2;
         boolean noBus = domain.startsWith("g-io") && code == 0;
         if (locked) {
-            return Trouble.Kind.LOCKED;
+            return KeyRingFailure.Kind.LOCKED;
         }
-        return noService || noBus ? Trouble.Kind.MISSING : Trouble.Kind.REFUSED;
+        return noService || noBus ? KeyRingFailure.Kind.MISSING : KeyRingFailure.Kind.REFUSED;
     }
 
     @Override
-    public Reading read(Entry entry) {
+    public KeyRingLookup read(SecretId entry) {
         try (Call call = new Call(entry)) {
             MemorySegment found = lookup.address(schema, call.attributes, NULL, call.error);
             if (ForeignLibrary.isNull(found)) {
                 return call.trouble()
                         .or(() -> stillLocked(call))
-                        .<Reading>map(Reading.Failed::new)
-                        .orElseGet(Reading.Nothing::new);
+                        .<KeyRingLookup>map(KeyRingLookup.Failed::new)
+                        .orElseGet(KeyRingLookup.Nothing::new);
             }
-            Reading secret = new Reading.Found(SecretText.of(ForeignLibrary.text(found)));
+            KeyRingLookup secret = new KeyRingLookup.Found(SecretText.of(ForeignLibrary.text(found)));
             freePassword.call(found);
             return secret;
         }
     }
 
     /** What is locked is passed over without an error, as if it were not there; that it is there can be seen all the same. */
-    private Optional<Trouble> stillLocked(Call call) {
+    private Optional<KeyRingFailure> stillLocked(Call call) {
         MemorySegment items = search.address(NULL, schema, call.attributes, 0, NULL, NULL);
         if (ForeignLibrary.isNull(items)) {
             return Optional.empty();
         }
         freeList.call(items, library.symbol("g_object_unref"));
-        return Optional.of(new Trouble(Trouble.Kind.LOCKED));
+        return Optional.of(new KeyRingFailure(KeyRingFailure.Kind.LOCKED));
     }
 
     @Override
-    public Optional<Trouble> write(Entry entry, SecretText secret) {
+    public Optional<KeyRingFailure> write(SecretId entry, SecretText secret) {
         try (Call call = new Call(entry)) {
             store.call(
                     schema,
@@ -138,7 +138,7 @@ final class SecretService implements KeyRing {
     }
 
     @Override
-    public Optional<Trouble> remove(Entry entry) {
+    public Optional<KeyRingFailure> remove(SecretId entry) {
         try (Call call = new Call(entry)) {
             clear.call(schema, call.attributes, NULL, call.error);
             return call.trouble();

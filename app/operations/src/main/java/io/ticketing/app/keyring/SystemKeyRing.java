@@ -15,7 +15,7 @@ public final class SystemKeyRing {
 
     /** That of this system, which answers in bounded time whatever happens. */
     public static KeyRing open() {
-        return new PatientKeyRing(() -> ofSystem(System.getProperty("os.name")), PATIENCE);
+        return new TimeLimitedKeyRing(() -> ofSystem(System.getProperty("os.name")), PATIENCE);
     }
 
     private static KeyRing ofSystem(String name) {
@@ -31,24 +31,24 @@ public final class SystemKeyRing {
         try {
             return ring.get();
         } catch (IllegalArgumentException | UnsupportedOperationException missing) {
-            return new Missing(new Trouble(Trouble.Kind.MISSING, String.valueOf(missing.getMessage())));
+            return new Missing(new KeyRingFailure(KeyRingFailure.Kind.MISSING, String.valueOf(missing.getMessage())));
         }
     }
 
     /** Where there is none. */
-    private record Missing(Trouble trouble) implements KeyRing {
+    private record Missing(KeyRingFailure trouble) implements KeyRing {
         @Override
-        public Reading read(Entry entry) {
-            return new Reading.Failed(trouble);
+        public KeyRingLookup read(SecretId entry) {
+            return new KeyRingLookup.Failed(trouble);
         }
 
         @Override
-        public Optional<Trouble> write(Entry entry, SecretText secret) {
+        public Optional<KeyRingFailure> write(SecretId entry, SecretText secret) {
             return Optional.of(trouble);
         }
 
         @Override
-        public Optional<Trouble> remove(Entry entry) {
+        public Optional<KeyRingFailure> remove(SecretId entry) {
             return Optional.of(trouble);
         }
     }

@@ -25,7 +25,7 @@ public final class TokenSafe {
         record Sealed(boolean isNew) implements Lookup {}
 
         /** Whether there are any is not known. */
-        record Failed(Trouble trouble) implements Lookup {}
+        record Failed(KeyRingFailure trouble) implements Lookup {}
     }
 
     /** These two places. */
@@ -47,32 +47,32 @@ public final class TokenSafe {
         if (place == TokenPlace.FILE && !file.isOpen()) {
             return new Lookup.Sealed(!file.exists());
         }
-        Reading client = at(place).read(new Entry(SecretName.CLIENT_TOKEN, server));
-        return client instanceof Reading.Failed(Trouble trouble)
+        KeyRingLookup client = at(place).read(new SecretId(SecretName.CLIENT_TOKEN, server));
+        return client instanceof KeyRingLookup.Failed(KeyRingFailure trouble)
                 ? new Lookup.Failed(trouble)
-                : withObserver(text(client), at(place).read(new Entry(SecretName.OBSERVER_TOKEN, server)));
+                : withObserver(text(client), at(place).read(new SecretId(SecretName.OBSERVER_TOKEN, server)));
     }
 
-    private static Lookup withObserver(String client, Reading observer) {
-        return observer instanceof Reading.Failed(Trouble trouble)
+    private static Lookup withObserver(String client, KeyRingLookup observer) {
+        return observer instanceof KeyRingLookup.Failed(KeyRingFailure trouble)
                 ? new Lookup.Failed(trouble)
                 : new Lookup.Found(Tokens.of(client, text(observer)));
     }
 
-    private static String text(Reading reading) {
-        return reading instanceof Reading.Found(SecretText secret) ? secret.reveal() : "";
+    private static String text(KeyRingLookup reading) {
+        return reading instanceof KeyRingLookup.Found(SecretText secret) ? secret.reveal() : "";
     }
 
     /** Opens the file of tokens, or makes one; empty, or why it stays closed. The passphrase is wiped. */
-    public Optional<Trouble> open(char[] passphrase) {
+    public Optional<KeyRingFailure> open(char[] passphrase) {
         return file.open(passphrase);
     }
 
     /** Keeps those that there are; the other one stays as it was kept. Empty, or why they are not kept. */
-    public Optional<Trouble> keep(TokenPlace place, String server, Tokens tokens) {
+    public Optional<KeyRingFailure> keep(TokenPlace place, String server, Tokens tokens) {
         return each(name -> {
             SecretText secret = secret(name, tokens);
-            return secret.reveal().isEmpty() ? Optional.empty() : at(place).write(new Entry(name, server), secret);
+            return secret.reveal().isEmpty() ? Optional.empty() : at(place).write(new SecretId(name, server), secret);
         });
     }
 
@@ -86,11 +86,11 @@ public final class TokenSafe {
     }
 
     /** Forgets those of this server; empty, or why they may still be there. */
-    public Optional<Trouble> forget(TokenPlace place, String server) {
-        return each(name -> at(place).remove(new Entry(name, server)));
+    public Optional<KeyRingFailure> forget(TokenPlace place, String server) {
+        return each(name -> at(place).remove(new SecretId(name, server)));
     }
 
-    private static Optional<Trouble> each(Function<SecretName, Optional<Trouble>> work) {
+    private static Optional<KeyRingFailure> each(Function<SecretName, Optional<KeyRingFailure>> work) {
         return Arrays.stream(SecretName.values())
                 .map(work)
                 .flatMap(Optional::stream)

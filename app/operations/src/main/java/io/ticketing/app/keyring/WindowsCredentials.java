@@ -51,23 +51,25 @@ final class WindowsCredentials implements KeyRing {
     }
 
     @Override
-    public Reading read(Entry entry) {
+    public KeyRingLookup read(SecretId entry) {
         try (Arena memory = Arena.ofConfined()) {
             MemorySegment error = errorPlace(memory);
             MemorySegment found = memory.allocate(ADDRESS);
             if (read.number(error, wide(entry.title(), memory), GENERIC, 0, found) == 0) {
-                return trouble(error).<Reading>map(Reading.Failed::new).orElseGet(Reading.Nothing::new);
+                return trouble(error)
+                        .<KeyRingLookup>map(KeyRingLookup.Failed::new)
+                        .orElseGet(KeyRingLookup.Nothing::new);
             }
             MemorySegment credential = found.get(ADDRESS, 0);
             MemorySegment fields = credential.reinterpret(CREDENTIAL_BYTES);
             String text = ForeignLibrary.text(fields.get(ADDRESS, BLOB), fields.get(JAVA_INT, BLOB_SIZE));
             free.call(credential);
-            return new Reading.Found(SecretText.of(text));
+            return new KeyRingLookup.Found(SecretText.of(text));
         }
     }
 
     @Override
-    public Optional<Trouble> write(Entry entry, SecretText secret) {
+    public Optional<KeyRingFailure> write(SecretId entry, SecretText secret) {
         try (Arena memory = Arena.ofConfined()) {
             MemorySegment error = errorPlace(memory);
             byte[] utf8 = secret.reveal().getBytes(StandardCharsets.UTF_8);
@@ -83,7 +85,7 @@ final class WindowsCredentials implements KeyRing {
     }
 
     @Override
-    public Optional<Trouble> remove(Entry entry) {
+    public Optional<KeyRingFailure> remove(SecretId entry) {
         try (Arena memory = Arena.ofConfined()) {
             MemorySegment error = errorPlace(memory);
             return delete.number(error, wide(entry.title(), memory), GENERIC, 0) == 0
@@ -93,10 +95,10 @@ final class WindowsCredentials implements KeyRing {
     }
 
     /** Empty where there is no such credential. */
-    private static Optional<Trouble> trouble(MemorySegment error) {
+    private static Optional<KeyRingFailure> trouble(MemorySegment error) {
         int code = error.get(JAVA_INT, 0);
         return code == NOT_FOUND
                 ? Optional.empty()
-                : Optional.of(new Trouble(Trouble.Kind.REFUSED, "Windows error " + code));
+                : Optional.of(new KeyRingFailure(KeyRingFailure.Kind.REFUSED, "Windows error " + code));
     }
 }

@@ -20,7 +20,7 @@ import java.util.zip.InflaterInputStream;
  * @param isWhole whether it begins with all that was known, so that reading may begin here
  * @param wallMillis by the recorder's wall clock, at {@code lastNanos}
  */
-record Block(boolean isWhole, long firstNanos, long lastNanos, long wallMillis, List<Entry> entries) {
+record Block(boolean isWhole, long firstNanos, long lastNanos, long wallMillis, List<RecordedSignal> entries) {
     /** The first bytes of each; improbable anywhere else. */
     static final long MARK = 0x8E54_4B42_4C4F_434BL;
     /** Mark, length of the body, checksum. */
@@ -33,7 +33,7 @@ record Block(boolean isWhole, long firstNanos, long lastNanos, long wallMillis, 
     static final int MAX_BODY_BYTES = 256 * 1024 * 1024;
 
     /** Of these entries, at least one. */
-    static Block of(boolean isWhole, long wallMillis, List<Entry> entries) {
+    static Block of(boolean isWhole, long wallMillis, List<RecordedSignal> entries) {
         return new Block(
                 isWhole, entries.getFirst().atNanos(), entries.getLast().atNanos(), wallMillis, List.copyOf(entries));
     }
@@ -60,7 +60,7 @@ record Block(boolean isWhole, long firstNanos, long lastNanos, long wallMillis, 
         try (DataOutputStream deflated =
                 new DataOutputStream(new BufferedOutputStream(new DeflaterOutputStream(body), BUFFER_BYTES))) {
             SignalOut out = new SignalOut(deflated);
-            for (Entry entry : entries) {
+            for (RecordedSignal entry : entries) {
                 out.entry(entry);
             }
         }
@@ -77,7 +77,7 @@ record Block(boolean isWhole, long firstNanos, long lastNanos, long wallMillis, 
         int count = head.readInt();
         SignalIn in =
                 new SignalIn(new DataInputStream(new BufferedInputStream(new InflaterInputStream(head), BUFFER_BYTES)));
-        List<Entry> entries = new ArrayList<>();
+        List<RecordedSignal> entries = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             entries.add(in.entry());
         }

@@ -1,6 +1,6 @@
 package io.ticketing.app.recording;
 
-import io.ticketing.app.state.Leadership;
+import io.ticketing.app.state.ObservedLeadership;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.proto.Role;
 import io.ticketing.protocol.HostPort;
@@ -73,7 +73,7 @@ final class ClusterPast {
         if (before == null || !before.isReignOf(next)) {
             changes.add(before == null ? List.of(next) : List.of(before, next));
         }
-        if (changes.size() > Leadership.KEPT) {
+        if (changes.size() > ObservedLeadership.KEPT) {
             changes.removeFirst();
         }
     }

@@ -43,16 +43,16 @@ final class KnownNodes {
      * Signals that make whoever takes them know the same, as entries of this instant: what the nodes went through, how they are,
      * and at the end the keys, since those of a cluster are only looked at once it is known who leads.
      */
-    List<Entry> entries(long atNanos) {
-        List<Entry> entries = new ArrayList<>();
+    List<RecordedSignal> entries(long atNanos) {
+        List<RecordedSignal> entries = new ArrayList<>();
         List<ClusterPast.Told> before = past.told();
         if (!before.isEmpty()) {
             nodes.forEach((address, node) -> add(entries, atNanos, address, node.welcome()));
         }
-        before.forEach(told -> entries.add(new Entry(atNanos, told.node(), told.signal())));
+        before.forEach(told -> entries.add(new RecordedSignal(atNanos, told.node(), told.signal())));
         nodes.keySet().stream().sorted(Comparator.comparing(past::wasLedBy)).forEach(address -> known(address)
                 .signals()
-                .forEach(signal -> entries.add(new Entry(atNanos, address, signal))));
+                .forEach(signal -> entries.add(new RecordedSignal(atNanos, address, signal))));
         nodes.forEach((address, node) -> {
             if (node.isOfCluster()) {
                 add(entries, atNanos, address, node.snapshot());
@@ -61,7 +61,8 @@ final class KnownNodes {
         return entries;
     }
 
-    private static void add(List<Entry> entries, long atNanos, HostPort node, Optional<ObserverSignal> signal) {
-        signal.ifPresent(there -> entries.add(new Entry(atNanos, node, there)));
+    private static void add(
+            List<RecordedSignal> entries, long atNanos, HostPort node, Optional<ObserverSignal> signal) {
+        signal.ifPresent(there -> entries.add(new RecordedSignal(atNanos, node, there)));
     }
 }

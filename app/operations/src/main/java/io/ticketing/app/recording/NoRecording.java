@@ -41,7 +41,7 @@ public final class NoRecording extends IOException {
                     case Why.OtherFile _ -> " is no recording. Name a file that ticketing record wrote.";
                     case Why.OtherVersion other ->
                         " is a recording of version " + other.version + ", and this program reads version "
-                                + Header.VERSION + ". Use the ticketing that wrote it, or a newer one.";
+                                + RecordingHeader.VERSION + ". Use the ticketing that wrote it, or a newer one.";
                     case Why.DamagedBeginning _ ->
                         " is a recording with a damaged beginning. Take a copy that is whole.";
                 };

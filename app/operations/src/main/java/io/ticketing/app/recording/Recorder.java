@@ -36,7 +36,7 @@ public final class Recorder implements AutoCloseable {
     private final InstantSource wall;
     private final Appender.Opener opener;
     private final KnownNodes nodes = new KnownNodes();
-    private final List<Entry> pending = new ArrayList<>();
+    private final List<RecordedSignal> pending = new ArrayList<>();
     /** Null between two files, if there was no room for the next one. */
     private @Nullable Appender file;
 
@@ -96,7 +96,7 @@ public final class Recorder implements AutoCloseable {
         long beginNanos =
                 pending.isEmpty() ? nanoTime.getAsLong() : pending.getFirst().atNanos();
         long ageMillis = (nanoTime.getAsLong() - beginNanos) / 1_000_000;
-        byte[] header = new Header(beginNanos, wall.millis() - ageMillis).bytes();
+        byte[] header = new RecordingHeader(beginNanos, wall.millis() - ageMillis).bytes();
         try {
             next.append(header);
         } catch (IOException full) {
@@ -112,11 +112,11 @@ public final class Recorder implements AutoCloseable {
 
     /** Takes what the session of this node reports now. */
     public void accept(HostPort node, ObserverSignal signal) throws IOException {
-        accept(new Entry(nanoTime.getAsLong(), node, signal));
+        accept(new RecordedSignal(nanoTime.getAsLong(), node, signal));
     }
 
     /** Takes what was reported at an instant not before those of earlier entries. It is taken also where this throws. */
-    void accept(Entry entry) throws IOException {
+    void accept(RecordedSignal entry) throws IOException {
         nodes.accept(entry.node(), entry.signal());
         pending.add(entry);
         tick();
@@ -160,7 +160,7 @@ public final class Recorder implements AutoCloseable {
 
     private void appendWhole() throws IOException {
         long now = nanoTime.getAsLong();
-        List<Entry> all = nodes.entries(now);
+        List<RecordedSignal> all = nodes.entries(now);
         wholeBytes = all.isEmpty() ? 0 : append(Block.of(true, wall.millis(), all));
         wholeNanos = now;
         bytesSinceWhole = 0;

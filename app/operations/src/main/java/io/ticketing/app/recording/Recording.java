@@ -91,8 +91,8 @@ public final class Recording implements AutoCloseable {
     }
 
     /** All that was reported, in order; what only repeats the known state is left out. */
-    public void forEach(Consumer<Entry> reader) {
-        Reel reel = new Reel(this, 0);
+    public void forEach(Consumer<RecordedSignal> reader) {
+        RecordingCursor reel = new RecordingCursor(this, 0);
         for (var next = reel.peek(); next.isPresent(); next = reel.peek()) {
             reader.accept(next.get());
             reel.skip();
@@ -100,7 +100,7 @@ public final class Recording implements AutoCloseable {
     }
 
     /** The same, the newest first, until the reader has enough and returns false. */
-    public void newestFirst(Predicate<Entry> reader) {
+    public void newestFirst(Predicate<RecordedSignal> reader) {
         var _ = IntStream.iterate(blocks() - 1, block -> block >= 0, block -> block - 1)
                 .filter(block -> block == 0 || !isWhole(block))
                 .allMatch(block -> read(block).reversed().stream().allMatch(reader));
@@ -112,7 +112,7 @@ public final class Recording implements AutoCloseable {
      * @param historyNanos what was told for so long before it is wanted too
      * @param mostBytes but no more than so much of it
      */
-    public Reel reelTo(long nanos, long historyNanos, long mostBytes) {
+    public RecordingCursor reelTo(long nanos, long historyNanos, long mostBytes) {
         int begin = lastWhole(nanos);
         long bytes = IntStream.range(begin, blocks())
                 .takeWhile(block -> firstNanos(block) <= nanos)
@@ -122,7 +122,7 @@ public final class Recording implements AutoCloseable {
             begin = i == 0 || isWhole(i) ? i : begin;
             bytes += newBytes(i);
         }
-        return new Reel(this, begin);
+        return new RecordingCursor(this, begin);
     }
 
     long firstNanos(int block) {
@@ -139,7 +139,7 @@ public final class Recording implements AutoCloseable {
                 .boxed()
                 .flatMap(block -> read(block).stream())
                 .filter(entry -> entry.signal() instanceof ObserverSignal.Snapshot)
-                .mapToLong(Entry::atNanos)
+                .mapToLong(RecordedSignal::atNanos)
                 .findFirst()
                 .orElse(startNanos());
     }
@@ -169,7 +169,7 @@ public final class Recording implements AutoCloseable {
         return IntStream.range(0, Math.min(FIRST_BLOCKS, blocks()))
                 .boxed()
                 .flatMap(block -> read(block).stream())
-                .map(Entry::node)
+                .map(RecordedSignal::node)
                 .distinct()
                 .toList();
     }
@@ -193,7 +193,7 @@ public final class Recording implements AutoCloseable {
     }
 
     private LongStream events(int block) {
-        return read(block).stream().filter(Entry::tellsEvents).mapToLong(Entry::atNanos);
+        return read(block).stream().filter(RecordedSignal::tellsEvents).mapToLong(RecordedSignal::atNanos);
     }
 
     private int lastWhole(long nanos) {
@@ -218,7 +218,7 @@ public final class Recording implements AutoCloseable {
         return scan.blocks().get(block).begin() != scan.blocks().get(block - 1).end();
     }
 
-    List<Entry> read(int block) {
+    List<RecordedSignal> read(int block) {
         Scan.Place place = scan.blocks().get(block);
         try {
             ByteBuffer body = ByteBuffer.allocate(place.bodyBytes());

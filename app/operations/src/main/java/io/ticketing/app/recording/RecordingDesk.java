@@ -184,7 +184,7 @@ public final class RecordingDesk implements Recorders, AutoCloseable {
 
     private void writeAll(Recorder recorder) throws IOException {
         recorder.tick();
-        for (Optional<Entry> next = buffer.take(); next.isPresent(); next = buffer.take()) {
+        for (Optional<RecordedSignal> next = buffer.take(); next.isPresent(); next = buffer.take()) {
             recorder.accept(next.get());
         }
     }

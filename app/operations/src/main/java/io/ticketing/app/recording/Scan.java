@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Where the sound blocks of a file are, and what is wrong with the rest. */
-record Scan(Header header, List<Place> blocks, List<Flaw> flaws) {
+record Scan(RecordingHeader header, List<Place> blocks, List<Flaw> flaws) {
     private static final int SEARCH_BYTES = 64 * 1024;
     private static final long JUMP_MILLIS = 2_000;
     private static final long NANOS_PER_MILLI = 1_000_000L;
@@ -35,10 +35,10 @@ record Scan(Header header, List<Place> blocks, List<Flaw> flaws) {
     }
 
     static Scan of(FileChannel file, Path path) throws IOException {
-        Header header = header(file, path);
+        RecordingHeader header = header(file, path);
         List<Place> blocks = new ArrayList<>();
         List<Flaw> flaws = new ArrayList<>();
-        long at = Header.BYTES;
+        long at = RecordingHeader.BYTES;
         while (at < file.size()) {
             Place place = place(file, at);
             if (place == null) {
@@ -57,28 +57,28 @@ record Scan(Header header, List<Place> blocks, List<Flaw> flaws) {
         return new Scan(header, List.copyOf(blocks), List.copyOf(flaws));
     }
 
-    private static long seconds(Header header, List<Place> blocks) {
+    private static long seconds(RecordingHeader header, List<Place> blocks) {
         return blocks.isEmpty()
                 ? 0
                 : TimeUnit.NANOSECONDS.toSeconds(blocks.getLast().lastNanos() - header.startNanos());
     }
 
-    private static Header header(FileChannel file, Path path) throws IOException {
-        if (file.size() < Header.BYTES) {
+    private static RecordingHeader header(FileChannel file, Path path) throws IOException {
+        if (file.size() < RecordingHeader.BYTES) {
             throw new NoRecording(path, new NoRecording.Why.Short());
         }
-        ByteBuffer head = ByteBuffer.allocate(Header.BYTES);
+        ByteBuffer head = ByteBuffer.allocate(RecordingHeader.BYTES);
         readFully(file, head, 0);
-        if (head.getLong() != Header.MAGIC) {
+        if (head.getLong() != RecordingHeader.MAGIC) {
             throw new NoRecording(path, new NoRecording.Why.OtherFile());
         }
         int version = head.getInt();
-        if (version != Header.VERSION) {
+        if (version != RecordingHeader.VERSION) {
             throw new NoRecording(path, new NoRecording.Why.OtherVersion(version));
         }
-        Header header = new Header(head.getLong(), head.getLong());
+        RecordingHeader header = new RecordingHeader(head.getLong(), head.getLong());
         int sum = head.getInt();
-        if (Block.checksum(head.duplicate().flip().limit(Header.BYTES - Integer.BYTES)) != sum) {
+        if (Block.checksum(head.duplicate().flip().limit(RecordingHeader.BYTES - Integer.BYTES)) != sum) {
             throw new NoRecording(path, new NoRecording.Why.DamagedBeginning());
         }
         return header;
@@ -123,7 +123,7 @@ record Scan(Header header, List<Place> blocks, List<Flaw> flaws) {
         return file.size();
     }
 
-    private static void addJumps(List<Place> blocks, Header header, List<Flaw> flaws) {
+    private static void addJumps(List<Place> blocks, RecordingHeader header, List<Flaw> flaws) {
         long offset = header.startWallMillis() - header.startNanos() / NANOS_PER_MILLI;
         for (Place block : blocks) {
             long now = block.wallMillis() - block.lastNanos() / NANOS_PER_MILLI;

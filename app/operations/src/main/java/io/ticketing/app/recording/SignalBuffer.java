@@ -19,7 +19,7 @@ final class SignalBuffer implements SignalTap {
     private final LongSupplier nanoTime;
     private final int limit;
     private final KnownNodes known = new KnownNodes();
-    private final ArrayDeque<Entry> held = new ArrayDeque<>();
+    private final ArrayDeque<RecordedSignal> held = new ArrayDeque<>();
     private Optional<Target> target = Optional.empty();
     private boolean isHolding;
     private long weight;
@@ -48,7 +48,7 @@ final class SignalBuffer implements SignalTap {
     public synchronized void heard(Target from, HostPort node, ObserverSignal signal) {
         if (isTo(from)) {
             known.accept(node, signal);
-            hold(new Entry(nanoTime.getAsLong(), node, signal));
+            hold(new RecordedSignal(nanoTime.getAsLong(), node, signal));
         }
     }
 
@@ -65,7 +65,7 @@ final class SignalBuffer implements SignalTap {
         heard(from, node, new ObserverSignal.Lost(node, "The console looked at it no more.", nanoTime.getAsLong()));
     }
 
-    private void hold(Entry entry) {
+    private void hold(RecordedSignal entry) {
         if (isHolding) {
             held.add(entry);
             weight += weightOf(entry.signal());
@@ -89,14 +89,15 @@ final class SignalBuffer implements SignalTap {
     private void shed() {
         long now = nanoTime.getAsLong();
         Map<HostPort, Long> lost = new HashMap<>();
-        for (Entry entry : held) {
+        for (RecordedSignal entry : held) {
             if (entry.signal() instanceof ObserverSignal.Events batch) {
                 missed += batch.events().size();
                 lost.merge(entry.node(), batch.missed() + batch.events().size(), Long::sum);
             }
         }
         held.clear();
-        lost.forEach((node, events) -> held.add(new Entry(now, node, new ObserverSignal.Events(List.of(), events))));
+        lost.forEach((node, events) ->
+                held.add(new RecordedSignal(now, node, new ObserverSignal.Events(List.of(), events))));
         held.addAll(known.entries(now));
         weight = 0;
     }
@@ -120,8 +121,8 @@ final class SignalBuffer implements SignalTap {
     }
 
     /** The next to be written. */
-    synchronized Optional<Entry> take() {
-        Optional<Entry> next = Optional.ofNullable(held.poll());
+    synchronized Optional<RecordedSignal> take() {
+        Optional<RecordedSignal> next = Optional.ofNullable(held.poll());
         next.ifPresent(entry -> weight = Math.max(0, weight - weightOf(entry.signal())));
         return next;
     }

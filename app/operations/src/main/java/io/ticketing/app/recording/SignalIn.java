@@ -32,8 +32,8 @@ record SignalIn(DataInputStream in) {
         T read() throws IOException;
     }
 
-    Entry entry() throws IOException {
-        return new Entry(in.readLong(), address(), signal());
+    RecordedSignal entry() throws IOException {
+        return new RecordedSignal(in.readLong(), address(), signal());
     }
 
     private ObserverSignal signal() throws IOException {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes signals; {@link SignalIn} reads them. Enums go by their place, so that a new constant belongs at the end. */
 record SignalOut(DataOutputStream out) {
-    void entry(Entry entry) throws IOException {
+    void entry(RecordedSignal entry) throws IOException {
         out.writeLong(entry.atNanos());
         address(entry.node());
         signal(entry.signal());

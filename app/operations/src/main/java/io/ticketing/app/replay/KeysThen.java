@@ -7,12 +7,12 @@ import java.util.Map;
 
 /** The keys that a recording shows at any of its instants. Used by one thread at a time. */
 public final class KeysThen {
-    private final Projector projector;
+    private final StoreSeeker projector;
     private final ShownKeys keys = new ShownKeys();
 
     /** Of this one, which stays open. */
     public KeysThen(Recording recording) {
-        this.projector = new Projector(recording, 0);
+        this.projector = new StoreSeeker(recording, 0);
         var _ = projector.store().listen(keys);
     }
 

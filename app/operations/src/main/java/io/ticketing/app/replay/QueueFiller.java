@@ -13,13 +13,13 @@ import java.util.function.Function;
  * follows from the events. Used by one thread.
  */
 final class QueueFiller {
-    private final Projector projector;
+    private final StoreSeeker projector;
     private final Function<Key, List<ObservedWaiter>> queueOf;
     private final ShownKeys keys = new ShownKeys();
     private Set<Key> watched = Set.of();
 
     /** @param queueOf who stands there by the events, in order */
-    QueueFiller(Projector projector, Function<Key, List<ObservedWaiter>> queueOf) {
+    QueueFiller(StoreSeeker projector, Function<Key, List<ObservedWaiter>> queueOf) {
         this.projector = projector;
         this.queueOf = queueOf;
         var _ = projector.store().listen(keys);

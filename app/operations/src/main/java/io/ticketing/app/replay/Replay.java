@@ -1,8 +1,8 @@
 package io.ticketing.app.replay;
 
+import io.ticketing.app.insight.InsightQuery;
 import io.ticketing.app.insight.InsightSnapshot;
 import io.ticketing.app.insight.Insights;
-import io.ticketing.app.insight.Look;
 import io.ticketing.app.recording.Recording;
 import io.ticketing.app.state.Action;
 import io.ticketing.app.state.Store;
@@ -43,16 +43,16 @@ public final class Replay implements Player, AutoCloseable {
     private static final long BYTES_AT_ONCE = 1_500_000;
 
     private final Recording recording;
-    private final Recorded recorded;
-    private final Projector projector;
-    private final Questions questions = new Questions();
-    private final Hindsight hindsight;
+    private final RecordingFacts recorded;
+    private final StoreSeeker projector;
+    private final ReplayQueries questions = new ReplayQueries();
+    private final InsightCatchUp hindsight;
     private final QueueFiller queues;
     private final EventSteps steps;
     private final ReplayClock clock;
     private final BlockingQueue<Runnable> wishes = new LinkedBlockingQueue<>();
     private final LongSupplier real;
-    private volatile Findings findings;
+    private volatile ReplayInsights findings;
     private volatile ReplayStatus status;
     /** Of the last wish, on the replay's thread. */
     private String problem = "";
@@ -79,23 +79,23 @@ public final class Replay implements Player, AutoCloseable {
     Replay(Recording recording, LongSupplier real, long bytesAtOnce) {
         this.recording = recording;
         this.real = real;
-        this.recorded = Recorded.of(recording);
-        this.projector = new Projector(recording, HISTORY_NANOS, bytesAtOnce);
+        this.recorded = RecordingFacts.of(recording);
+        this.projector = new StoreSeeker(recording, HISTORY_NANOS, bytesAtOnce);
         this.steps = new EventSteps(recording);
         this.clock = new ReplayClock(real, recording.startNanos(), recording.endNanos());
         this.findings = fresh();
-        this.hindsight = new Hindsight(recording, this::fresh);
+        this.hindsight = new InsightCatchUp(recording, this::fresh);
         projector.store().listen((state, changes) -> findings.accept(state, changes, projector.nowNanos()));
         this.queues = new QueueFiller(projector, key -> findings.queueOf(key));
         this.status = status(recording.startNanos(), true);
     }
 
-    private Findings fresh() {
-        return new Findings(questions, recorded::wallMillis);
+    private ReplayInsights fresh() {
+        return new ReplayInsights(questions, recorded::wallMillis);
     }
 
     /** What is replayed. */
-    public Recorded recorded() {
+    public RecordingFacts recorded() {
         return recorded;
     }
 
@@ -113,7 +113,7 @@ public final class Replay implements Player, AutoCloseable {
             }
 
             @Override
-            public void look(UnaryOperator<Look> change) {
+            public void look(UnaryOperator<InsightQuery> change) {
                 questions.look(change);
             }
         };
@@ -145,7 +145,7 @@ public final class Replay implements Player, AutoCloseable {
     }
 
     /** Begins to keep the store up with the clock. */
-    public void start(Screen screen) {
+    public void start(ReplayListener screen) {
         thread = Thread.ofPlatform().name("replay").daemon().start(() -> run(screen));
     }
 
@@ -205,7 +205,7 @@ public final class Replay implements Player, AutoCloseable {
         wishes.add(wish);
     }
 
-    private void run(Screen screen) {
+    private void run(ReplayListener screen) {
         try {
             while (!Thread.currentThread().isInterrupted()) {
                 boolean hasArrived = turn(screen);
@@ -242,7 +242,7 @@ public final class Replay implements Player, AutoCloseable {
     }
 
     /** Goes a part of the way at least to what the clock shows; returns whether it is there. */
-    private boolean turn(Screen screen) throws InterruptedException {
+    private boolean turn(ReplayListener screen) throws InterruptedException {
         try {
             boolean hasArrived = advance();
             screen.show();
@@ -289,8 +289,8 @@ public final class Replay implements Player, AutoCloseable {
         }
     }
 
-    private void learn(Hindsight.Found found) {
-        Findings next = found.at(projector.nowNanos());
+    private void learn(InsightCatchUp.Found found) {
+        ReplayInsights next = found.at(projector.nowNanos());
         next.refresh(projector.nowNanos());
         findings = next;
         sinceNanos = found.sinceNanos();

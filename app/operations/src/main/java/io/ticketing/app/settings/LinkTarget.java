@@ -1,6 +1,6 @@
 package io.ticketing.app.settings;
 
-import io.ticketing.app.state.Care;
+import io.ticketing.app.state.Safeguards;
 import io.ticketing.app.state.Target;
 import java.util.Optional;
 
@@ -16,8 +16,9 @@ public final class LinkTarget {
         return saved.named(link.address())
                 .flatMap(Profile::target)
                 .or(() -> typed(link).map(saved::leadingTo))
-                .map(target ->
-                        link.readOnly() ? target.with(new Care(target.care().production(), true)) : target);
+                .map(target -> link.readOnly()
+                        ? target.with(new Safeguards(target.care().production(), true))
+                        : target);
     }
 
     private static Optional<Target> typed(ProfileLink link) {

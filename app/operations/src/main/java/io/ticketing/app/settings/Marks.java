@@ -1,7 +1,7 @@
 package io.ticketing.app.settings;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
-import io.ticketing.app.state.Care;
+import io.ticketing.app.state.Safeguards;
 
 /**
  * What tells a saved server from the others.
@@ -31,8 +31,8 @@ public record Marks(Colour colour, boolean production, @JsonAlias({"read-only", 
     }
 
     /** How careful one has to be. */
-    public Care care() {
-        return new Care(production, readOnly);
+    public Safeguards care() {
+        return new Safeguards(production, readOnly);
     }
 
     /** With the care of both. */

@@ -20,13 +20,13 @@ public record Settings(
         Theme theme,
         Layout layout,
         Comfort comfort,
-        History history,
+        EventLimits history,
         AlarmSettings alarms) {
     /** The version of the file that this program writes. What each one changed: {@link Migrations}. */
     public static final int VERSION = 3;
     /** Before anything was chosen. */
     public static final Settings FIRST = new Settings(
-            VERSION, Profiles.NONE, Theme.SYSTEM, Layout.FIRST, Comfort.FIRST, History.FIRST, AlarmSettings.FIRST);
+            VERSION, Profiles.NONE, Theme.SYSTEM, Layout.FIRST, Comfort.FIRST, EventLimits.FIRST, AlarmSettings.FIRST);
 
     /** What the console speaks. */
     public enum Language {
@@ -89,7 +89,7 @@ public record Settings(
      * @param events in memory, one of {@link #EVENTS}
      * @param mebibytes on disk, one of {@link #MEBIBYTES}; 0 for none
      */
-    public record History(int events, int mebibytes) {
+    public record EventLimits(int events, int mebibytes) {
         /** How many events may be chosen; one takes some 300 bytes. */
         public static final List<Integer> EVENTS = List.of(20_000, 100_000, 500_000);
         /** How much of the disk may be chosen. */
@@ -98,22 +98,22 @@ public record Settings(
         private static final int USUAL_EVENTS = 100_000;
         private static final long BYTES_PER_MEBIBYTE = 1024L * 1024;
         /** Before anything was chosen. */
-        public static final History FIRST = new History(USUAL_EVENTS, 0);
+        public static final EventLimits FIRST = new EventLimits(USUAL_EVENTS, 0);
 
         /** What a file leaves out, or has wrong, is as at the first start. */
-        public History {
+        public EventLimits {
             events = EVENTS.contains(events) ? events : USUAL_EVENTS;
             mebibytes = MEBIBYTES.contains(mebibytes) ? mebibytes : 0;
         }
 
         /** With so many events in memory. */
-        public History withEvents(int next) {
-            return new History(next, mebibytes);
+        public EventLimits withEvents(int next) {
+            return new EventLimits(next, mebibytes);
         }
 
         /** With so much on disk. */
-        public History withMebibytes(int next) {
-            return new History(events, next);
+        public EventLimits withMebibytes(int next) {
+            return new EventLimits(events, next);
         }
 
         /** On disk, in all. */
@@ -137,7 +137,7 @@ public record Settings(
         theme = theme == null ? Theme.SYSTEM : theme;
         layout = layout == null ? Layout.FIRST : layout;
         comfort = comfort == null ? Comfort.FIRST : comfort;
-        history = history == null ? History.FIRST : history;
+        history = history == null ? EventLimits.FIRST : history;
         alarms = alarms == null ? AlarmSettings.FIRST : alarms;
     }
 
@@ -176,7 +176,7 @@ public record Settings(
     }
 
     /** With more or less of what happens kept. */
-    public Settings withHistory(History next) {
+    public Settings withHistory(EventLimits next) {
         return new Settings(version, profiles, theme, layout, comfort, next, alarms);
     }
 

@@ -19,17 +19,17 @@ public record Nodes(
         Optional<HostPort> source,
         boolean isRead,
         int reading,
-        Leadership leadership,
+        ObservedLeadership leadership,
         Divergences divergences) {
     /** None. */
     public static final Nodes NONE =
-            new Nodes(List.of(), Optional.empty(), false, 0, Leadership.NONE, Divergences.NONE);
+            new Nodes(List.of(), Optional.empty(), false, 0, ObservedLeadership.NONE, Divergences.NONE);
 
     /** Those that the operator named. A single one is taken for a single server until it says otherwise. */
     public static Nodes of(Target target) {
         List<NodeState> all = target.endpoints().stream().map(NodeState::given).toList();
         Optional<HostPort> source = all.size() == 1 ? Optional.of(all.getFirst().id()) : Optional.empty();
-        return new Nodes(all, source, false, 0, Leadership.NONE, Divergences.NONE);
+        return new Nodes(all, source, false, 0, ObservedLeadership.NONE, Divergences.NONE);
     }
 
     /** Whether these are nodes of a cluster, rather than a single server, as far as is known. */
@@ -44,7 +44,7 @@ public record Nodes(
 
     /** The node that leads now. */
     public Optional<NodeState> leader() {
-        return Leadership.leaderOf(all);
+        return ObservedLeadership.leaderOf(all);
     }
 
     /** What the source said of itself. */
@@ -97,7 +97,7 @@ public record Nodes(
     }
 
     Nodes with(NodeState next) {
-        return withAll(Membership.replaced(all, next));
+        return withAll(NodeDiscovery.replaced(all, next));
     }
 
     Nodes withDivergences(Divergences next) {
@@ -119,7 +119,7 @@ public record Nodes(
         if (!isCluster()) {
             return this;
         }
-        Leadership next = leadership.after(all, nowNanos);
+        ObservedLeadership next = leadership.after(all, nowNanos);
         Optional<HostPort> leader = leader().map(NodeState::id);
         boolean stays = leader.isEmpty() || leader.equals(source);
         return stays

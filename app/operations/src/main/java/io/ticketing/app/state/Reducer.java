@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
 final class Reducer {
     private final KeyBook keys = new KeyBook();
     private final ReplicaBook replica = new ReplicaBook(keys);
-    private final Marks marks = new Marks();
+    private final RecentChecksums marks = new RecentChecksums();
     private final LongSupplier nanoTime;
     private String serverId = "";
 
@@ -35,13 +35,14 @@ final class Reducer {
                     case Action.Observed observed -> observed(state, observed);
                     case Action.ClientChanged changed -> clientChanged(state, changed);
                     case Action.RequestStarted started ->
-                        requests(state, Requests.started(state.requests(), started.entry()));
+                        requests(state, RequestReducer.started(state.requests(), started.entry()));
                     case Action.RequestFrame frame ->
                         requests(
                                 state,
-                                Requests.change(state.requests(), frame.id(), entry -> entry.withFrame(frame.frame())));
+                                RequestReducer.change(
+                                        state.requests(), frame.id(), entry -> entry.withFrame(frame.frame())));
                     case Action.RequestEnded ended -> ended(state, ended);
-                    case Action.RequestsCleared _ -> requests(state, Requests.cleared(state.requests()));
+                    case Action.RequestsCleared _ -> requests(state, RequestReducer.cleared(state.requests()));
                     case Action.ReplicaChosen chosen -> unchanged(state.withReplica(replica.choose(chosen.node())));
                     case Action.DivergencesAcknowledged _ ->
                         unchanged(state.withNodes(state.nodes()
@@ -75,15 +76,15 @@ final class Reducer {
         if (before.isEmpty() || step.changes().equals(Changes.NONE)) {
             return step;
         }
-        List<RequestEntry> known = step.changes().newServer() ? Requests.serverAnew(before) : before;
-        List<RequestEntry> next = Requests.inTheLightOf(known, step.changes(), keys);
+        List<RequestEntry> known = step.changes().newServer() ? RequestReducer.serverAnew(before) : before;
+        List<RequestEntry> next = RequestReducer.inTheLightOf(known, step.changes(), keys);
         return next == before ? step : new Step(step.state().withRequests(next), step.changes());
     }
 
     /** The same server chosen again is the same list of requests; another one begins with an empty list. */
     private Step chosen(ConsoleState state, Action.TargetChosen chosen) {
         boolean again = state.target().filter(chosen.target()::equals).isPresent();
-        List<RequestEntry> ended = again ? state.requests() : Requests.cleared(state.requests());
+        List<RequestEntry> ended = again ? state.requests() : RequestReducer.cleared(state.requests());
         serverId = again ? serverId : "";
         marks.clear();
         return new Step(
@@ -95,15 +96,16 @@ final class Reducer {
                         replica.choose(Optional.empty()),
                         new ConnectionState.Connecting(chosen.target().client(), 1),
                         chosen.target().clients(),
-                        Requests.left(ended)),
+                        RequestReducer.left(ended)),
                 Changes.allGone());
     }
 
     /** Without a reply the state tells what happened, and is read again for that. */
     private Step ended(ConsoleState state, Action.RequestEnded ended) {
-        List<RequestEntry> next = Requests.ended(state.requests(), ended.id(), ended.fate(), ended.nowNanos(), keys);
-        boolean unknown =
-                next.stream().anyMatch(entry -> entry.id() == ended.id() && entry.fate() instanceof Fate.Unknown);
+        List<RequestEntry> next =
+                RequestReducer.ended(state.requests(), ended.id(), ended.fate(), ended.nowNanos(), keys);
+        boolean unknown = next.stream()
+                .anyMatch(entry -> entry.id() == ended.id() && entry.fate() instanceof RequestStatus.Unknown);
         ConsoleState told = state.withRequests(next);
         return unchanged(unknown ? told.withNodes(told.nodes().readAgain()) : told);
     }
@@ -111,7 +113,7 @@ final class Reducer {
     private Step left(ConsoleState state) {
         serverId = "";
         replica.choose(Optional.empty());
-        return new Step(ConsoleState.EMPTY.withRequests(Requests.left(state.requests())), Changes.allGone());
+        return new Step(ConsoleState.EMPTY.withRequests(RequestReducer.left(state.requests())), Changes.allGone());
     }
 
     private static Step requests(ConsoleState state, List<RequestEntry> next) {
@@ -157,7 +159,7 @@ final class Reducer {
                 .equals(welcomed.facts().welcome().getServerId())) {
             marks.forget(welcomed.facts().welcome().getSlot());
         }
-        Nodes next = before.withAll(Membership.after(before.all(), welcomed));
+        Nodes next = before.withAll(NodeDiscovery.after(before.all(), welcomed));
         return before.isCluster() || !next.isCluster() ? next : next.withoutSource();
     }
 

@@ -29,10 +29,10 @@ public record RequestEntry(
         long startedNanos,
         long endedNanos,
         String reason,
-        Fate fate,
-        Fate shown,
+        RequestStatus fate,
+        RequestStatus shown,
         List<Frame> frames) {
-    private static final Fate RUNNING = new Fate.Running();
+    private static final RequestStatus RUNNING = new RequestStatus.Running();
 
     /** What was asked. */
     public enum Kind {
@@ -78,7 +78,7 @@ public record RequestEntry(
 
     /** Whether it still waits for its outcome. */
     public boolean isRunning() {
-        return fate instanceof Fate.Running;
+        return fate instanceof RequestStatus.Running;
     }
 
     /** Whether it asked for a lock, rather than gave one back. */
@@ -87,17 +87,17 @@ public record RequestEntry(
     }
 
     /** With its outcome; a second one changes nothing. */
-    RequestEntry ended(Fate end, long nowNanos) {
+    RequestEntry ended(RequestStatus end, long nowNanos) {
         return isRunning() ? with(end.given(shown), shown, nowNanos, frames) : this;
     }
 
     /** With what the server has shown of it by now. */
-    RequestEntry withShown(Fate next) {
+    RequestEntry withShown(RequestStatus next) {
         return next.equals(shown) ? this : with(fate.given(next), next, endedNanos, frames);
     }
 
     /** With another fate, whatever the server showed. */
-    RequestEntry withFate(Fate next) {
+    RequestEntry withFate(RequestStatus next) {
         return with(next, shown, endedNanos, frames);
     }
 
@@ -107,8 +107,9 @@ public record RequestEntry(
         return with(fate, shown, endedNanos, List.copyOf(more));
     }
 
-    private RequestEntry with(Fate nextFate, Fate nextShown, long nextEndedNanos, List<Frame> nextFrames) {
-        long token = nextFate instanceof Fate.Granted granted ? granted.fencingToken() : fencingToken;
+    private RequestEntry with(
+            RequestStatus nextFate, RequestStatus nextShown, long nextEndedNanos, List<Frame> nextFrames) {
+        long token = nextFate instanceof RequestStatus.Granted granted ? granted.fencingToken() : fencingToken;
         return new RequestEntry(
                 id,
                 kind,

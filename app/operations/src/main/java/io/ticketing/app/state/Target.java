@@ -20,7 +20,12 @@ import java.util.stream.Stream;
  * @param care how careful one has to be with it
  */
 public record Target(
-        String name, List<Endpoint> endpoints, Tokens tokens, ClientTls tls, Optional<WireVersion> wire, Care care) {
+        String name,
+        List<Endpoint> endpoints,
+        Tokens tokens,
+        ClientTls tls,
+        Optional<WireVersion> wire,
+        Safeguards care) {
     /**
      * Checks that there is something to look at.
      *
@@ -35,7 +40,7 @@ public record Target(
 
     /** With no more care than usual. */
     public Target(String name, List<Endpoint> endpoints, Tokens tokens, ClientTls tls) {
-        this(name, endpoints, tokens, tls, Optional.empty(), Care.USUAL);
+        this(name, endpoints, tokens, tls, Optional.empty(), Safeguards.USUAL);
     }
 
     /** Without TLS. */
@@ -69,7 +74,7 @@ public record Target(
     }
 
     /** The same with this care. */
-    public Target with(Care other) {
+    public Target with(Safeguards other) {
         return new Target(name, endpoints, tokens, tls, wire, other);
     }
 

@@ -10,7 +10,8 @@ import java.util.Optional;
  * @param worst the highest figure since the start: waiters, nanoseconds, percent, refusals a second or a count, as the
  *     threshold has it; of a node that is down for how many nanoseconds
  */
-public record Alarm(long number, Threshold threshold, About about, Moment start, Optional<Moment> end, double worst) {
+public record Alarm(
+        long number, Threshold threshold, AlarmSubject about, Moment start, Optional<Moment> end, double worst) {
     private static final double NANOS_PER_SECOND = 1e9;
 
     /** Whether it goes on. */

@@ -25,7 +25,7 @@ final class AlarmBook {
     private int more;
 
     /** Which threshold, and of what. */
-    record Cause(Threshold threshold, About about) {}
+    record Cause(Threshold threshold, AlarmSubject about) {}
 
     /** An alarm that stands. */
     private static final class Standing {

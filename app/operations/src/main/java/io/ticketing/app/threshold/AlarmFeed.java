@@ -9,8 +9,8 @@ import java.util.function.LongSupplier;
 public final class AlarmFeed implements Alarms, AutoCloseable {
     private static final long EVERY_MILLIS = 250;
 
-    private final Watchman watchman = new Watchman(_ -> true);
-    private final Wakefulness wakefulness = new Wakefulness();
+    private final ThresholdMonitor watchman = new ThresholdMonitor(_ -> true);
+    private final SleepDetector wakefulness = new SleepDetector();
     private final LongSupplier nanoTime;
     private final InstantSource clock;
     private final Store.Subscription subscription;

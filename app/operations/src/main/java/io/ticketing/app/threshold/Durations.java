@@ -20,7 +20,7 @@ final class Durations {
     /** In the largest unit of which it is a whole number, such as "90s" or "5min". */
     static String text(long nanos) {
         Unit unit = unitOf(nanos);
-        return Numbers.text(nanos / (double) unit.nanos()) + unit.name();
+        return ThresholdNumbers.text(nanos / (double) unit.nanos()) + unit.name();
     }
 
     /** The same; one of a unit is the unit alone, as in "3/min". */

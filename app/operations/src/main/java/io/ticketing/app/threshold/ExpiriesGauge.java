@@ -23,7 +23,7 @@ final class ExpiriesGauge implements Gauge {
     public void measure(Watched watched, long nowNanos, Passed passed) {
         long count = expiries.sum(nowNanos);
         if (count > threshold.limit()) {
-            passed.report(new About.OfServer(), count);
+            passed.report(new AlarmSubject.OfServer(), count);
         }
     }
 }

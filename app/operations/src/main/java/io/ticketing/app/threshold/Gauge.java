@@ -20,7 +20,7 @@ interface Gauge {
     /** Hears of each thing that passes, with its figure; at most once of each. */
     @FunctionalInterface
     interface Passed {
-        void report(About about, double figure);
+        void report(AlarmSubject about, double figure);
     }
 
     static Gauge of(Threshold threshold) {

@@ -19,7 +19,7 @@ final class LeaderChangesGauge implements Gauge {
     public void measure(Watched watched, long nowNanos, Passed passed) {
         long count = changes.sum(nowNanos);
         if (count > threshold.limit()) {
-            passed.report(new About.OfServer(), count);
+            passed.report(new AlarmSubject.OfServer(), count);
         }
     }
 }

@@ -7,7 +7,7 @@ final class NodeDownGauge implements Gauge {
         watched.forEachUnseen((client, sinceNanos) -> {
             long unseenNanos = nowNanos - sinceNanos;
             if (unseenNanos > Threshold.NodeDown.GRACE_NANOS) {
-                passed.report(new About.OfNode(client), unseenNanos);
+                passed.report(new AlarmSubject.OfNode(client), unseenNanos);
             }
         });
     }

@@ -20,7 +20,7 @@ final class Peaks {
     }
 
     void reportAndForget(Gauge.Passed passed) {
-        highest.forEach((key, figure) -> passed.report(new About.OfKey(key), figure));
+        highest.forEach((key, figure) -> passed.report(new AlarmSubject.OfKey(key), figure));
         highest.clear();
     }
 }

@@ -25,7 +25,7 @@ final class RateGauge implements Gauge {
     public void measure(Watched watched, long nowNanos, Passed passed) {
         double perSecond = refusals.sum(nowNanos) * NANOS_PER_SECOND / threshold.windowNanos();
         if (perSecond > threshold.perSecond()) {
-            passed.report(new About.OfServer(), perSecond);
+            passed.report(new AlarmSubject.OfServer(), perSecond);
         }
     }
 }

@@ -18,7 +18,7 @@ final class ShareGauge implements Gauge {
 
     @Override
     public void see(ObservedEvent event) {
-        if (Refusal.isAnswer(event)) {
+        if (RefusalKind.isAnswer(event)) {
             answers.add(event.atNanos(), 1);
             refusals.add(event.atNanos(), threshold.refusal().is(event) ? 1 : 0);
         }
@@ -29,7 +29,7 @@ final class ShareGauge implements Gauge {
         long all = answers.sum(nowNanos);
         double percent = all < Threshold.Share.LEAST_ANSWERS ? 0 : PERCENT * refusals.sum(nowNanos) / all;
         if (percent > threshold.percent()) {
-            passed.report(new About.OfServer(), percent);
+            passed.report(new AlarmSubject.OfServer(), percent);
         }
     }
 }

@@ -13,7 +13,7 @@ public final class SteppedAlarms implements Alarms {
     private static final long LOOK_EVERY_NANOS = 1_000_000_000L;
 
     private final LongUnaryOperator wallMillis;
-    private Watchman watchman = new Watchman(_ -> true);
+    private ThresholdMonitor watchman = new ThresholdMonitor(_ -> true);
     private List<Threshold> thresholds = List.of();
     private long lookedNanos;
     private volatile AlarmsSnapshot newest = AlarmsSnapshot.NONE;
@@ -31,7 +31,7 @@ public final class SteppedAlarms implements Alarms {
     public synchronized void accept(ConsoleState state, Changes changes, long nowNanos) {
         if (changes.newServer() && changes.replaceAll()) {
             lookedNanos = nowNanos;
-            watchman = new Watchman(_ -> true);
+            watchman = new ThresholdMonitor(_ -> true);
             watchman.watch(thresholds, moment(nowNanos));
         }
         watchman.accept(state, changes, nowNanos);

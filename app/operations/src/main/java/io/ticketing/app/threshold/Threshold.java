@@ -32,7 +32,7 @@ public sealed interface Threshold {
      *
      * @param percent 0 to 100
      */
-    record Share(Refusal refusal, double percent, long windowNanos) implements Threshold {
+    record Share(RefusalKind refusal, double percent, long windowNanos) implements Threshold {
         /** One refusal of two answers says nothing. */
         public static final int LEAST_ANSWERS = 10;
 
@@ -41,18 +41,19 @@ public sealed interface Threshold {
 
         @Override
         public String text() {
-            return refusal.text() + ">" + Numbers.text(percent) + "%" + over(windowNanos, USUAL_WINDOW_NANOS);
+            return refusal.text() + ">" + ThresholdNumbers.text(percent) + "%" + over(windowNanos, USUAL_WINDOW_NANOS);
         }
     }
 
     /** More refusals a second than this, on average over the window. */
-    record Rate(Refusal refusal, double perSecond, long windowNanos) implements Threshold {
+    record Rate(RefusalKind refusal, double perSecond, long windowNanos) implements Threshold {
         /** Where nothing else is asked for: ten seconds. */
         public static final long USUAL_WINDOW_NANOS = 10_000_000_000L;
 
         @Override
         public String text() {
-            return refusal.text() + ">" + Numbers.text(perSecond) + "/s" + over(windowNanos, USUAL_WINDOW_NANOS);
+            return refusal.text() + ">" + ThresholdNumbers.text(perSecond) + "/s"
+                    + over(windowNanos, USUAL_WINDOW_NANOS);
         }
     }
 

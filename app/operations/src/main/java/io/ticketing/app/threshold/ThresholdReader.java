@@ -30,12 +30,12 @@ public final class ThresholdReader {
          * @param character where it cannot be read, from 1
          * @param expected what could stand there
          */
-        record Unreadable(String sentence, int character, Expected expected) implements Reading {}
+        record Unreadable(String sentence, int character, ExpectedInput expected) implements Reading {}
     }
 
     /** One of each kind there is, commas between. */
     public static String examples() {
-        return Form.examples();
+        return ThresholdSyntax.examples();
     }
 
     /** Reads it. Blanks between the parts do not matter. */
@@ -47,18 +47,18 @@ public final class ThresholdReader {
         skipBlanks();
         int nameAt = at;
         String name = take(NAME).orElse("");
-        return Form.named(name).map(this::read).orElseGet(() -> noThreshold(name, nameAt + 1));
+        return ThresholdSyntax.named(name).map(this::read).orElseGet(() -> noThreshold(name, nameAt + 1));
     }
 
     private Reading noThreshold(String name, int character) {
         String sentence = quoted() + ": \"" + name + "\" at character " + character + " is no threshold. There are "
                 + examples() + ".";
-        return new Reading.Unreadable(sentence, character, Expected.NAME);
+        return new Reading.Unreadable(sentence, character, ExpectedInput.NAME);
     }
 
-    private Reading read(Form form) {
+    private Reading read(ThresholdSyntax form) {
         List<String> texts = new ArrayList<>();
-        for (Part part : form.parts()) {
+        for (SyntaxPart part : form.parts()) {
             skipBlanks();
             int before = at;
             Optional<String> taken = take(part.pattern()).filter(part::allows);
@@ -72,7 +72,7 @@ public final class ThresholdReader {
         return at < text.length() ? expected(form.expectedAtEnd(texts)) : new Reading.Readable(form.make(texts));
     }
 
-    private Reading expected(Expected expected) {
+    private Reading expected(ExpectedInput expected) {
         int place = at + 1;
         String found = take(REST).map(rest -> "\"" + rest + "\"").orElse("the end");
         String sentence = quoted() + ": expected " + expected.words() + " at character " + place + ", not " + found

@@ -2,9 +2,9 @@ package io.ticketing.app.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.state.Fate;
-import io.ticketing.app.state.Fate.After;
 import io.ticketing.app.state.RequestEntry;
+import io.ticketing.app.state.RequestStatus;
+import io.ticketing.app.state.RequestStatus.After;
 import io.ticketing.app.state.Target;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
@@ -34,14 +34,15 @@ class AuditTrailTest {
         return disk;
     }
 
-    private static RequestEntry forced(Fate fate) {
+    private static RequestEntry forced(RequestStatus fate) {
         RequestEntry entry =
                 RequestEntry.release(1, RequestEntry.Kind.FORCE_RELEASE, KEY, 5_012, "the holder hangs", 0);
         return new RequestEntry(1, entry.kind(), KEY, 0, 0, 0, 5_012, 0, 0, entry.reason(), fate, fate, List.of());
     }
 
     private Optional<String> begin() {
-        return trail.begin(TARGET, "10.0.3.1:5225", forced(new Fate.Running()), KeySet.of(KEY, Key.of("stock:A")));
+        return trail.begin(
+                TARGET, "10.0.3.1:5225", forced(new RequestStatus.Running()), KeySet.of(KEY, Key.of("stock:A")));
     }
 
     @Test
@@ -69,9 +70,9 @@ class AuditTrailTest {
     @Test
     void theOutcomeIsWrittenAsSoonAsItIsKnownAndAgainWhenMoreIs() {
         begin();
-        trail.follow(List.of(forced(new Fate.Released(new After.NotYetKnown()))));
-        trail.follow(List.of(forced(new Fate.Released(new After.NotYetKnown()))));
-        trail.follow(List.of(forced(new Fate.Released(new After.HeldBy(7, 5_013, "10.0.3.8:1")))));
+        trail.follow(List.of(forced(new RequestStatus.Released(new After.NotYetKnown()))));
+        trail.follow(List.of(forced(new RequestStatus.Released(new After.NotYetKnown()))));
+        trail.follow(List.of(forced(new RequestStatus.Released(new After.HeldBy(7, 5_013, "10.0.3.8:1")))));
 
         assertThat(written).extracting(AuditLine::outcome).containsExactly("", "released", "released");
         assertThat(written).extracting(AuditLine::tokenAfter).containsExactly("", "", "5013");
@@ -81,8 +82,8 @@ class AuditTrailTest {
     @Test
     void aLostReplyIsUnknownUntilTheStateTells() {
         begin();
-        trail.follow(List.of(forced(new Fate.Unknown("No reply came."))));
-        trail.follow(List.of(forced(new Fate.StillHeld())));
+        trail.follow(List.of(forced(new RequestStatus.Unknown("No reply came."))));
+        trail.follow(List.of(forced(new RequestStatus.StillHeld())));
 
         assertThat(written).extracting(AuditLine::outcome).containsExactly("", "unknown", "unknown, still held");
     }
@@ -90,7 +91,7 @@ class AuditTrailTest {
     @Test
     void whatStillRunsWhenTheConsoleEndsIsUnknown() {
         begin();
-        trail.follow(List.of(forced(new Fate.Running())));
+        trail.follow(List.of(forced(new RequestStatus.Running())));
         trail.close();
 
         assertThat(written.getLast().outcome()).isEqualTo("unknown");
@@ -102,7 +103,7 @@ class AuditTrailTest {
         begin();
         trail.follow(List.of());
         assertThat(written).as("not listed yet").hasSize(1);
-        trail.follow(List.of(forced(new Fate.Running())));
+        trail.follow(List.of(forced(new RequestStatus.Running())));
         trail.follow(List.of());
 
         assertThat(written).extracting(AuditLine::outcome).containsExactly("", "unknown");
@@ -119,7 +120,7 @@ class AuditTrailTest {
     void anOutcomeThatCannotBeWrittenIsTold() {
         begin();
         disk = Optional.of("The disk is full.");
-        trail.follow(List.of(forced(new Fate.Released(new After.Nobody()))));
+        trail.follow(List.of(forced(new RequestStatus.Released(new After.Nobody()))));
 
         assertThat(problems).containsExactly("The disk is full.");
     }

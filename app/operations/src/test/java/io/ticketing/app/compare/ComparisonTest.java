@@ -89,7 +89,7 @@ class ComparisonTest {
                     NODE, new ObserverSignal.Events(happened.busy(4, "b").take(), 5));
         }
         try (Comparison comparison = Comparison.open(file, file)) {
-            Whole whole = comparison.first();
+            RecordingTotals whole = comparison.first();
             assertThat(whole.events()).isEqualTo(2);
             assertThat(whole.missed()).isEqualTo(5);
             assertThat(whole.all().grants()).isEqualTo(1);

@@ -54,7 +54,7 @@ class ExporterTest {
         Files.writeString(file, "before");
 
         assertThat(exporter.write(MANY, Format.CSV, file, Progress.SILENT))
-                .isEqualTo(new Outcome.Written(file, ROWS, List.of()));
+                .isEqualTo(new ExportOutcome.Written(file, ROWS, List.of()));
         assertThat(Files.readAllLines(file)).hasSize(ROWS + 1).startsWith("key", "order:2026-1042");
         assertThat(filesThere()).containsExactly("keys.csv");
     }
@@ -64,7 +64,7 @@ class ExporterTest {
         Path file = folder.resolve("keys.csv");
         Reader reader = new Reader(ROWS / 2L);
 
-        assertThat(exporter.write(MANY, Format.CSV, file, reader)).isEqualTo(new Outcome.Stopped(file));
+        assertThat(exporter.write(MANY, Format.CSV, file, reader)).isEqualTo(new ExportOutcome.Stopped(file));
         assertThat(reader.told).startsWith(0L, 10_000L).endsWith(ROWS / 2L);
         assertThat(filesThere()).isEmpty();
     }
@@ -77,7 +77,8 @@ class ExporterTest {
             throw new IOException("it went on");
         });
 
-        assertThat(exporter.write(searching, Format.CSV, file, new Reader(0))).isEqualTo(new Outcome.Stopped(file));
+        assertThat(exporter.write(searching, Format.CSV, file, new Reader(0)))
+                .isEqualTo(new ExportOutcome.Stopped(file));
     }
 
     @Test
@@ -89,7 +90,7 @@ class ExporterTest {
         });
 
         assertThat(exporter.write(partly, Format.CSV, file, Progress.SILENT))
-                .isEqualTo(new Outcome.Written(file, 1, List.of("a.rec cannot be read")));
+                .isEqualTo(new ExportOutcome.Written(file, 1, List.of("a.rec cannot be read")));
     }
 
     @Test
@@ -98,12 +99,12 @@ class ExporterTest {
         Sheet<String> slow = sheet(taker -> {
             taker.take("a");
             assertThat(exporter.write(MANY, Format.CSV, file, Progress.SILENT))
-                    .isEqualTo(new Outcome.Written(file, ROWS, List.of()));
+                    .isEqualTo(new ExportOutcome.Written(file, ROWS, List.of()));
             taker.take("b");
         });
 
         assertThat(exporter.write(slow, Format.CSV, file, Progress.SILENT))
-                .isEqualTo(new Outcome.Written(file, 2, List.of()));
+                .isEqualTo(new ExportOutcome.Written(file, 2, List.of()));
         assertThat(Files.readAllLines(file)).containsExactly("key", "a", "b");
         assertThat(filesThere()).containsExactly("keys.csv");
     }
@@ -139,7 +140,7 @@ class ExporterTest {
         Exporter onSmallDisk = new Exporter(ZoneOffset.UTC, fresh -> small(fresh, 20_000));
 
         assertThat(onSmallDisk.write(MANY, Format.CSV, file, Progress.SILENT))
-                .isEqualTo(new Outcome.Failed(file, "No space left on device"));
+                .isEqualTo(new ExportOutcome.Failed(file, "No space left on device"));
         assertThat(file).hasContent("before");
         assertThat(filesThere()).containsExactly("keys.csv");
     }
@@ -152,7 +153,7 @@ class ExporterTest {
         });
 
         assertThat(readOnly.write(MANY, Format.JSON_LINES, file, Progress.SILENT))
-                .isEqualTo(new Outcome.Failed(file, "Read-only file system"));
+                .isEqualTo(new ExportOutcome.Failed(file, "Read-only file system"));
         assertThat(filesThere()).isEmpty();
     }
 
@@ -160,14 +161,14 @@ class ExporterTest {
     void aFolderThatIsNotThereIsTold() {
         Path file = folder.resolve("gone").resolve("keys.csv");
         assertThat(exporter.write(MANY, Format.CSV, file, Progress.SILENT))
-                .isEqualTo(new Outcome.Failed(file, "the folder is not there"));
+                .isEqualTo(new ExportOutcome.Failed(file, "the folder is not there"));
     }
 
     @Test
     void whereAFolderHasThatNameItIsLeft() throws IOException {
         Path file = Files.createDirectory(folder.resolve("keys.csv"));
         Files.writeString(file.resolve("inside"), "x");
-        assertThat(exporter.write(MANY, Format.CSV, file, Progress.SILENT)).isInstanceOf(Outcome.Failed.class);
+        assertThat(exporter.write(MANY, Format.CSV, file, Progress.SILENT)).isInstanceOf(ExportOutcome.Failed.class);
         assertThat(file.resolve("inside")).exists();
         assertThat(filesThere()).containsExactly("keys.csv");
     }

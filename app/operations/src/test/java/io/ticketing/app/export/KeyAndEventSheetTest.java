@@ -4,7 +4,7 @@ import static io.ticketing.app.Observed.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.Observed;
-import io.ticketing.app.history.EventLine;
+import io.ticketing.app.archive.EventLine;
 import io.ticketing.observer.ObservedEvent;
 import java.util.List;
 import org.junit.jupiter.api.Test;

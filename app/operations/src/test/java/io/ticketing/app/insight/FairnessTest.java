@@ -124,10 +124,12 @@ class FairnessTest {
         see();
         insight.accept(Seen.snapshot(held("k", 5, START + 30 * SECOND, List.of(waiter(2, START)))), happen.now);
         happen.after(3 * SECOND);
-        assertThat(insight.snapshot(Look.FIRST, happen.now).graph().waits()).isEqualTo(1);
+        assertThat(insight.snapshot(InsightQuery.FIRST, happen.now).graph().waits())
+                .isEqualTo(1);
         insight.accept(Seen.delta(held("k", 5, START + 30 * SECOND)), happen.now);
         happen.after(3 * SECOND);
-        assertThat(insight.snapshot(Look.FIRST, happen.now).graph().waits()).isZero();
+        assertThat(insight.snapshot(InsightQuery.FIRST, happen.now).graph().waits())
+                .isZero();
     }
 
     private void see() {
@@ -136,6 +138,6 @@ class FairnessTest {
 
     private FairnessReport fairness() {
         see();
-        return insight.snapshot(Look.FIRST, happen.now).fairness();
+        return insight.snapshot(InsightQuery.FIRST, happen.now).fairness();
     }
 }

@@ -20,7 +20,7 @@ class InsightTest {
 
     private final Happenings happen = new Happenings(START);
     private final Insight insight = new Insight(Limits.USUAL);
-    private Look look = Look.FIRST;
+    private InsightQuery look = InsightQuery.FIRST;
 
     @Test
     void aHandOverIsCountedForItsKeyWithItsWait() {

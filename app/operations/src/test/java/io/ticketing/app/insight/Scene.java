@@ -46,7 +46,7 @@ public final class Scene {
         return this;
     }
 
-    public InsightSnapshot at(Look look, long nowNanos) {
+    public InsightSnapshot at(InsightQuery look, long nowNanos) {
         return insight.snapshot(look, nowNanos);
     }
 }

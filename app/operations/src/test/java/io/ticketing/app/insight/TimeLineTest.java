@@ -26,7 +26,7 @@ class TimeLineTest {
         List<Bar> bars = line().bars();
         assertThat(bars)
                 .extracting(Bar::outcome)
-                .containsExactly(Bar.Outcome.RELEASED, Bar.Outcome.GRANTED, Bar.Outcome.TIMED_OUT, Bar.Outcome.EXPIRED);
+                .containsExactly(Bar.Ending.RELEASED, Bar.Ending.GRANTED, Bar.Ending.TIMED_OUT, Bar.Ending.EXPIRED);
         assertThat(bars.getFirst().fromNanos()).isEqualTo(START);
         assertThat(bars.getFirst().toNanos()).isEqualTo(START + 3 * MILLI);
         assertThat(bars.get(1).fencingToken()).as("it led to this grant").isEqualTo(6);
@@ -40,7 +40,7 @@ class TimeLineTest {
         happen.after(SECOND);
         assertThat(line().bars())
                 .extracting(Bar::outcome, Bar::toNanos)
-                .containsOnly(tuple(Bar.Outcome.LASTS, START + SECOND));
+                .containsOnly(tuple(Bar.Ending.LASTS, START + SECOND));
     }
 
     @Test
@@ -89,7 +89,7 @@ class TimeLineTest {
         happen.after(3 * SECOND);
         assertThat(line().bars())
                 .extracting(Bar::outcome, Bar::toNanos)
-                .containsExactly(tuple(Bar.Outcome.NOT_SEEN, START + SECOND));
+                .containsExactly(tuple(Bar.Ending.NOT_SEEN, START + SECOND));
     }
 
     @Test
@@ -107,7 +107,7 @@ class TimeLineTest {
         insight.accept(Seen.newSource("n2"), happen.now);
         assertThat(line().bars())
                 .extracting(Bar::kind, Bar::outcome)
-                .containsExactly(tuple(Bar.Kind.WAIT, Bar.Outcome.NOT_SEEN), tuple(Bar.Kind.HOLD, Bar.Outcome.LASTS));
+                .containsExactly(tuple(Bar.Kind.WAIT, Bar.Ending.NOT_SEEN), tuple(Bar.Kind.HOLD, Bar.Ending.LASTS));
         assertThat(line().gaps()).containsExactly(new Gap(START, START + SECOND, 0));
     }
 
@@ -117,7 +117,7 @@ class TimeLineTest {
         see();
         insight.accept(Seen.snapshot(), happen.now);
         happen.after(3 * SECOND);
-        assertThat(line().bars()).extracting(Bar::outcome).containsExactly(Bar.Outcome.NOT_SEEN);
+        assertThat(line().bars()).extracting(Bar::outcome).containsExactly(Bar.Ending.NOT_SEEN);
     }
 
     @Test
@@ -133,14 +133,14 @@ class TimeLineTest {
                 .take();
         happen.after(40 * SECOND);
         insight.accept(Seen.snapshot(), happen.now);
-        assertThat(line().bars()).extracting(Bar::outcome).containsOnly(Bar.Outcome.LASTS);
+        assertThat(line().bars()).extracting(Bar::outcome).containsOnly(Bar.Ending.LASTS);
         insight.accept(Seen.events(meanwhile), happen.after(SECOND).now);
-        assertThat(line().bars()).extracting(Bar::outcome).contains(Bar.Outcome.LASTS);
+        assertThat(line().bars()).extracting(Bar::outcome).contains(Bar.Ending.LASTS);
         insight.accept(Seen.events(later), happen.after(3 * SECOND).now);
 
         assertThat(line().bars())
                 .extracting(Bar::outcome)
-                .containsExactly(Bar.Outcome.RELEASED, Bar.Outcome.GRANTED, Bar.Outcome.RELEASED);
+                .containsExactly(Bar.Ending.RELEASED, Bar.Ending.GRANTED, Bar.Ending.RELEASED);
     }
 
     @Test
@@ -151,11 +151,11 @@ class TimeLineTest {
         happen.after(SECOND);
         insight.link(false, happen.now);
         happen.after(20 * SECOND);
-        assertThat(line().bars()).extracting(Bar::outcome).containsOnly(Bar.Outcome.LASTS);
+        assertThat(line().bars()).extracting(Bar::outcome).containsOnly(Bar.Ending.LASTS);
         insight.link(true, happen.now);
-        assertThat(line().bars()).extracting(Bar::outcome).containsOnly(Bar.Outcome.LASTS);
+        assertThat(line().bars()).extracting(Bar::outcome).containsOnly(Bar.Ending.LASTS);
         happen.after(3 * SECOND);
-        assertThat(line().bars()).extracting(Bar::outcome).containsOnly(Bar.Outcome.NOT_SEEN);
+        assertThat(line().bars()).extracting(Bar::outcome).containsOnly(Bar.Ending.NOT_SEEN);
     }
 
     @Test
@@ -165,9 +165,9 @@ class TimeLineTest {
         insight.accept(Seen.snapshot(), happen.now);
         assertThat(line().bars()).hasSize(1);
         happen.after(3_600 * SECOND);
-        assertThat(line().bars()).extracting(Bar::outcome).containsExactly(Bar.Outcome.LASTS);
+        assertThat(line().bars()).extracting(Bar::outcome).containsExactly(Bar.Ending.LASTS);
         happen.after(3 * SECOND);
-        assertThat(line().bars()).extracting(Bar::outcome).containsExactly(Bar.Outcome.NOT_SEEN);
+        assertThat(line().bars()).extracting(Bar::outcome).containsExactly(Bar.Ending.NOT_SEEN);
     }
 
     @Test
@@ -175,7 +175,7 @@ class TimeLineTest {
         happen.granted(1, 5, "k").after(SECOND).granted(2, 5, "k");
         assertThat(line().bars())
                 .extracting(Bar::owner, Bar::outcome)
-                .containsExactly(tuple(1L, Bar.Outcome.NOT_SEEN), tuple(2L, Bar.Outcome.LASTS));
+                .containsExactly(tuple(1L, Bar.Ending.NOT_SEEN), tuple(2L, Bar.Ending.LASTS));
     }
 
     @Test
@@ -224,6 +224,6 @@ class TimeLineTest {
 
     private TimeLineSnapshot line() {
         see();
-        return insight.snapshot(Look.FIRST.at(subject), happen.now).timeLine();
+        return insight.snapshot(InsightQuery.FIRST.at(subject), happen.now).timeLine();
     }
 }

@@ -215,6 +215,6 @@ class WaitGraphTest {
 
     private WaitGraph graph() {
         insight.accept(Seen.events(happen.take()), happen.now);
-        return insight.snapshot(Look.FIRST, happen.now).graph();
+        return insight.snapshot(InsightQuery.FIRST, happen.now).graph();
     }
 }

@@ -13,7 +13,7 @@ public final class FakeKeyRing implements KeyRing {
     public final Map<String, String> kept = new ConcurrentHashMap<>();
 
     /** Why it does nothing; empty while all is well. */
-    public volatile Optional<Trouble> trouble = Optional.empty();
+    public volatile Optional<KeyRingFailure> trouble = Optional.empty();
 
     /** A safe of this key ring and a file there, which costs nothing to open. */
     public TokenSafe safe(Path file) {
@@ -25,16 +25,16 @@ public final class FakeKeyRing implements KeyRing {
     }
 
     @Override
-    public Reading read(Entry entry) {
+    public KeyRingLookup read(SecretId entry) {
         if (trouble.isPresent()) {
-            return new Reading.Failed(trouble.get());
+            return new KeyRingLookup.Failed(trouble.get());
         }
         String secret = kept.get(entry.title());
-        return secret == null ? new Reading.Nothing() : new Reading.Found(SecretText.of(secret));
+        return secret == null ? new KeyRingLookup.Nothing() : new KeyRingLookup.Found(SecretText.of(secret));
     }
 
     @Override
-    public Optional<Trouble> write(Entry entry, SecretText secret) {
+    public Optional<KeyRingFailure> write(SecretId entry, SecretText secret) {
         if (trouble.isEmpty()) {
             kept.put(entry.title(), secret.reveal());
         }
@@ -42,7 +42,7 @@ public final class FakeKeyRing implements KeyRing {
     }
 
     @Override
-    public Optional<Trouble> remove(Entry entry) {
+    public Optional<KeyRingFailure> remove(SecretId entry) {
         if (trouble.isEmpty()) {
             kept.remove(entry.title());
         }

@@ -3,7 +3,7 @@ package io.ticketing.app.keyring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.ticketing.app.keyring.Trouble.Kind;
+import io.ticketing.app.keyring.KeyRingFailure.Kind;
 import io.ticketing.app.settings.KeptFile;
 import io.ticketing.secret.SecretName;
 import io.ticketing.secret.SecretText;
@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class SealedFileTest {
-    private static final Entry CLIENT = new Entry(SecretName.CLIENT_TOKEN, "db7:5225");
-    private static final Entry OBSERVER = new Entry(SecretName.OBSERVER_TOKEN, "db7:5225");
+    private static final SecretId CLIENT = new SecretId(SecretName.CLIENT_TOKEN, "db7:5225");
+    private static final SecretId OBSERVER = new SecretId(SecretName.OBSERVER_TOKEN, "db7:5225");
     private static final String SECRET = "s3cret of clients, with \"quotes\" and ünï=code";
 
     @TempDir
@@ -48,12 +48,12 @@ class SealedFileTest {
         return file;
     }
 
-    private static String secret(Reading reading) {
-        return reading instanceof Reading.Found(SecretText secret) ? secret.reveal() : reading.toString();
+    private static String secret(KeyRingLookup reading) {
+        return reading instanceof KeyRingLookup.Found(SecretText secret) ? secret.reveal() : reading.toString();
     }
 
     private Optional<Kind> kindOfOpening(String passphrase) {
-        return FakeKeyRing.file(path).open(passphrase.toCharArray()).map(Trouble::kind);
+        return FakeKeyRing.file(path).open(passphrase.toCharArray()).map(KeyRingFailure::kind);
     }
 
     @Test
@@ -67,7 +67,7 @@ class SealedFileTest {
         SealedFile file = opened("right");
 
         assertThat(file.remove(CLIENT)).isEmpty();
-        assertThat(file.read(CLIENT)).isInstanceOf(Reading.Nothing.class);
+        assertThat(file.read(CLIENT)).isInstanceOf(KeyRingLookup.Nothing.class);
         assertThat(secret(opened("right").read(OBSERVER))).isEqualTo("another");
     }
 
@@ -75,8 +75,8 @@ class SealedFileTest {
     void withoutAPassphraseNothingIsReadOrWritten() {
         SealedFile closed = FakeKeyRing.file(path);
 
-        assertThat(closed.read(CLIENT)).isEqualTo(new Reading.Failed(new Trouble(Kind.SEALED)));
-        assertThat(closed.write(CLIENT, SecretText.of("x"))).contains(new Trouble(Kind.SEALED));
+        assertThat(closed.read(CLIENT)).isEqualTo(new KeyRingLookup.Failed(new KeyRingFailure(Kind.SEALED)));
+        assertThat(closed.write(CLIENT, SecretText.of("x"))).contains(new KeyRingFailure(Kind.SEALED));
     }
 
     @Test
@@ -108,7 +108,8 @@ class SealedFileTest {
         SealedFile file = opened("right");
         Files.writeString(path, "something else");
 
-        assertThat(file.write(CLIENT, SecretText.of("x")).map(Trouble::kind)).contains(Kind.DAMAGED);
+        assertThat(file.write(CLIENT, SecretText.of("x")).map(KeyRingFailure::kind))
+                .contains(Kind.DAMAGED);
         assertThat(Files.readString(path)).isEqualTo("something else");
     }
 
@@ -118,7 +119,7 @@ class SealedFileTest {
         Files.delete(path);
         assertThat(opened("other").write(CLIENT, SecretText.of("new"))).isEmpty();
 
-        assertThat(file.read(CLIENT)).isEqualTo(new Reading.Failed(new Trouble(Kind.SEALED)));
+        assertThat(file.read(CLIENT)).isEqualTo(new KeyRingLookup.Failed(new KeyRingFailure(Kind.SEALED)));
         assertThat(file.isOpen()).isFalse();
     }
 
@@ -182,8 +183,8 @@ class SealedFileTest {
 
     @Test
     void tokensThatConsolesKeepAtTheSameMomentAllArrive() {
-        List<Entry> entries = IntStream.range(1, 9)
-                .mapToObj(port -> new Entry(SecretName.CLIENT_TOKEN, "db8:" + port))
+        List<SecretId> entries = IntStream.range(1, 9)
+                .mapToObj(port -> new SecretId(SecretName.CLIENT_TOKEN, "db8:" + port))
                 .toList();
         try (ExecutorService consoles = Executors.newFixedThreadPool(entries.size())) {
             entries.forEach(entry -> consoles.execute(() -> opened("right").write(entry, SecretText.of(SECRET))));

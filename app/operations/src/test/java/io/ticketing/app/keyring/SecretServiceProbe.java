@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /** Does with the key ring of its bus what it is told, and prints a line for each step. */
 final class SecretServiceProbe {
-    private static final Entry ENTRY = new Entry(SecretName.CLIENT_TOKEN, "db7:5225");
+    private static final SecretId ENTRY = new SecretId(SecretName.CLIENT_TOKEN, "db7:5225");
 
     private SecretServiceProbe() {}
 
@@ -42,14 +42,14 @@ final class SecretServiceProbe {
 
     private static String read(KeyRing ring) {
         return switch (ring.read(ENTRY)) {
-            case Reading.Found(SecretText secret) -> secret.reveal();
-            case Reading.Nothing _ -> "NOTHING";
-            case Reading.Failed(Trouble trouble) -> trouble.kind().name();
+            case KeyRingLookup.Found(SecretText secret) -> secret.reveal();
+            case KeyRingLookup.Nothing _ -> "NOTHING";
+            case KeyRingLookup.Failed(KeyRingFailure trouble) -> trouble.kind().name();
         };
     }
 
-    private static String outcome(Optional<Trouble> trouble, String done) {
-        return trouble.map(Trouble::kind).map(Enum::name).orElse(done);
+    private static String outcome(Optional<KeyRingFailure> trouble, String done) {
+        return trouble.map(KeyRingFailure::kind).map(Enum::name).orElse(done);
     }
 
     private static void print(String line) {

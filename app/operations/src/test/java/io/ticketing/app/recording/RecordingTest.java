@@ -79,15 +79,15 @@ class RecordingTest {
     void atEveryCutThereIsWhatWasWholeBeforeAndAWarning() throws IOException {
         List<Long> ends = recordSeconds(4);
         byte[] whole = Files.readAllBytes(file);
-        for (int length = Header.BYTES; length <= whole.length; length++) {
+        for (int length = RecordingHeader.BYTES; length <= whole.length; length++) {
             Files.write(file, Arrays.copyOf(whole, length));
             long cut = length;
             long sound = ends.stream()
-                    .filter(end -> end > Header.BYTES && end <= cut)
+                    .filter(end -> end > RecordingHeader.BYTES && end <= cut)
                     .count();
 
             assertThat(signals()).as("cut at %s", length).hasSize((int) sound);
-            assertThat(warnings().isEmpty()).isEqualTo(length == Header.BYTES || ends.contains(cut));
+            assertThat(warnings().isEmpty()).isEqualTo(length == RecordingHeader.BYTES || ends.contains(cut));
         }
     }
 
@@ -103,7 +103,7 @@ class RecordingTest {
     void aRecordingThatIsCutInItsHeaderIsNone() throws IOException {
         recordSeconds(1);
         byte[] whole = Files.readAllBytes(file);
-        for (int length = 0; length < Header.BYTES; length++) {
+        for (int length = 0; length < RecordingHeader.BYTES; length++) {
             Files.write(file, Arrays.copyOf(whole, length));
 
             assertThatThrownBy(this::signals).isInstanceOf(IOException.class).hasMessageContaining("is no recording");
@@ -114,7 +114,7 @@ class RecordingTest {
     void aDamagedByteCostsItsBlockAndNoOther() throws IOException {
         recordSeconds(4);
         byte[] whole = Files.readAllBytes(file);
-        for (int at = Header.BYTES; at < whole.length; at++) {
+        for (int at = RecordingHeader.BYTES; at < whole.length; at++) {
             byte[] damaged = whole.clone();
             damaged[at] ^= 0x40;
             Files.write(file, damaged);
@@ -268,7 +268,7 @@ class RecordingTest {
             Files.write(file, other);
 
             assertThatThrownBy(() -> recording.forEach(_ -> {})).hasMessageContaining("other content");
-            Files.write(file, Arrays.copyOf(other, Header.BYTES));
+            Files.write(file, Arrays.copyOf(other, RecordingHeader.BYTES));
             assertThatThrownBy(() -> recording.forEach(_ -> {})).hasMessageContaining("shorter");
         }
     }

@@ -140,7 +140,8 @@ class ReplayTest {
     void aLookBackEndsAndTellsWhenTheFileIsGoneUnderIt() throws IOException {
         Recording recording = Recording.open(folder.resolve("a.rec"));
         try (recording;
-                Hindsight hindsight = new Hindsight(recording, () -> new Findings(new Questions(), _ -> 0))) {
+                InsightCatchUp hindsight =
+                        new InsightCatchUp(recording, () -> new ReplayInsights(new ReplayQueries(), _ -> 0))) {
             Files.write(folder.resolve("a.rec"), new byte[40]);
             hindsight.lookBefore(70 * SECOND, 75 * SECOND);
 

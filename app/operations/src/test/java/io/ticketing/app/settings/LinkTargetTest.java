@@ -2,7 +2,7 @@ package io.ticketing.app.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.state.Care;
+import io.ticketing.app.state.Safeguards;
 import io.ticketing.app.state.Target;
 import io.ticketing.tls.ClientTls;
 import java.util.List;
@@ -28,7 +28,7 @@ class LinkTargetTest {
         assertThat(of("PROD-EU", "off", false)).hasValueSatisfying(target -> {
             assertThat(target.observerText()).isEqualTo("db7:6000");
             assertThat(target.tls()).isEqualTo(new ClientTls.SystemRoots());
-            assertThat(target.care()).isEqualTo(new Care(true, false));
+            assertThat(target.care()).isEqualTo(new Safeguards(true, false));
         });
     }
 
@@ -39,7 +39,7 @@ class LinkTargetTest {
 
     @Test
     void aLinkMayAddReadOnly() {
-        assertThat(of("prod-eu", "off", true).map(Target::care)).contains(new Care(true, true));
+        assertThat(of("prod-eu", "off", true).map(Target::care)).contains(new Safeguards(true, true));
     }
 
     @Test

@@ -93,7 +93,7 @@ class MigrationsTest {
                                 Layout.Filter.NONE,
                                 Map.of()),
                         new Comfort(Language.GERMAN, 125, Motion.REDUCED),
-                        Settings.History.FIRST,
+                        Settings.EventLimits.FIRST,
                         AlarmSettings.FIRST)));
     }
 

@@ -274,10 +274,10 @@ class ClusterReducerTest {
     @Test
     void changesOfLeaderAreBounded() {
         clusterLedBy(0);
-        for (int term = 6; term < 6 + 3 * Leadership.KEPT; term++) {
+        for (int term = 6; term < 6 + 3 * ObservedLeadership.KEPT; term++) {
             figures(0, leads(0, term, 10));
         }
-        assertThat(state.nodes().leadership().changes()).hasSize(Leadership.KEPT);
+        assertThat(state.nodes().leadership().changes()).hasSize(ObservedLeadership.KEPT);
     }
 
     // ---- requests over a change of leader
@@ -289,13 +289,13 @@ class ClusterReducerTest {
         startAcquire();
         observe(0, lost(0, now));
         int reading = state.nodes().reading();
-        reduce(new Action.RequestEnded(1, new Fate.Unknown("cut"), now));
+        reduce(new Action.RequestEnded(1, new RequestStatus.Unknown("cut"), now));
         assertThat(state.nodes().reading()).isGreaterThan(reading);
 
         figures(1, leads(1, 6, 10));
-        assertThat(fate()).isEqualTo(new Fate.Unknown("cut"));
+        assertThat(fate()).isEqualTo(new RequestStatus.Unknown("cut"));
         observe(1, snapshot(held("k", 9, now + 60 * SECOND)));
-        assertThat(fate()).isEqualTo(new Fate.Granted(9, true));
+        assertThat(fate()).isEqualTo(new RequestStatus.Granted(9, true));
     }
 
     @Test
@@ -304,13 +304,13 @@ class ClusterReducerTest {
         observe(0, snapshot());
         startAcquire();
         observe(0, lost(0, now));
-        reduce(new Action.RequestEnded(1, new Fate.Unknown("cut"), now));
+        reduce(new Action.RequestEnded(1, new RequestStatus.Unknown("cut"), now));
         figures(1, leads(1, 6, 10));
         observe(1, snapshot(held("k", 12, now + 60 * SECOND)));
-        assertThat(fate()).isEqualTo(new Fate.NotHeld());
+        assertThat(fate()).isEqualTo(new RequestStatus.NotHeld());
 
         observe(1, snapshot(held("k", 9, now + 60 * SECOND)));
-        assertThat(fate()).as("told better by what comes later").isEqualTo(new Fate.Granted(9, true));
+        assertThat(fate()).as("told better by what comes later").isEqualTo(new RequestStatus.Granted(9, true));
     }
 
     @Test
@@ -320,24 +320,24 @@ class ClusterReducerTest {
         reduce(new Action.RequestStarted(
                 RequestEntry.release(1, RequestEntry.Kind.FORCE_RELEASE, Key.of("k"), 5, "", now)));
         observe(0, lost(0, now));
-        reduce(new Action.RequestEnded(1, new Fate.Unknown("cut"), now));
+        reduce(new Action.RequestEnded(1, new RequestStatus.Unknown("cut"), now));
         figures(1, leads(1, 6, 10));
         observe(1, snapshot(held("k", 5, now + 60 * SECOND)));
-        assertThat(fate()).isEqualTo(new Fate.StillHeld());
+        assertThat(fate()).isEqualTo(new RequestStatus.StillHeld());
 
         observe(1, snapshot());
-        assertThat(fate()).isEqualTo(new Fate.NoLongerHeld(new Fate.After.Nobody()));
+        assertThat(fate()).isEqualTo(new RequestStatus.NoLongerHeld(new RequestStatus.After.Nobody()));
     }
 
     @Test
     void aNodeStartedAnewForgetsNoLockOfItsCluster() {
         clusterLedBy(0);
         startAcquire();
-        reduce(new Action.RequestEnded(1, new Fate.Granted(9, true), now));
+        reduce(new Action.RequestEnded(1, new RequestStatus.Granted(9, true), now));
         observe(0, snapshot(held("k", 9, now + 60 * SECOND)));
         observe(0, lost(0, now));
         observe(0, new ObserverSignal.Connected(observer(0), welcome(0, "started anew")));
-        assertThat(fate()).isEqualTo(new Fate.Granted(9, true));
+        assertThat(fate()).isEqualTo(new RequestStatus.Granted(9, true));
     }
 
     // ---- states that differ
@@ -433,7 +433,7 @@ class ClusterReducerTest {
         reduce(new Action.RequestStarted(RequestEntry.acquire(1, Key.of("k"), 0, 30, 9_000, now)));
     }
 
-    private Fate fate() {
+    private RequestStatus fate() {
         return state.requests().getFirst().fate();
     }
 

@@ -4,7 +4,7 @@ import static io.ticketing.app.Observed.SECOND;
 import static io.ticketing.app.Observed.held;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.state.Fate.After;
+import io.ticketing.app.state.RequestStatus.After;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.protocol.HostPort;
@@ -53,34 +53,34 @@ class ReducerTest {
     void aReleasedKeyIsToldToHaveGoneToWhomTheServerShowsNext() {
         connect(held("k", 5, SECOND));
         start(RequestEntry.Kind.FORCE_RELEASE, 5);
-        end(new Fate.Released(new After.NotYetKnown()));
+        end(new RequestStatus.Released(new After.NotYetKnown()));
         delta(held("k", 5, SECOND));
-        assertThat(fate()).isEqualTo(new Fate.Released(new After.NotYetKnown()));
+        assertThat(fate()).isEqualTo(new RequestStatus.Released(new After.NotYetKnown()));
 
         delta(held("k", 6, SECOND));
-        assertThat(fate()).isEqualTo(new Fate.Released(new After.HeldBy(6_000, 6, "10.0.3.6:4000")));
+        assertThat(fate()).isEqualTo(new RequestStatus.Released(new After.HeldBy(6_000, 6, "10.0.3.6:4000")));
     }
 
     @Test
     void aReleasedKeyThatVanishesHasNobody() {
         connect(held("k", 5, SECOND));
         start(RequestEntry.Kind.RELEASE, 5);
-        end(new Fate.Released(new After.NotYetKnown()));
+        end(new RequestStatus.Released(new After.NotYetKnown()));
         gone("k");
 
-        assertThat(fate()).isEqualTo(new Fate.Released(new After.Nobody()));
+        assertThat(fate()).isEqualTo(new RequestStatus.Released(new After.Nobody()));
     }
 
     @Test
     void aLostReplyStaysUnknownUntilTheStateShowsThatTheLockIsOurs() {
         connect();
         start(RequestEntry.Kind.ACQUIRE, 0);
-        end(new Fate.Unknown("cut"));
+        end(new RequestStatus.Unknown("cut"));
         delta(held("other", 1, SECOND));
-        assertThat(fate()).isEqualTo(new Fate.Unknown("cut"));
+        assertThat(fate()).isEqualTo(new RequestStatus.Unknown("cut"));
 
         delta(held("k", 9, 60 * SECOND));
-        assertThat(fate()).isEqualTo(new Fate.Granted(9, true));
+        assertThat(fate()).isEqualTo(new RequestStatus.Granted(9, true));
         assertThat(state.ourTokens()).containsExactly(9L);
     }
 
@@ -88,7 +88,7 @@ class ReducerTest {
     void aLockOfOursThatSomebodyElseHoldsIsNoLongerOurs() {
         connect();
         start(RequestEntry.Kind.ACQUIRE, 0);
-        end(new Fate.Granted(9, true));
+        end(new RequestStatus.Granted(9, true));
         delta(held("k", 9, 60 * SECOND));
         assertThat(state.ourTokens()).containsExactly(9L);
 
@@ -108,11 +108,11 @@ class ReducerTest {
         reduce(new Action.RequestStarted(entry));
     }
 
-    private void end(Fate fate) {
+    private void end(RequestStatus fate) {
         reduce(new Action.RequestEnded(1, fate, 3));
     }
 
-    private Fate fate() {
+    private RequestStatus fate() {
         return state.requests().getFirst().fate();
     }
 

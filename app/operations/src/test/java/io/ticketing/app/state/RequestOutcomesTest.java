@@ -11,8 +11,8 @@ import static io.ticketing.app.state.Observations.snapshot;
 import static io.ticketing.app.state.Observations.tells;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.state.Fate.After;
 import io.ticketing.app.state.RequestEntry.Kind;
+import io.ticketing.app.state.RequestStatus.After;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.proto.Welcome;
@@ -58,11 +58,11 @@ class RequestOutcomesTest {
         act(new Action.RequestStarted(RequestEntry.release(2, kind, KEY, token, "", STARTED)));
     }
 
-    private void reply(long id, Fate fate) {
+    private void reply(long id, RequestStatus fate) {
         act(new Action.RequestEnded(id, fate, 200));
     }
 
-    private Fate fateOf(long id) {
+    private RequestStatus fateOf(long id) {
         return state.requests().stream()
                 .filter(entry -> entry.id() == id)
                 .findFirst()
@@ -70,12 +70,12 @@ class RequestOutcomesTest {
                 .fate();
     }
 
-    private static Fate lost() {
-        return new Fate.Unknown("The connection was lost.");
+    private static RequestStatus lost() {
+        return new RequestStatus.Unknown("The connection was lost.");
     }
 
-    private static Fate released(After after) {
-        return new Fate.Released(after);
+    private static RequestStatus released(After after) {
+        return new RequestStatus.Released(after);
     }
 
     private static After by(long owner, long token, String address) {
@@ -89,61 +89,61 @@ class RequestOutcomesTest {
     @Test
     void aGrantIsNotTakenBackByNewsOfAnotherKey() {
         acquire();
-        reply(1, new Fate.Granted(5, true));
+        reply(1, new RequestStatus.Granted(5, true));
         observe(shows(held(OTHER, 4, 1, "10.0.3.7:1")));
-        assertThat(fateOf(1)).isEqualTo(new Fate.Granted(5, true));
+        assertThat(fateOf(1)).isEqualTo(new RequestStatus.Granted(5, true));
     }
 
     @Test
     void aGrantIsNotTakenBackByStateOlderThanItself() {
         acquire();
-        reply(1, new Fate.Granted(5, true));
+        reply(1, new RequestStatus.Granted(5, true));
         observe(shows(held(KEY, 4, 1, "10.0.3.7:1")));
-        assertThat(fateOf(1)).isEqualTo(new Fate.Granted(5, true));
+        assertThat(fateOf(1)).isEqualTo(new RequestStatus.Granted(5, true));
     }
 
     @Test
     void aKeyThatWentBeforeTheGrantIsShownHeldAgainOnceTheStateHasCaughtUp() {
         acquire();
-        reply(1, new Fate.Granted(5, true));
+        reply(1, new RequestStatus.Granted(5, true));
         observe(gone(KEY));
         observe(shows(held(KEY, 5, OWNER, "10.0.3.2:1")));
-        assertThat(fateOf(1)).isEqualTo(new Fate.Granted(5, true));
+        assertThat(fateOf(1)).isEqualTo(new RequestStatus.Granted(5, true));
         assertThat(state.ourTokens()).containsExactly(5L);
     }
 
     @Test
     void aGrantEndsWhenTheServerShowsANewerHolder() {
         acquire();
-        reply(1, new Fate.Granted(5, true));
+        reply(1, new RequestStatus.Granted(5, true));
         observe(shows(held(KEY, 6, 1, "10.0.3.7:1")));
-        assertThat(fateOf(1)).isEqualTo(new Fate.Granted(5, false));
+        assertThat(fateOf(1)).isEqualTo(new RequestStatus.Granted(5, false));
         assertThat(state.ourTokens()).isEmpty();
     }
 
     @Test
     void tokensAreComparedUnsigned() {
         acquire();
-        reply(1, new Fate.Granted(Long.MAX_VALUE, true));
+        reply(1, new RequestStatus.Granted(Long.MAX_VALUE, true));
         observe(shows(held(KEY, Long.MIN_VALUE, 1, "10.0.3.7:1")));
-        assertThat(fateOf(1)).isEqualTo(new Fate.Granted(Long.MAX_VALUE, false));
+        assertThat(fateOf(1)).isEqualTo(new RequestStatus.Granted(Long.MAX_VALUE, false));
     }
 
     @Test
     void aGrantEndsWithTheEventOfItsExpiry() {
         acquire();
-        reply(1, new Fate.Granted(5, true));
+        reply(1, new RequestStatus.Granted(5, true));
         observe(tells(ended(ObservedEvent.Kind.EXPIRED, KEY, 5, OWNER, 900)));
-        assertThat(fateOf(1)).isEqualTo(new Fate.Granted(5, false));
+        assertThat(fateOf(1)).isEqualTo(new RequestStatus.Granted(5, false));
     }
 
     @Test
     void aGrantEndsWithOurOwnReleaseEvenIfNothingIsObserved() {
         acquire();
-        reply(1, new Fate.Granted(5, true));
+        reply(1, new RequestStatus.Granted(5, true));
         release(Kind.RELEASE, 5);
         reply(2, released(notYetKnown()));
-        assertThat(fateOf(1)).isEqualTo(new Fate.Granted(5, false));
+        assertThat(fateOf(1)).isEqualTo(new RequestStatus.Granted(5, false));
     }
 
     @Test
@@ -163,16 +163,16 @@ class RequestOutcomesTest {
                 new io.ticketing.observer.ObservedHolder(
                         8, OWNER, 1, "10.0.3.2:1", 30_000, 0, 150, io.ticketing.protocol.WireVersion.V0_3),
                 java.util.List.of())));
-        assertThat(fateOf(1)).isEqualTo(new Fate.Granted(8, true));
+        assertThat(fateOf(1)).isEqualTo(new RequestStatus.Granted(8, true));
     }
 
     @Test
     void anEventThatCameBeforeTheLossTellsTheOutcome() {
         acquire();
         observe(tells(granted(KEY, 8, 0, OWNER, 150)));
-        assertThat(fateOf(1)).isEqualTo(new Fate.Running());
+        assertThat(fateOf(1)).isEqualTo(new RequestStatus.Running());
         reply(1, lost());
-        assertThat(fateOf(1)).isEqualTo(new Fate.Granted(8, true));
+        assertThat(fateOf(1)).isEqualTo(new RequestStatus.Granted(8, true));
     }
 
     @Test
@@ -180,7 +180,7 @@ class RequestOutcomesTest {
         acquire();
         reply(1, lost());
         observe(tells(ended(ObservedEvent.Kind.TIMED_OUT, KEY, 0, OWNER, 150)));
-        assertThat(fateOf(1)).isEqualTo(new Fate.TimedOut());
+        assertThat(fateOf(1)).isEqualTo(new RequestStatus.TimedOut());
     }
 
     @Test
@@ -188,7 +188,7 @@ class RequestOutcomesTest {
         acquire();
         observe(tells(granted(KEY, 8, 0, OWNER, 150), ended(ObservedEvent.Kind.GRANT_RETURNED, KEY, 8, OWNER, 160)));
         reply(1, lost());
-        assertThat(fateOf(1)).isEqualTo(new Fate.Granted(8, false));
+        assertThat(fateOf(1)).isEqualTo(new RequestStatus.Granted(8, false));
     }
 
     @Test
@@ -249,26 +249,26 @@ class RequestOutcomesTest {
     void notCurrentSaysAtOnceWhoHoldsTheKeyWhenThatIsKnown() {
         observe(shows(held(KEY, 6, 77, "10.0.3.8:1")));
         release(Kind.FORCE_RELEASE, 5);
-        reply(2, new Fate.NotCurrent(notYetKnown()));
-        assertThat(fateOf(2)).isEqualTo(new Fate.NotCurrent(by(77, 6, "10.0.3.8:1")));
+        reply(2, new RequestStatus.NotCurrent(notYetKnown()));
+        assertThat(fateOf(2)).isEqualTo(new RequestStatus.NotCurrent(by(77, 6, "10.0.3.8:1")));
     }
 
     @Test
     void notCurrentWaitsForTheStateWhileItStillShowsTheOldHolder() {
         observe(shows(held(KEY, 5, 1, "10.0.3.7:1")));
         release(Kind.FORCE_RELEASE, 5);
-        reply(2, new Fate.NotCurrent(notYetKnown()));
-        assertThat(fateOf(2)).isEqualTo(new Fate.NotCurrent(notYetKnown()));
+        reply(2, new RequestStatus.NotCurrent(notYetKnown()));
+        assertThat(fateOf(2)).isEqualTo(new RequestStatus.NotCurrent(notYetKnown()));
         observe(shows(held(KEY, 6, 77, "10.0.3.8:1")));
-        assertThat(fateOf(2)).isEqualTo(new Fate.NotCurrent(by(77, 6, "10.0.3.8:1")));
+        assertThat(fateOf(2)).isEqualTo(new RequestStatus.NotCurrent(by(77, 6, "10.0.3.8:1")));
     }
 
     @Test
     void notCurrentOfAKeyThatIsNotRegisteredSaysThatNobodyHoldsIt() {
         release(Kind.RELEASE, 5);
-        reply(2, new Fate.NotCurrent(notYetKnown()));
+        reply(2, new RequestStatus.NotCurrent(notYetKnown()));
         observe(tells(notCurrent(KEY, 5, 0)));
-        assertThat(fateOf(2)).isEqualTo(new Fate.NotCurrent(new After.Nobody()));
+        assertThat(fateOf(2)).isEqualTo(new RequestStatus.NotCurrent(new After.Nobody()));
     }
 
     @Test
@@ -277,8 +277,8 @@ class RequestOutcomesTest {
         observe(tells(releasedEvent(KEY, 5, MatrixRow.R2)));
         observe(shows(held(KEY, 6, 77, "10.0.3.8:1")));
         observe(tells(granted(KEY, 6, 0, 77, 150), notCurrent(KEY, 5, 6)));
-        reply(2, new Fate.NotCurrent(notYetKnown()));
-        assertThat(fateOf(2)).isEqualTo(new Fate.NotCurrent(by(77, 6, "10.0.3.8:1")));
+        reply(2, new RequestStatus.NotCurrent(notYetKnown()));
+        assertThat(fateOf(2)).isEqualTo(new RequestStatus.NotCurrent(by(77, 6, "10.0.3.8:1")));
     }
 
     @Test
@@ -297,7 +297,7 @@ class RequestOutcomesTest {
         reply(2, lost());
         assertThat(fateOf(2)).isEqualTo(lost());
         observe(shows(held(KEY, 6, 77, "10.0.3.8:1")));
-        assertThat(fateOf(2)).isEqualTo(new Fate.NoLongerHeld(by(77, 6, "10.0.3.8:1")));
+        assertThat(fateOf(2)).isEqualTo(new RequestStatus.NoLongerHeld(by(77, 6, "10.0.3.8:1")));
     }
 
     @Test
@@ -312,18 +312,18 @@ class RequestOutcomesTest {
     void aServerStartedAnewHasForgottenOurLocks() {
         observe(welcome("first"));
         acquire();
-        reply(1, new Fate.Granted(5, true));
+        reply(1, new RequestStatus.Granted(5, true));
         observe(welcome("second"));
-        assertThat(fateOf(1)).isEqualTo(new Fate.Granted(5, false));
+        assertThat(fateOf(1)).isEqualTo(new RequestStatus.Granted(5, false));
     }
 
     @Test
     void theSameServerAgainRemembersThem() {
         observe(welcome("first"));
         acquire();
-        reply(1, new Fate.Granted(5, true));
+        reply(1, new RequestStatus.Granted(5, true));
         observe(welcome("first"));
-        assertThat(fateOf(1)).isEqualTo(new Fate.Granted(5, true));
+        assertThat(fateOf(1)).isEqualTo(new RequestStatus.Granted(5, true));
     }
 
     private static ObserverSignal welcome(String serverId) {
@@ -336,15 +336,15 @@ class RequestOutcomesTest {
         acquire();
         Target next = Target.at(new HostPort("10.0.9.9", 5225));
         choose(next);
-        reply(1, new Fate.Granted(5, true));
+        reply(1, new RequestStatus.Granted(5, true));
         act(new Action.Observed(next, tells(granted(KEY, 5, 0, OWNER, 150))));
-        assertThat(fateOf(1)).isEqualTo(new Fate.Left());
+        assertThat(fateOf(1)).isEqualTo(new RequestStatus.Left());
     }
 
     @Test
     void connectingToTheSameServerAgainKeepsOurLocks() {
         acquire();
-        reply(1, new Fate.Granted(5, true));
+        reply(1, new RequestStatus.Granted(5, true));
         choose(TARGET);
         assertThat(state.ourTokens()).containsExactly(5L);
     }
@@ -352,7 +352,7 @@ class RequestOutcomesTest {
     @Test
     void anotherServerBeginsWithAnEmptyList() {
         acquire();
-        reply(1, new Fate.Granted(5, true));
+        reply(1, new RequestStatus.Granted(5, true));
         choose(Target.at(new HostPort("10.0.9.9", 5225)));
         assertThat(state.requests()).isEmpty();
     }
@@ -360,9 +360,9 @@ class RequestOutcomesTest {
     @Test
     void leavingAServerSaysNothingOfTheLocksThatItGave() {
         acquire();
-        reply(1, new Fate.Granted(5, true));
+        reply(1, new RequestStatus.Granted(5, true));
         act(new Action.TargetLeft());
-        assertThat(fateOf(1)).isEqualTo(new Fate.Granted(5, true));
+        assertThat(fateOf(1)).isEqualTo(new RequestStatus.Granted(5, true));
     }
 
     @Test

@@ -24,7 +24,8 @@ public final class WatchedServer {
     public static final HostPort CLIENT = new HostPort("10.0.3.1", 5225);
     private static final Target SINGLE = Target.at(CLIENT);
 
-    public final Watchman watchman = new Watchman(key -> !key.text().startsWith("other:"));
+    public final ThresholdMonitor watchman =
+            new ThresholdMonitor(key -> !key.text().startsWith("other:"));
     public long now = 100 * SECOND;
     private final Steps steps = new Steps(() -> now);
     private final Happenings happen = new Happenings(now);

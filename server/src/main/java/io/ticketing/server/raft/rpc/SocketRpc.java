@@ -38,7 +38,7 @@ final class SocketRpc implements RaftServerRpc {
 
     private final PeerMap peers;
     private final InetSocketAddress address;
-    private final PeerDoor door;
+    private final PeerListener door;
     private final PeerRules rules;
     private final Map<ByteString, FollowerInfo> followers = new ConcurrentHashMap<>();
 
@@ -46,7 +46,7 @@ final class SocketRpc implements RaftServerRpc {
         this.peers = settings.peers();
         this.rules = settings.rules();
         this.address = settings.address();
-        this.door = new PeerDoor(
+        this.door = new PeerListener(
                 address,
                 settings.security(),
                 new Answers(server, rules),

@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.alarms;
 
-import io.ticketing.app.threshold.About;
 import io.ticketing.app.threshold.Alarm;
+import io.ticketing.app.threshold.AlarmSubject;
 import io.ticketing.app.threshold.AlarmsSnapshot;
 import io.ticketing.app.threshold.Threshold;
 import java.util.HashMap;
@@ -22,7 +22,7 @@ final class AlarmNotices {
     private boolean hasTold;
     private long toldNanos;
 
-    private record Cause(Threshold threshold, About about) {
+    private record Cause(Threshold threshold, AlarmSubject about) {
         static Cause of(Alarm alarm) {
             return new Cause(alarm.threshold(), alarm.about());
         }

@@ -3,8 +3,8 @@ package io.ticketing.app.ui.alarms;
 import io.ticketing.app.export.Cell;
 import io.ticketing.app.export.Columns;
 import io.ticketing.app.export.Sheet;
-import io.ticketing.app.threshold.About;
 import io.ticketing.app.threshold.Alarm;
+import io.ticketing.app.threshold.AlarmSubject;
 import io.ticketing.app.threshold.Moment;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
@@ -21,12 +21,12 @@ final class AlarmSheet {
                 .with("threshold", alarm -> new Cell.Text(alarm.threshold().text()))
                 .with(
                         "key",
-                        alarm -> alarm.about() instanceof About.OfKey(Key key)
+                        alarm -> alarm.about() instanceof AlarmSubject.OfKey(Key key)
                                 ? new Cell.Text(key.text())
                                 : Cell.NOTHING)
                 .with(
                         "node",
-                        alarm -> alarm.about() instanceof About.OfNode(HostPort client)
+                        alarm -> alarm.about() instanceof AlarmSubject.OfNode(HostPort client)
                                 ? new Cell.Text(client.toString())
                                 : Cell.NOTHING)
                 .with("worst", alarm -> new Cell.Fraction(alarm.worstInSeconds()))

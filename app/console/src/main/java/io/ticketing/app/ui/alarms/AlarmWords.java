@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.alarms;
 
-import io.ticketing.app.threshold.About;
 import io.ticketing.app.threshold.Alarm;
+import io.ticketing.app.threshold.AlarmSubject;
 import io.ticketing.app.threshold.Moment;
 import io.ticketing.app.threshold.Threshold;
 import io.ticketing.app.threshold.ThresholdReader;
@@ -26,9 +26,9 @@ public final class AlarmWords {
     /** What it is about, as it may be shown. */
     public String about(Alarm alarm) {
         return switch (alarm.about()) {
-            case About.OfKey(Key key) -> KeyText.escaped(key);
-            case About.OfNode(HostPort client) -> client.toString();
-            case About.OfServer _ -> texts.text("about.server");
+            case AlarmSubject.OfKey(Key key) -> KeyText.escaped(key);
+            case AlarmSubject.OfNode(HostPort client) -> client.toString();
+            case AlarmSubject.OfServer _ -> texts.text("about.server");
         };
     }
 

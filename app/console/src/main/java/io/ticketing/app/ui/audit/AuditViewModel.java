@@ -1,8 +1,8 @@
 package io.ticketing.app.ui.audit;
 
 import io.ticketing.app.audit.AuditFile;
-import io.ticketing.app.export.Captured;
 import io.ticketing.app.export.Rows;
+import io.ticketing.app.export.TableSnapshot;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -76,7 +76,7 @@ public final class AuditViewModel {
     }
 
     /** All that the file says by the time that this is written, to be exported. */
-    Captured captured() {
+    TableSnapshot captured() {
         return AuditSheet.of(taker -> Rows.of(rowsOr(taker::leaveOut)).forEach(taker));
     }
 

@@ -1,9 +1,9 @@
 package io.ticketing.app.ui.connect;
 
 import io.ticketing.app.intent.Intent;
+import io.ticketing.app.keyring.KeyRingFailure;
 import io.ticketing.app.keyring.TokenSafe;
 import io.ticketing.app.keyring.TokenSafe.Lookup;
-import io.ticketing.app.keyring.Trouble;
 import io.ticketing.app.settings.Profile;
 import io.ticketing.app.settings.Profiles;
 import io.ticketing.app.settings.SettingsKeeper;
@@ -64,16 +64,16 @@ public final class ConnectViewModel {
         record ForgettingAsked(Profile server) implements Standing {}
 
         /** The file of tokens needs its passphrase; a new one, if there is no file yet. */
-        record PassphraseWanted(boolean isNew, Optional<Trouble> trouble) implements Standing {}
+        record PassphraseWanted(boolean isNew, Optional<KeyRingFailure> trouble) implements Standing {}
 
         /** Tokens could not be read, so that there is no connection. */
-        record NotFound(Profile server, Trouble trouble) implements Standing {}
+        record NotFound(Profile server, KeyRingFailure trouble) implements Standing {}
 
         /** The tokens are used, and not kept. */
-        record NotKept(Trouble trouble) implements Standing {}
+        record NotKept(KeyRingFailure trouble) implements Standing {}
 
         /** A forgotten server's tokens may still be where they were. */
-        record NotForgotten(Trouble trouble) implements Standing {}
+        record NotForgotten(KeyRingFailure trouble) implements Standing {}
     }
 
     /** A connection on its way. */
@@ -256,12 +256,12 @@ public final class ConnectViewModel {
         switch (found) {
             case Lookup.Found(Tokens kept) -> proceed(now, environment.overriddenBy(kept));
             case Lookup.Sealed(boolean isNew) -> standing.set(new Standing.PassphraseWanted(isNew, Optional.empty()));
-            case Lookup.Failed(Trouble trouble) -> proceedWithout(now, trouble);
+            case Lookup.Failed(KeyRingFailure trouble) -> proceedWithout(now, trouble);
         }
     }
 
     /** With what is at hand, if that is something. */
-    private void proceedWithout(Attempt now, Trouble trouble) {
+    private void proceedWithout(Attempt now, KeyRingFailure trouble) {
         if (environment.overriddenBy(now.typed()).isNone()) {
             attempt = null;
             standing.set(new Standing.NotFound(now.profile(), trouble));
@@ -288,7 +288,7 @@ public final class ConnectViewModel {
         }
     }
 
-    private void tell(Supplier<Optional<Trouble>> work, Function<Trouble, Standing> words) {
+    private void tell(Supplier<Optional<KeyRingFailure>> work, Function<KeyRingFailure, Standing> words) {
         patient.execute(() -> work.get().ifPresent(trouble -> fx.execute(() -> standing.set(words.apply(trouble)))));
     }
 

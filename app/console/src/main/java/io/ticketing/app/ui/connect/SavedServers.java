@@ -36,7 +36,7 @@ final class SavedServers extends VBox {
     private final Texts texts;
     private final ConnectViewModel model;
     private final Consumer<Profile> connect;
-    private final TreeView<Listed> tree = new TreeView<>(new TreeItem<>());
+    private final TreeView<ServerListItem> tree = new TreeView<>(new TreeItem<>());
     private final TextField search = TextFields.createClearableTextField();
     private final Label none = new Label();
     private final Set<String> closed = new HashSet<>();
@@ -102,14 +102,14 @@ final class SavedServers extends VBox {
         List.of(open, forget).forEach(button -> button.disableProperty()
                 .bind(tree.getSelectionModel()
                         .selectedItemProperty()
-                        .map(item -> !(item.getValue() instanceof Listed.Server))
+                        .map(item -> !(item.getValue() instanceof ServerListItem.Server))
                         .orElse(true)));
         return new FlowPane(8, 6, open, forget);
     }
 
     private Optional<Profile> selected() {
-        TreeItem<Listed> item = tree.getSelectionModel().getSelectedItem();
-        return item != null && item.getValue() instanceof Listed.Server(Profile profile)
+        TreeItem<ServerListItem> item = tree.getSelectionModel().getSelectedItem();
+        return item != null && item.getValue() instanceof ServerListItem.Server(Profile profile)
                 ? Optional.of(profile)
                 : Optional.empty();
     }
@@ -121,27 +121,27 @@ final class SavedServers extends VBox {
         none.setVisible(model.profilesProperty().get().all().isEmpty());
         tree.getRoot()
                 .getChildren()
-                .setAll(items(Listed.of(model.profilesProperty().get(), search.getText())));
+                .setAll(items(ServerListItem.of(model.profilesProperty().get(), search.getText())));
         tree.getSelectionModel().clearSelection();
         before.flatMap(client -> find(tree.getRoot(), client))
                 .ifPresent(item -> tree.getSelectionModel().select(item));
         refreshing = false;
     }
 
-    private List<TreeItem<Listed>> items(List<Listed> content) {
+    private List<TreeItem<ServerListItem>> items(List<ServerListItem> content) {
         return content.stream().map(this::item).toList();
     }
 
-    private TreeItem<Listed> item(Listed listed) {
+    private TreeItem<ServerListItem> item(ServerListItem listed) {
         return switch (listed) {
-            case Listed.Server server -> new TreeItem<>(server);
-            case Listed.Recent recent -> group(recent, "", recent.content());
-            case Listed.Folder folder -> group(folder, folder.path(), folder.content());
+            case ServerListItem.Server server -> new TreeItem<>(server);
+            case ServerListItem.Recent recent -> group(recent, "", recent.content());
+            case ServerListItem.Folder folder -> group(folder, folder.path(), folder.content());
         };
     }
 
-    private TreeItem<Listed> group(Listed group, String path, List<Listed> content) {
-        TreeItem<Listed> item = new TreeItem<>(group);
+    private TreeItem<ServerListItem> group(ServerListItem group, String path, List<ServerListItem> content) {
+        TreeItem<ServerListItem> item = new TreeItem<>(group);
         item.getChildren().setAll(items(content));
         item.setExpanded(!closed.contains(path));
         item.expandedProperty().addListener((_, _, open) -> {
@@ -154,8 +154,8 @@ final class SavedServers extends VBox {
         return item;
     }
 
-    private static Optional<TreeItem<Listed>> find(TreeItem<Listed> below, String client) {
-        if (below.getValue() instanceof Listed.Server(Profile profile)
+    private static Optional<TreeItem<ServerListItem>> find(TreeItem<ServerListItem> below, String client) {
+        if (below.getValue() instanceof ServerListItem.Server(Profile profile)
                 && profile.client().equals(client)) {
             return Optional.of(below);
         }
@@ -165,7 +165,7 @@ final class SavedServers extends VBox {
     }
 
     /** A server with its stripe, or the heading of a group. */
-    private final class ListedCell extends TreeCell<Listed> {
+    private final class ListedCell extends TreeCell<ServerListItem> {
         private final Region stripe = new Region();
         private final Label name = new Label();
         private final Label address = new Label();
@@ -178,14 +178,14 @@ final class SavedServers extends VBox {
             HBox.setHgrow(address, Priority.ALWAYS);
             server.setAlignment(Pos.CENTER_LEFT);
             setOnMouseClicked(event -> {
-                if (event.getClickCount() == 2 && getItem() instanceof Listed.Server(Profile profile)) {
+                if (event.getClickCount() == 2 && getItem() instanceof ServerListItem.Server(Profile profile)) {
                     connect.accept(profile);
                 }
             });
         }
 
         @Override
-        protected void updateItem(@Nullable Listed listed, boolean empty) {
+        protected void updateItem(@Nullable ServerListItem listed, boolean empty) {
             super.updateItem(listed, empty);
             setText(null);
             setGraphic(null);
@@ -193,9 +193,9 @@ final class SavedServers extends VBox {
                 return;
             }
             switch (listed) {
-                case Listed.Server(Profile profile) -> show(profile);
-                case Listed.Recent _ -> head(texts.text("saved.recent"), Icons.of(MaterialDesignH.HISTORY));
-                case Listed.Folder folder -> head(folder.name(), Icons.of(MaterialDesignF.FOLDER_OUTLINE));
+                case ServerListItem.Server(Profile profile) -> show(profile);
+                case ServerListItem.Recent _ -> head(texts.text("saved.recent"), Icons.of(MaterialDesignH.HISTORY));
+                case ServerListItem.Folder folder -> head(folder.name(), Icons.of(MaterialDesignF.FOLDER_OUTLINE));
             }
         }
 

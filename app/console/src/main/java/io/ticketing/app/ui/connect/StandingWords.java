@@ -1,6 +1,6 @@
 package io.ticketing.app.ui.connect;
 
-import io.ticketing.app.keyring.Trouble;
+import io.ticketing.app.keyring.KeyRingFailure;
 import io.ticketing.app.settings.Profile;
 import io.ticketing.app.ui.connect.ConnectViewModel.Standing;
 import io.ticketing.app.ui.kit.Texts;
@@ -36,7 +36,7 @@ public final class StandingWords {
                 .orElseGet(() -> texts.text(wanted.isNew() ? "standing.passphrase.new" : "standing.passphrase"));
     }
 
-    private String of(Trouble trouble) {
+    private String of(KeyRingFailure trouble) {
         String name = "trouble." + trouble.kind().name().toLowerCase(Locale.ROOT);
         return trouble.detail().isEmpty()
                 ? texts.text(name)

@@ -1,9 +1,9 @@
 package io.ticketing.app.ui.contention;
 
 import io.ticketing.app.insight.Window;
-import io.ticketing.app.ui.kit.Inks;
 import io.ticketing.app.ui.kit.LiveCell;
 import io.ticketing.app.ui.kit.LiveCells;
+import io.ticketing.app.ui.kit.ThemeColours;
 import java.util.function.Supplier;
 import javafx.scene.control.Tooltip;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +15,7 @@ final class ContentionCell extends LiveCell<ContentionRow> {
     private final Sparkline sparkline;
     private @Nullable Tooltip exact;
 
-    ContentionCell(ContentionColumn column, ContentionWords words, LiveCells cells, Inks inks) {
+    ContentionCell(ContentionColumn column, ContentionWords words, LiveCells cells, ThemeColours inks) {
         super(
                 cells,
                 switch (column) {

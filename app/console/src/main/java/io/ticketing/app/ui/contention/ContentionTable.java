@@ -1,10 +1,10 @@
 package io.ticketing.app.ui.contention;
 
 import io.ticketing.app.insight.Subject;
-import io.ticketing.app.ui.kit.Clocks;
-import io.ticketing.app.ui.kit.Inks;
 import io.ticketing.app.ui.kit.LiveCells;
 import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.ui.kit.ThemeColours;
+import io.ticketing.app.ui.kit.WindowClocks;
 import java.util.List;
 import java.util.function.Consumer;
 import javafx.scene.control.Label;
@@ -24,13 +24,13 @@ final class ContentionTable extends TableView<ContentionRow> {
     private static final double ROW_HEIGHT = 24;
 
     private final ContentionViewModel model;
-    private final Clocks clocks;
+    private final WindowClocks clocks;
     private final LiveCells cells;
-    private final Inks inks = new Inks();
+    private final ThemeColours inks = new ThemeColours();
     private @Nullable Tooltip read;
 
     /** @param open told which row was chosen */
-    ContentionTable(ContentionViewModel model, Clocks clocks, Texts texts, Consumer<Subject> open) {
+    ContentionTable(ContentionViewModel model, WindowClocks clocks, Texts texts, Consumer<Subject> open) {
         this.model = model;
         this.clocks = clocks;
         this.cells = new LiveCells(clocks.shown());
@@ -110,7 +110,7 @@ final class ContentionTable extends TableView<ContentionRow> {
     }
 
     /** What its trends are drawn with; to be put into the scene. */
-    Inks inks() {
+    ThemeColours inks() {
         return inks;
     }
 

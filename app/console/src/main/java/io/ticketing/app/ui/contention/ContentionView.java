@@ -9,9 +9,9 @@ import io.ticketing.app.insight.Subject;
 import io.ticketing.app.insight.Window;
 import io.ticketing.app.ui.kit.Charts;
 import io.ticketing.app.ui.kit.Choice;
-import io.ticketing.app.ui.kit.Clocks;
 import io.ticketing.app.ui.kit.EmptyView;
 import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.ui.kit.WindowClocks;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -33,7 +33,7 @@ public final class ContentionView extends BorderPane {
     private final ContentionTable table;
     private final Label leftOut = new Label();
     private final EmptyView empty;
-    private final Clocks clocks;
+    private final WindowClocks clocks;
     private final Runnable connect;
 
     /**
@@ -42,7 +42,7 @@ public final class ContentionView extends BorderPane {
      * @param open leads to what was clicked
      * @param connect what the button of the empty view does
      */
-    public ContentionView(ContentionViewModel model, Clocks clocks, Consumer<Subject> open, Runnable connect) {
+    public ContentionView(ContentionViewModel model, WindowClocks clocks, Consumer<Subject> open, Runnable connect) {
         this.model = model;
         this.clocks = clocks;
         this.connect = connect;

@@ -2,7 +2,7 @@ package io.ticketing.app.ui.contention;
 
 import io.ticketing.app.drawing.Ink;
 import io.ticketing.app.ui.kit.DrawingPane;
-import io.ticketing.app.ui.kit.Inks;
+import io.ticketing.app.ui.kit.ThemeColours;
 import java.util.List;
 import javafx.scene.layout.StackPane;
 import javafx.scene.paint.Paint;
@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
 final class Sparkline extends StackPane {
     private static final double HEIGHT = 16;
 
-    private final Inks inks;
+    private final ThemeColours inks;
     private final DrawingPane drawing;
     private List<Integer> values = List.of();
     private @Nullable Paint drawnWith;
 
     /** @param inks of the table */
-    Sparkline(Inks inks) {
+    Sparkline(ThemeColours inks) {
         this.inks = inks;
         this.drawing = new DrawingPane(inks, sketch -> Trend.draw(values, sketch));
         getStyleClass().add("sparkline");

@@ -2,8 +2,8 @@ package io.ticketing.app.ui.details;
 
 import io.ticketing.app.ui.events.EventsViewModel;
 import io.ticketing.app.ui.keys.KeyRow;
+import io.ticketing.app.ui.keys.KeyStatus;
 import io.ticketing.app.ui.keys.KeysViewModel;
-import io.ticketing.app.ui.keys.Standing;
 import io.ticketing.protocol.Key;
 import java.util.Optional;
 import java.util.Set;
@@ -37,7 +37,7 @@ public final class DetailsViewModel {
         }
         return Optional.of(keys.row(selected)
                 .map(row -> ofRow(row, nowNanos))
-                .orElseGet(() -> new KeyDetails(selected, null, Standing.RELEASED, false, events.lastOf(selected))));
+                .orElseGet(() -> new KeyDetails(selected, null, KeyStatus.RELEASED, false, events.lastOf(selected))));
     }
 
     private KeyDetails ofRow(KeyRow row, long nowNanos) {

@@ -1,6 +1,6 @@
 package io.ticketing.app.ui.details;
 
-import io.ticketing.app.ui.keys.Standing;
+import io.ticketing.app.ui.keys.KeyStatus;
 import io.ticketing.app.ui.kit.CopyLabel;
 import io.ticketing.app.ui.kit.Formats;
 import io.ticketing.app.ui.kit.LeaseBar;
@@ -79,9 +79,9 @@ final class HolderFacts extends GridPane {
                         : state.setKeys().stream().map(KeyText::escaped).collect(Collectors.joining(", ")));
     }
 
-    void tick(ObservedHolder holder, Standing standing, long nowNanos) {
+    void tick(ObservedHolder holder, KeyStatus standing, long nowNanos) {
         long leftNanos = holder.leaseEndsNanos() - nowNanos;
-        boolean expired = standing == Standing.EXPIRED;
+        boolean expired = standing == KeyStatus.EXPIRED;
         leaseBar.setShare(expired ? 0 : leftNanos / (holder.leaseMillis() * 1e6));
         lease.setText(
                 expired

@@ -1,6 +1,6 @@
 package io.ticketing.app.ui.details;
 
-import io.ticketing.app.ui.keys.Standing;
+import io.ticketing.app.ui.keys.KeyStatus;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.protocol.Key;
@@ -14,4 +14,4 @@ import org.jspecify.annotations.Nullable;
  * @param lastEvents newest first
  */
 public record KeyDetails(
-        Key key, @Nullable ObservedKey state, Standing standing, boolean ours, List<ObservedEvent> lastEvents) {}
+        Key key, @Nullable ObservedKey state, KeyStatus standing, boolean ours, List<ObservedEvent> lastEvents) {}

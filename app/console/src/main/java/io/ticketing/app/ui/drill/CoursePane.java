@@ -3,9 +3,9 @@ package io.ticketing.app.ui.drill;
 import io.ticketing.app.drawing.Drawing;
 import io.ticketing.app.drill.DrillMoment;
 import io.ticketing.app.drill.DrillOrder;
+import io.ticketing.app.drill.DrillPhase;
 import io.ticketing.app.drill.Fault;
 import io.ticketing.app.drill.NodePart;
-import io.ticketing.app.drill.Phase;
 import io.ticketing.app.state.NodeState;
 import io.ticketing.app.ui.kit.Formats;
 import io.ticketing.app.ui.kit.Icons;
@@ -88,7 +88,7 @@ final class CoursePane extends VBox {
     private String words(DrillShown shown) {
         return switch (shown.stage()) {
             case IDLE -> "";
-            case RUNNING -> words(shown.moment().map(DrillMoment::phase).orElse(Phase.STARTING), shown);
+            case RUNNING -> words(shown.moment().map(DrillMoment::phase).orElse(DrillPhase.STARTING), shown);
             case STOPPING -> texts.text("phase.stopping");
             case STOPPED -> texts.text("phase.stopped");
             case FAILED -> texts.text("phase.failed", shown.problem());
@@ -96,7 +96,7 @@ final class CoursePane extends VBox {
         };
     }
 
-    private String words(Phase now, DrillShown shown) {
+    private String words(DrillPhase now, DrillShown shown) {
         return texts.text("phase." + now, texts.text("what." + fault(shown).label()));
     }
 

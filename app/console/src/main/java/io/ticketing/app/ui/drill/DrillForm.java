@@ -58,7 +58,7 @@ record DrillForm(Place place, Fault fault, String workers, String keys, String s
      *
      * @param there the cluster that is connected
      */
-    Optional<String> problem(Connected there) {
+    Optional<String> problem(DrillTarget there) {
         if (workerCount().isEmpty()) {
             return Optional.of("problem.workers");
         }
@@ -71,21 +71,21 @@ record DrillForm(Place place, Fault fault, String workers, String keys, String s
         return place == Place.RUNNING ? problemThere(there) : Optional.empty();
     }
 
-    private Optional<String> problemThere(Connected there) {
+    private Optional<String> problemThere(DrillTarget there) {
         return switch (there) {
-            case Connected.Nothing _ -> Optional.of("problem.unconnected");
-            case Connected.Single _ -> Optional.of("problem.single");
-            case Connected.Cluster(DrillOrder.Running place)
+            case DrillTarget.Nothing _ -> Optional.of("problem.unconnected");
+            case DrillTarget.Single _ -> Optional.of("problem.single");
+            case DrillTarget.Cluster(DrillOrder.Running place)
             when place.care().readOnly() -> Optional.of("problem.readonly");
-            case Connected.Cluster(DrillOrder.Running place)
+            case DrillTarget.Cluster(DrillOrder.Running place)
             when place.care().production() -> Optional.of("problem.production");
-            case Connected.Cluster _ ->
+            case DrillTarget.Cluster _ ->
                 fault == Fault.TRANSFER || fault == Fault.BY_HAND ? Optional.empty() : Optional.of("problem.theirs");
         };
     }
 
     /** What is wanted, or empty while something is wrong. */
-    Optional<DrillOrder> order(Connected there) {
+    Optional<DrillOrder> order(DrillTarget there) {
         if (problem(there).isPresent()) {
             return Optional.empty();
         }
@@ -93,7 +93,7 @@ record DrillForm(Place place, Fault fault, String workers, String keys, String s
                 switch (place) {
                     case OWN3 -> new DrillOrder.Own(3);
                     case OWN5 -> new DrillOrder.Own(5);
-                    case RUNNING -> ((Connected.Cluster) there).place();
+                    case RUNNING -> ((DrillTarget.Cluster) there).place();
                 };
         return Optional.of(new DrillOrder(
                 chosen,

@@ -20,13 +20,20 @@ record DrillShown(
         Stage stage,
         Optional<DrillOrder> order,
         Optional<DrillMoment> moment,
-        Strip strip,
+        GrantStrip strip,
         OptionalInt asked,
         Optional<DrillResult> result,
         String problem,
         String note) {
     static final DrillShown NOTHING = new DrillShown(
-            Stage.IDLE, Optional.empty(), Optional.empty(), Strip.EMPTY, OptionalInt.empty(), Optional.empty(), "", "");
+            Stage.IDLE,
+            Optional.empty(),
+            Optional.empty(),
+            GrantStrip.EMPTY,
+            OptionalInt.empty(),
+            Optional.empty(),
+            "",
+            "");
 
     /** How it stands. */
     enum Stage {
@@ -48,7 +55,7 @@ record DrillShown(
                 Stage.RUNNING,
                 Optional.of(order),
                 Optional.empty(),
-                Strip.EMPTY,
+                GrantStrip.EMPTY,
                 OptionalInt.empty(),
                 Optional.empty(),
                 "",
@@ -70,7 +77,7 @@ record DrillShown(
 
     DrillShown done(DrillResult came) {
         return new DrillShown(
-                Stage.DONE, order, moment, Strip.of(came), OptionalInt.empty(), Optional.of(came), "", "");
+                Stage.DONE, order, moment, GrantStrip.of(came), OptionalInt.empty(), Optional.of(came), "", "");
     }
 
     DrillShown noting(String sentence) {

@@ -31,7 +31,7 @@ public final class DrillViewModel {
     private final Executor worker;
     private final Executor fx;
     private final ReadOnlyObjectWrapper<DrillShown> shown = new ReadOnlyObjectWrapper<>(DrillShown.NOTHING);
-    private final ReadOnlyObjectWrapper<Connected> connected = new ReadOnlyObjectWrapper<>(new Connected.Nothing());
+    private final ReadOnlyObjectWrapper<DrillTarget> connected = new ReadOnlyObjectWrapper<>(new DrillTarget.Nothing());
     private DrillForm form = DrillForm.FIRST;
 
     /**
@@ -56,7 +56,7 @@ public final class DrillViewModel {
         return shown.get();
     }
 
-    ReadOnlyObjectProperty<Connected> connectedProperty() {
+    ReadOnlyObjectProperty<DrillTarget> connectedProperty() {
         return connected.getReadOnlyProperty();
     }
 
@@ -71,8 +71,8 @@ public final class DrillViewModel {
 
     /** Takes what happened since the last frame. */
     public void accept(Frame frame) {
-        Connected now = Connected.of(frame.state(), identity);
-        if (!now.getClass().equals(connected.get().getClass()) || now instanceof Connected.Cluster) {
+        DrillTarget now = DrillTarget.of(frame.state(), identity);
+        if (!now.getClass().equals(connected.get().getClass()) || now instanceof DrillTarget.Cluster) {
             connected.set(now);
         }
     }

@@ -11,9 +11,9 @@ final class StripArtist {
     private static final double LABEL_EMS = 1.5;
 
     private final Texts texts;
-    private final Strip strip;
+    private final GrantStrip strip;
 
-    StripArtist(Texts texts, Strip strip) {
+    StripArtist(Texts texts, GrantStrip strip) {
         this.texts = texts;
         this.strip = strip;
     }

@@ -20,7 +20,7 @@ final class StripPane extends VBox {
     private final Texts texts;
     private final DrawingPane chart = new DrawingPane(sketch -> artist().draw(sketch));
     private final Label reading = new Label();
-    private Strip strip = Strip.EMPTY;
+    private GrantStrip strip = GrantStrip.EMPTY;
     private int readAt;
 
     StripPane(Texts texts) {
@@ -46,7 +46,7 @@ final class StripPane extends VBox {
         });
     }
 
-    void show(Strip next) {
+    void show(GrantStrip next) {
         if (!next.equals(strip)) {
             strip = next;
             chart.draw();

@@ -1,6 +1,6 @@
 package io.ticketing.app.ui.events;
 
-import io.ticketing.app.history.Archive;
+import io.ticketing.app.archive.Archive;
 import io.ticketing.app.ui.kit.EmptyView;
 import io.ticketing.app.ui.kit.Formats;
 import io.ticketing.app.ui.kit.Icons;

@@ -1,10 +1,10 @@
 package io.ticketing.app.ui.events;
 
-import io.ticketing.app.export.Captured;
+import io.ticketing.app.archive.Archive;
+import io.ticketing.app.archive.EventLine;
 import io.ticketing.app.export.EventSheet;
+import io.ticketing.app.export.TableSnapshot;
 import io.ticketing.app.fx.Frame;
-import io.ticketing.app.history.Archive;
-import io.ticketing.app.history.EventLine;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.NodeState;
 import io.ticketing.protocol.HostPort;
@@ -103,7 +103,7 @@ final class ArchiveViewModel {
     }
 
     /** All that is on disk of what is looked for now, to be exported. */
-    Captured captured() {
+    TableSnapshot captured() {
         Archive.Question question = question(form.filterProperty().get());
         return EventSheet.of(
                 taker -> archive.read(question, taker::take, taker::goOn).forEach(taker::leaveOut));

@@ -1,6 +1,6 @@
 package io.ticketing.app.ui.events;
 
-import io.ticketing.app.history.EventLine;
+import io.ticketing.app.archive.EventLine;
 import io.ticketing.app.insight.Subject;
 import io.ticketing.app.ui.kit.Subjects;
 import io.ticketing.observer.ObservedEvent;

@@ -1,6 +1,6 @@
 package io.ticketing.app.ui.events;
 
-import io.ticketing.app.history.EventLine;
+import io.ticketing.app.archive.EventLine;
 import io.ticketing.app.ui.kit.Clipboards;
 import io.ticketing.app.ui.kit.Formats;
 import io.ticketing.app.ui.kit.Subjects;

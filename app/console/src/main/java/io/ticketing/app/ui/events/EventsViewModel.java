@@ -1,10 +1,10 @@
 package io.ticketing.app.ui.events;
 
-import io.ticketing.app.export.Captured;
+import io.ticketing.app.archive.EventLine;
 import io.ticketing.app.export.EventSheet;
+import io.ticketing.app.export.TableSnapshot;
 import io.ticketing.app.fx.Frame;
-import io.ticketing.app.history.EventLine;
-import io.ticketing.app.settings.Settings.History;
+import io.ticketing.app.settings.Settings.EventLimits;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
@@ -34,7 +34,7 @@ public final class EventsViewModel {
     private final Executor worker;
     private final Executor fx;
     private final EventFilterForm form;
-    private final EventRing ring = new EventRing(History.FIRST.events());
+    private final RecentEvents ring = new RecentEvents(EventLimits.FIRST.events());
     private final LastOfKey last = new LastOfKey();
     private final AtomicInteger newestSearch = new AtomicInteger();
     private final ObservableList<EventLine> shown = FXCollections.observableArrayList();
@@ -97,15 +97,15 @@ public final class EventsViewModel {
     }
 
     /** What is in memory. */
-    EventRing ring() {
+    RecentEvents ring() {
         return ring;
     }
 
     /** All lines in memory that pass the filter, oldest first, to be exported. */
-    Captured captured() {
+    TableSnapshot captured() {
         List<EventLine> lines = ring.all();
         EventFilter wanted = form.filterProperty().get();
-        return () -> EventSheet.of(EventRing.newest(lines, wanted, Long.MAX_VALUE));
+        return () -> EventSheet.of(RecentEvents.newest(lines, wanted, Long.MAX_VALUE));
     }
 
     /** Takes what happened since the last frame. */
@@ -121,7 +121,8 @@ public final class EventsViewModel {
     }
 
     private void take(List<EventLine> fresh) {
-        List<EventLine> passing = EventRing.newest(fresh, form.filterProperty().get(), SHOWN);
+        List<EventLine> passing =
+                RecentEvents.newest(fresh, form.filterProperty().get(), SHOWN);
         if (paused.get()) {
             heldBack.set(heldBack.get() + passing.size());
         } else if (!passing.isEmpty()) {
@@ -150,7 +151,7 @@ public final class EventsViewModel {
         EventFilter wanted = form.filterProperty().get();
         worker.execute(() -> {
             if (mine == newestSearch.get()) {
-                List<EventLine> found = EventRing.newest(lines, wanted, SHOWN);
+                List<EventLine> found = RecentEvents.newest(lines, wanted, SHOWN);
                 fx.execute(() -> show(mine, found, asOf));
             }
         });

@@ -1,6 +1,6 @@
 package io.ticketing.app.ui.events;
 
-import io.ticketing.app.settings.Settings.History;
+import io.ticketing.app.settings.Settings.EventLimits;
 import io.ticketing.app.ui.kit.Formats;
 import io.ticketing.app.ui.kit.Languages;
 import io.ticketing.app.ui.kit.ListWords;
@@ -20,10 +20,10 @@ import javafx.scene.layout.FlowPane;
 final class KeptBar extends FlowPane {
     private final Texts texts;
     private final Label now = new Label();
-    private History chosen;
+    private EventLimits chosen;
 
     /** @param changes told each choice */
-    KeptBar(Texts texts, History first, Consumer<History> changes) {
+    KeptBar(Texts texts, EventLimits first, Consumer<EventLimits> changes) {
         super(8, 6);
         this.texts = texts;
         this.chosen = first;
@@ -36,14 +36,14 @@ final class KeptBar extends FlowPane {
                 .bind(Bindings.createStringBinding(
                         () -> texts.text("kept.zone", ZoneId.systemDefault().getId()), Languages.spoken()));
         zone.getStyleClass().add("hint");
-        ComboBox<Integer> memory = box("memory", History.EVENTS, first.events(), count -> Formats.count(count));
+        ComboBox<Integer> memory = box("memory", EventLimits.EVENTS, first.events(), count -> Formats.count(count));
         memory.valueProperty().addListener((_, _, next) -> change(was -> was.withEvents(next), changes));
-        ComboBox<Integer> disk = box("disk", History.MEBIBYTES, first.mebibytes(), this::size);
+        ComboBox<Integer> disk = box("disk", EventLimits.MEBIBYTES, first.mebibytes(), this::size);
         disk.valueProperty().addListener((_, _, next) -> change(was -> was.withMebibytes(next), changes));
         getChildren().addAll(label("memory", memory), memory, now, label("disk", disk), disk, zone);
     }
 
-    private void change(UnaryOperator<History> change, Consumer<History> changes) {
+    private void change(UnaryOperator<EventLimits> change, Consumer<EventLimits> changes) {
         chosen = change.apply(chosen);
         changes.accept(chosen);
     }
@@ -69,7 +69,7 @@ final class KeptBar extends FlowPane {
     }
 
     /** Says how many there are. */
-    void show(EventRing ring) {
+    void show(RecentEvents ring) {
         String there = Formats.count(ring.size());
         String said = ring.dropped() == 0
                 ? texts.text("kept.now", there)

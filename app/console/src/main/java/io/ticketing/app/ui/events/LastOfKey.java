@@ -1,6 +1,6 @@
 package io.ticketing.app.ui.events;
 
-import io.ticketing.app.history.EventLine;
+import io.ticketing.app.archive.EventLine;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
@@ -14,7 +14,7 @@ final class LastOfKey {
     private @Nullable Key key;
     private List<ObservedEvent> newestFirst = List.of();
 
-    List<ObservedEvent> of(Key wanted, EventRing ring) {
+    List<ObservedEvent> of(Key wanted, RecentEvents ring) {
         if (!wanted.equals(key)) {
             key = wanted;
             newestFirst = eventsOf(wanted, ring.all());

@@ -1,20 +1,20 @@
 package io.ticketing.app.ui.export;
 
 import io.ticketing.app.drawing.Drawing;
+import io.ticketing.app.export.ExportOutcome;
 import io.ticketing.app.export.Exportable;
 import io.ticketing.app.export.Format;
-import io.ticketing.app.export.Outcome;
 import io.ticketing.app.export.Picture;
 import io.ticketing.app.export.PictureFormat;
 import io.ticketing.app.ui.kit.Choice;
 import io.ticketing.app.ui.kit.Dialogs;
 import io.ticketing.app.ui.kit.Ems;
 import io.ticketing.app.ui.kit.Formats;
-import io.ticketing.app.ui.kit.Inks;
 import io.ticketing.app.ui.kit.ListWords;
 import io.ticketing.app.ui.kit.Painter;
 import io.ticketing.app.ui.kit.Sentences;
 import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.ui.kit.ThemeColours;
 import java.io.File;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -52,7 +52,7 @@ public final class ExportDialog {
     private static final int MOST_NAMED = 3;
 
     private final Texts texts = Texts.beside(ExportDialog.class);
-    private final Inks inks = new Inks();
+    private final ThemeColours inks = new ThemeColours();
     private final Dialog<ButtonType> dialog = new Dialog<>();
     private final ButtonType exportType = new ButtonType(texts.text("export"), ButtonBar.ButtonData.OK_DONE);
     private final ButtonType stopType = new ButtonType(texts.text("stop"), ButtonBar.ButtonData.LEFT);
@@ -208,8 +208,9 @@ public final class ExportDialog {
     private static boolean isProblem(ExportNote said) {
         return switch (said) {
             case ExportNote.NoName _ -> true;
-            case ExportNote.Ended(Outcome.Failed _) -> true;
-            case ExportNote.Ended(Outcome.Written written) -> !written.leftOut().isEmpty();
+            case ExportNote.Ended(ExportOutcome.Failed _) -> true;
+            case ExportNote.Ended(ExportOutcome.Written written) ->
+                !written.leftOut().isEmpty();
             default -> false;
         };
     }
@@ -231,13 +232,14 @@ public final class ExportDialog {
                 rows == 0 ? texts.text("running") : texts.text("running.rows", Formats.count(rows));
             case ExportNote.NoName(String typed) -> texts.text("noname", typed);
             case ExportNote.IsThere(Path there) -> texts.text("there", there);
-            case ExportNote.Ended(Outcome.Written written) -> words(written);
-            case ExportNote.Ended(Outcome.Stopped(Path stopped)) -> texts.text("stopped", stopped);
-            case ExportNote.Ended(Outcome.Failed(Path failed, String cause)) -> texts.text("failed", failed, cause);
+            case ExportNote.Ended(ExportOutcome.Written written) -> words(written);
+            case ExportNote.Ended(ExportOutcome.Stopped(Path stopped)) -> texts.text("stopped", stopped);
+            case ExportNote.Ended(ExportOutcome.Failed(Path failed, String cause)) ->
+                texts.text("failed", failed, cause);
         };
     }
 
-    private String words(Outcome.Written written) {
+    private String words(ExportOutcome.Written written) {
         if (!model.isTable()) {
             return texts.text("written", written.file());
         }

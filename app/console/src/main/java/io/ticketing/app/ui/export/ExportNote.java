@@ -1,6 +1,6 @@
 package io.ticketing.app.ui.export;
 
-import io.ticketing.app.export.Outcome;
+import io.ticketing.app.export.ExportOutcome;
 import java.nio.file.Path;
 
 /** What there is to say of an export. */
@@ -18,5 +18,5 @@ sealed interface ExportNote {
     record IsThere(Path file) implements ExportNote {}
 
     /** It is written, or what was there before is as it was. */
-    record Ended(Outcome outcome) implements ExportNote {}
+    record Ended(ExportOutcome outcome) implements ExportNote {}
 }

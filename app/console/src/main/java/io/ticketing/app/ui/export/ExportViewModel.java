@@ -1,14 +1,14 @@
 package io.ticketing.app.ui.export;
 
 import io.ticketing.app.drawing.Drawing;
-import io.ticketing.app.export.Captured;
+import io.ticketing.app.export.ExportOutcome;
 import io.ticketing.app.export.Exportable;
 import io.ticketing.app.export.Exporter;
 import io.ticketing.app.export.Format;
-import io.ticketing.app.export.Outcome;
 import io.ticketing.app.export.Picture;
 import io.ticketing.app.export.PictureFormat;
 import io.ticketing.app.export.Progress;
+import io.ticketing.app.export.TableSnapshot;
 import io.ticketing.file.PathText;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -161,7 +161,7 @@ final class ExportViewModel {
         }
         boolean mayReplace = note.get().equals(new ExportNote.IsThere(to));
         newest = new Writing();
-        Function<Exporter, Outcome> writing = writing(to, newest);
+        Function<Exporter, ExportOutcome> writing = writing(to, newest);
         note.set(new ExportNote.Running(0));
         worker.execute(() -> {
             ExportNote said = !mayReplace && Files.isRegularFile(to)
@@ -180,10 +180,10 @@ final class ExportViewModel {
         return note.get() instanceof ExportNote.Running;
     }
 
-    private Function<Exporter, Outcome> writing(Path to, Progress progress) {
+    private Function<Exporter, ExportOutcome> writing(Path to, Progress progress) {
         return switch (chosen.get()) {
             case Exportable.Table table -> {
-                Captured captured = table.now().get();
+                TableSnapshot captured = table.now().get();
                 Format format = tableFormat.get();
                 yield exporter -> exporter.write(captured.sheet(), format, to, progress);
             }

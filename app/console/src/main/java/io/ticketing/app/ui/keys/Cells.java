@@ -132,8 +132,8 @@ final class Cells {
 
     /** The standing: a shape, a word and a colour. */
     private final class StateCell extends LiveCell<KeyRow> {
-        private final Map<Standing, Node> icons = new EnumMap<>(Standing.class);
-        private @Nullable Standing shown;
+        private final Map<KeyStatus, Node> icons = new EnumMap<>(KeyStatus.class);
+        private @Nullable KeyStatus shown;
 
         StateCell() {
             super(cells, "state-cell");
@@ -141,7 +141,7 @@ final class Cells {
 
         @Override
         protected void render(KeyRow row, long nowNanos) {
-            Standing standing = row.standing(nowNanos);
+            KeyStatus standing = row.standing(nowNanos);
             if (standing != shown || getGraphic() == null) {
                 shown = standing;
                 setGraphic(icons.computeIfAbsent(standing, Cells::icon));
@@ -150,7 +150,7 @@ final class Cells {
         }
     }
 
-    private static Node icon(Standing standing) {
+    private static Node icon(KeyStatus standing) {
         Ikon ikon =
                 switch (standing) {
                     case HELD -> MaterialDesignL.LOCK;
@@ -234,10 +234,10 @@ final class Cells {
         @Override
         protected void render(KeyRow row, long nowNanos) {
             ObservedHolder holder = row.holder();
-            Standing standing = row.standing(nowNanos);
-            if (holder == null || standing == Standing.RELEASED) {
+            KeyStatus standing = row.standing(nowNanos);
+            if (holder == null || standing == KeyStatus.RELEASED) {
                 graphic(null);
-            } else if (standing == Standing.EXPIRED) {
+            } else if (standing == KeyStatus.EXPIRED) {
                 graphic(expired);
             } else {
                 graphic(counting);

@@ -71,8 +71,8 @@ public final class KeyRow {
     }
 
     /** How the holder stands at this instant. */
-    public Standing standing(long nowNanos) {
-        return Standing.of(state, gone, nowNanos);
+    public KeyStatus standing(long nowNanos) {
+        return KeyStatus.of(state, gone, nowNanos);
     }
 
     /** A new one each time: of 100,000 rows few are asked. */

@@ -2,7 +2,7 @@ package io.ticketing.app.ui.keys;
 
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.state.ConsoleState;
-import io.ticketing.app.ui.kit.Clocks;
+import io.ticketing.app.ui.kit.WindowClocks;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.protocol.Key;
@@ -36,7 +36,7 @@ public final class KeysViewModel {
     private final ReadOnlyIntegerWrapper total = new ReadOnlyIntegerWrapper();
     private final ObjectProperty<@Nullable Key> selectedKey = new SimpleObjectProperty<>();
     private final ObjectProperty<KeyFilter> filter = new SimpleObjectProperty<>(KeyFilter.NONE);
-    private final Clocks clocks;
+    private final WindowClocks clocks;
     private final Executor worker;
     private final Executor fx;
     private KeyColumn sortColumn = KeyColumn.KEY;
@@ -55,7 +55,7 @@ public final class KeysViewModel {
      * @param worker where rows are filtered and sorted
      * @param fx brings the result back to the JavaFX thread
      */
-    public KeysViewModel(Clocks clocks, Executor worker, Executor fx) {
+    public KeysViewModel(WindowClocks clocks, Executor worker, Executor fx) {
         this.clocks = clocks;
         this.worker = worker;
         this.fx = fx;

@@ -8,7 +8,7 @@ record RowFacts(KeyRow row, ObservedKey state, boolean ours) {
         return new RowFacts(row, row.state(), row.isOurs());
     }
 
-    Standing standing(long nowNanos) {
-        return Standing.of(state, false, nowNanos);
+    KeyStatus standing(long nowNanos) {
+        return KeyStatus.of(state, false, nowNanos);
     }
 }

@@ -3,7 +3,7 @@ package io.ticketing.app.ui.kit;
 import io.ticketing.app.drawing.Drawing;
 import io.ticketing.app.drawing.Ink;
 import io.ticketing.app.drawing.Sketch;
-import io.ticketing.app.export.Zoned;
+import io.ticketing.app.export.IsoTimes;
 import java.time.ZoneId;
 import java.util.function.Consumer;
 
@@ -31,7 +31,7 @@ public final class Charts {
     }
 
     private static String time(long wallMillis) {
-        return new Zoned(ZoneId.systemDefault()).text(wallMillis);
+        return new IsoTimes(ZoneId.systemDefault()).text(wallMillis);
     }
 
     private static Drawing of(String title, String when, double width, double height, Consumer<Sketch> artist) {

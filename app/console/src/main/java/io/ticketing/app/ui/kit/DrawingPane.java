@@ -9,7 +9,7 @@ import javafx.scene.layout.Region;
 
 /** A place that is drawn anew whenever its size changes, and when it is told to. On the JavaFX thread. */
 public final class DrawingPane extends Region {
-    private final Inks inks;
+    private final ThemeColours inks;
     private final Canvas canvas = new Canvas();
     private final Painter painter;
     private final Consumer<Sketch> artist;
@@ -17,12 +17,12 @@ public final class DrawingPane extends Region {
 
     /** @param artist fills an empty sketch of the size there is */
     public DrawingPane(Consumer<Sketch> artist) {
-        this(new Inks(), artist);
+        this(new ThemeColours(), artist);
         getChildren().addFirst(inks.node());
     }
 
     /** One of many, with the inks of them all, which are in the scene already. */
-    public DrawingPane(Inks inks, Consumer<Sketch> artist) {
+    public DrawingPane(ThemeColours inks, Consumer<Sketch> artist) {
         this.inks = inks;
         this.painter = new Painter(canvas.getGraphicsContext2D(), inks);
         this.artist = artist;

@@ -18,16 +18,16 @@ public final class Painter {
     private static final double SHARPNESS = 2;
 
     private final GraphicsContext canvas;
-    private final Inks inks;
+    private final ThemeColours inks;
 
     /** On this canvas. */
-    public Painter(GraphicsContext canvas, Inks inks) {
+    public Painter(GraphicsContext canvas, ThemeColours inks) {
         this.canvas = canvas;
         this.inks = inks;
     }
 
     /** The drawing as pixels, twice as many each way as it has, so that it is sharp on every screen. */
-    public static Picture.Pixels pixels(Drawing drawing, Inks inks) {
+    public static Picture.Pixels pixels(Drawing drawing, ThemeColours inks) {
         Canvas canvas = new Canvas(drawing.width(), drawing.height());
         new Painter(canvas.getGraphicsContext2D(), inks).paint(drawing);
         SnapshotParameters parameters = new SnapshotParameters();

@@ -1,9 +1,9 @@
 package io.ticketing.app.ui.matrix;
 
-import io.ticketing.app.scenario.Asked;
-import io.ticketing.app.scenario.Frames;
-import io.ticketing.app.scenario.Happening;
-import io.ticketing.app.scenario.Outcome;
+import io.ticketing.app.scenario.SentRequest;
+import io.ticketing.app.scenario.StepEffect;
+import io.ticketing.app.scenario.StepOutcome;
+import io.ticketing.app.scenario.WireBytes;
 import io.ticketing.app.state.RequestEntry.Frame;
 import io.ticketing.app.ui.kit.Formats;
 import io.ticketing.app.ui.kit.Texts;
@@ -59,7 +59,7 @@ final class LiveExchanges {
     /** The explanation of an outcome. */
     Exchange explain(ObservedEvent event, MatrixRow row, @Nullable ObservedEvent request) {
         KeySet keys = new KeySet(event.keys());
-        Optional<Asked> asked = Optional.ofNullable(request).map(seen -> asked(seen, keys));
+        Optional<SentRequest> asked = Optional.ofNullable(request).map(seen -> asked(seen, keys));
         return new Exchange(
                 row,
                 words.keys(keys),
@@ -73,38 +73,38 @@ final class LiveExchanges {
                 false);
     }
 
-    private static Asked asked(ObservedEvent request, KeySet keys) {
+    private static SentRequest asked(ObservedEvent request, KeySet keys) {
         return request.kind() == ObservedEvent.Kind.RELEASE_REQUESTED
-                ? new Asked.Release(request.address(), 0, keys, request.fencingToken())
-                : new Asked.Acquire(
+                ? new SentRequest.Release(request.address(), 0, keys, request.fencingToken())
+                : new SentRequest.Acquire(
                         request.address(), 0, keys, request.owner(), request.waitSeconds(), request.leaseSeconds());
     }
 
-    private List<Frame> frames(ObservedEvent event, MatrixRow row, KeySet keys, Optional<Asked> asked) {
+    private List<Frame> frames(ObservedEvent event, MatrixRow row, KeySet keys, Optional<SentRequest> asked) {
         List<Frame> frames = new ArrayList<>();
         for (WireVersion wire : List.of(WireVersion.V0_3, WireVersion.V0_4)) {
-            asked.flatMap(request -> Frames.request(wire, request)).ifPresent(frames::add);
+            asked.flatMap(request -> WireBytes.request(wire, request)).ifPresent(frames::add);
             outcomeOf(event)
-                    .flatMap(outcome -> Frames.reply(wire, happening(event, row, outcome, keys), 0))
+                    .flatMap(outcome -> WireBytes.reply(wire, happening(event, row, outcome, keys), 0))
                     .ifPresent(frames::add);
         }
         return List.copyOf(frames);
     }
 
-    private static Happening happening(ObservedEvent event, MatrixRow row, Outcome outcome, KeySet keys) {
-        return new Happening(row, outcome, event.address(), null, keys, event.owner(), event.fencingToken());
+    private static StepEffect happening(ObservedEvent event, MatrixRow row, StepOutcome outcome, KeySet keys) {
+        return new StepEffect(row, outcome, event.address(), null, keys, event.owner(), event.fencingToken());
     }
 
-    private static Optional<Outcome> outcomeOf(ObservedEvent event) {
+    private static Optional<StepOutcome> outcomeOf(ObservedEvent event) {
         return switch (event.kind()) {
-            case QUEUED -> Optional.of(Outcome.QUEUED);
-            case GRANTED -> Optional.of(Outcome.GRANTED);
-            case TIMED_OUT -> Optional.of(Outcome.TIMED_OUT);
-            case BUSY -> Optional.of(Outcome.BUSY);
-            case RELEASED -> Optional.of(Outcome.RELEASED);
-            case NOT_CURRENT -> Optional.of(Outcome.NOT_CURRENT);
-            case EXPIRED -> Optional.of(Outcome.EXPIRED);
-            case WAITER_DROPPED -> Optional.of(Outcome.DROPPED);
+            case QUEUED -> Optional.of(StepOutcome.QUEUED);
+            case GRANTED -> Optional.of(StepOutcome.GRANTED);
+            case TIMED_OUT -> Optional.of(StepOutcome.TIMED_OUT);
+            case BUSY -> Optional.of(StepOutcome.BUSY);
+            case RELEASED -> Optional.of(StepOutcome.RELEASED);
+            case NOT_CURRENT -> Optional.of(StepOutcome.NOT_CURRENT);
+            case EXPIRED -> Optional.of(StepOutcome.EXPIRED);
+            case WAITER_DROPPED -> Optional.of(StepOutcome.DROPPED);
             case ACQUIRE_REQUESTED, RELEASE_REQUESTED, GRANT_RETURNED -> Optional.empty();
         };
     }

@@ -1,10 +1,10 @@
 package io.ticketing.app.ui.matrix;
 
-import io.ticketing.app.scenario.Asked;
-import io.ticketing.app.scenario.Happening;
 import io.ticketing.app.scenario.KeyPicture;
-import io.ticketing.app.scenario.Outcome;
+import io.ticketing.app.scenario.SentRequest;
 import io.ticketing.app.scenario.Step;
+import io.ticketing.app.scenario.StepEffect;
+import io.ticketing.app.scenario.StepOutcome;
 import io.ticketing.app.ui.kit.Formats;
 import io.ticketing.app.ui.kit.Texts;
 import io.ticketing.protocol.KeySet;
@@ -25,16 +25,16 @@ final class MatrixWords {
         return texts.text("row." + row + ".state");
     }
 
-    String request(Asked asked) {
+    String request(SentRequest asked) {
         return switch (asked) {
-            case Asked.Acquire acquire ->
+            case SentRequest.Acquire acquire ->
                 texts.text(
                         "request.acquire",
                         keys(acquire.keys()),
                         Formats.unsigned(acquire.owner()),
                         String.valueOf(acquire.waitSeconds()),
                         String.valueOf(acquire.leaseSeconds()));
-            case Asked.Release release ->
+            case SentRequest.Release release ->
                 texts.text("request.release", keys(release.keys()), Formats.unsigned(release.fencingToken()));
         };
     }
@@ -44,7 +44,7 @@ final class MatrixWords {
         return texts.text("request.none");
     }
 
-    String reply(Happening happening) {
+    String reply(StepEffect happening) {
         return texts.text(
                 "reply." + happening.outcome(),
                 Formats.unsigned(happening.fencingToken()),
@@ -93,13 +93,13 @@ final class MatrixWords {
     }
 
     /** What came of a step, in one line. */
-    String outcome(Happening happening) {
+    String outcome(StepEffect happening) {
         String row = happening.row() == null ? "" : happening.row().name();
         return texts.text("outcome." + happening.outcome(), row, happening.actor(), token(happening));
     }
 
-    private static String token(Happening happening) {
-        return happening.outcome() == Outcome.GRANTED || happening.outcome() == Outcome.EXPIRED
+    private static String token(StepEffect happening) {
+        return happening.outcome() == StepOutcome.GRANTED || happening.outcome() == StepOutcome.EXPIRED
                 ? Formats.unsigned(happening.fencingToken())
                 : "";
     }

@@ -1,8 +1,8 @@
 package io.ticketing.app.ui.matrix;
 
-import io.ticketing.app.scenario.Problem;
 import io.ticketing.app.scenario.ReadOutcome;
 import io.ticketing.app.scenario.Scenario;
+import io.ticketing.app.scenario.ScenarioProblem;
 import io.ticketing.app.scenario.ScenarioReader;
 import io.ticketing.protocol.MatrixRow;
 import java.nio.file.Path;
@@ -22,7 +22,7 @@ import javafx.collections.ObservableList;
 public final class ScenarioShelf {
     private final ObservableList<Scenario> all;
     private final ObjectProperty<Scenario> chosen;
-    private final ReadOnlyObjectWrapper<List<Problem>> problems = new ReadOnlyObjectWrapper<>(List.of());
+    private final ReadOnlyObjectWrapper<List<ScenarioProblem>> problems = new ReadOnlyObjectWrapper<>(List.of());
     private final Executor worker;
     private final Executor fx;
 
@@ -48,7 +48,7 @@ public final class ScenarioShelf {
     }
 
     /** What is wrong with the file that was opened last. */
-    ReadOnlyObjectProperty<List<Problem>> problemsProperty() {
+    ReadOnlyObjectProperty<List<ScenarioProblem>> problemsProperty() {
         return problems.getReadOnlyProperty();
     }
 
@@ -62,7 +62,7 @@ public final class ScenarioShelf {
 
     private void take(ReadOutcome outcome) {
         switch (outcome) {
-            case ReadOutcome.Unreadable(List<Problem> found) -> problems.set(found);
+            case ReadOutcome.Unreadable(List<ScenarioProblem> found) -> problems.set(found);
             case ReadOutcome.Readable(Scenario scenario) -> {
                 problems.set(List.of());
                 put(scenario);

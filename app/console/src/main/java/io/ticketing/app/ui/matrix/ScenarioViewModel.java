@@ -1,13 +1,13 @@
 package io.ticketing.app.ui.matrix;
 
-import io.ticketing.app.scenario.Asked;
-import io.ticketing.app.scenario.Frames;
-import io.ticketing.app.scenario.Happening;
 import io.ticketing.app.scenario.KeyPicture;
 import io.ticketing.app.scenario.Scenario;
 import io.ticketing.app.scenario.ScenarioRun;
+import io.ticketing.app.scenario.SentRequest;
 import io.ticketing.app.scenario.Step;
+import io.ticketing.app.scenario.StepEffect;
 import io.ticketing.app.scenario.StepReport;
+import io.ticketing.app.scenario.WireBytes;
 import io.ticketing.app.state.RequestEntry.Frame;
 import io.ticketing.protocol.MatrixRow;
 import io.ticketing.protocol.WireVersion;
@@ -209,12 +209,12 @@ public final class ScenarioViewModel {
                 .toList();
     }
 
-    private Stream<Exchange> explain(StepReport report, Happening happening) {
+    private Stream<Exchange> explain(StepReport report, StepEffect happening) {
         MatrixRow row = happening.row();
         if (row == null) {
             return Stream.empty();
         }
-        Asked asked = happening.asked();
+        SentRequest asked = happening.asked();
         return Stream.of(new Exchange(
                 row,
                 happening.actor() + ", " + words.keys(happening.keys()),
@@ -226,14 +226,14 @@ public final class ScenarioViewModel {
                 true));
     }
 
-    private static List<Frame> frames(Happening happening, @Nullable Asked asked) {
+    private static List<Frame> frames(StepEffect happening, @Nullable SentRequest asked) {
         List<Frame> frames = new ArrayList<>();
         long requestId = asked == null ? 0 : asked.requestId();
         for (WireVersion wire : List.of(WireVersion.V0_3, WireVersion.V0_4)) {
             Optional.ofNullable(asked)
-                    .flatMap(request -> Frames.request(wire, request))
+                    .flatMap(request -> WireBytes.request(wire, request))
                     .ifPresent(frames::add);
-            Frames.reply(wire, happening, requestId).ifPresent(frames::add);
+            WireBytes.reply(wire, happening, requestId).ifPresent(frames::add);
         }
         return List.copyOf(frames);
     }

@@ -3,7 +3,7 @@ package io.ticketing.app.ui.nodes;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.LeaderChange;
-import io.ticketing.app.state.Leadership;
+import io.ticketing.app.state.ObservedLeadership;
 import io.ticketing.app.state.ReplicaState;
 import io.ticketing.protocol.HostPort;
 import java.util.List;
@@ -104,7 +104,7 @@ public final class NodesViewModel {
 
     /** Since when no node leads; empty while one does, or before any was seen to. */
     public Optional<Long> withoutSinceNanos() {
-        Leadership leadership = state.nodes().leadership();
+        ObservedLeadership leadership = state.nodes().leadership();
         boolean without = isCluster() && !leadership.hasLeader() && leadership.withoutSinceNanos() != 0;
         return without ? Optional.of(leadership.withoutSinceNanos()) : Optional.empty();
     }

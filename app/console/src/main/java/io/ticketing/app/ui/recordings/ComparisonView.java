@@ -1,6 +1,6 @@
 package io.ticketing.app.ui.recordings;
 
-import io.ticketing.app.compare.Whole;
+import io.ticketing.app.compare.RecordingTotals;
 import io.ticketing.app.ui.kit.EmptyView;
 import io.ticketing.app.ui.kit.Formats;
 import io.ticketing.app.ui.kit.Texts;
@@ -83,9 +83,9 @@ public final class ComparisonView extends BorderPane {
                         : words.opening(model.openingProperty().get()));
     }
 
-    private String lengths(List<Whole> both) {
-        Whole shown = both.getFirst();
-        Whole other = both.getLast();
+    private String lengths(List<RecordingTotals> both) {
+        RecordingTotals shown = both.getFirst();
+        RecordingTotals other = both.getLast();
         return texts.text(
                 "compare.lengths",
                 shown.file().getFileName(),

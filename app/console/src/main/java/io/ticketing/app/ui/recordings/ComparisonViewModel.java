@@ -2,7 +2,7 @@ package io.ticketing.app.ui.recordings;
 
 import io.ticketing.app.compare.Comparison;
 import io.ticketing.app.compare.KeyPair;
-import io.ticketing.app.compare.Whole;
+import io.ticketing.app.compare.RecordingTotals;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -53,7 +53,7 @@ public final class ComparisonViewModel implements AutoCloseable {
     }
 
     /** Both over the whole, once they were read: the one that is shown, and the other. */
-    Optional<List<Whole>> wholes() {
+    Optional<List<RecordingTotals>> wholes() {
         return comparison.map(both -> List.of(both.first(), both.second()));
     }
 

@@ -1,6 +1,6 @@
 package io.ticketing.app.ui.recordings;
 
-import io.ticketing.app.replay.Recorded;
+import io.ticketing.app.replay.RecordingFacts;
 import io.ticketing.app.replay.ReplayStatus;
 import io.ticketing.app.ui.kit.Ems;
 import io.ticketing.app.ui.kit.Formats;
@@ -129,7 +129,7 @@ public final class ReplayBar extends VBox {
     public void tick() {
         model.tick();
         ReplayStatus now = model.statusProperty().get();
-        Recorded recorded = model.recorded();
+        RecordingFacts recorded = model.recorded();
         banner.setText(texts.text(
                 whatIsThere(now),
                 recorded.file().getFileName(),
@@ -152,7 +152,7 @@ public final class ReplayBar extends VBox {
         return ticksPartly > SHORT_TICKS ? "banner.partly" : "banner";
     }
 
-    private String flaws(Recorded recorded) {
+    private String flaws(RecordingFacts recorded) {
         FlawWords words = new FlawWords(texts);
         return recorded.flaws().stream().map(words::of).collect(Collectors.joining(" "));
     }

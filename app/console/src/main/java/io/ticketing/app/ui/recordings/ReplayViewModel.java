@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.recordings;
 
 import io.ticketing.app.replay.Player;
-import io.ticketing.app.replay.Recorded;
+import io.ticketing.app.replay.RecordingFacts;
 import io.ticketing.app.replay.ReplayStatus;
 import java.time.Instant;
 import java.util.List;
@@ -20,7 +20,7 @@ public final class ReplayViewModel {
     private static final double NANOS_PER_SECOND = 1e9;
 
     private final Player player;
-    private final Recorded recorded;
+    private final RecordingFacts recorded;
     private final ComparisonViewModel comparison;
     private final ReadOnlyObjectWrapper<ReplayStatus> status;
     private final DoubleProperty seconds = new SimpleDoubleProperty();
@@ -33,7 +33,7 @@ public final class ReplayViewModel {
      *
      * @param comparison of the same recording with another one
      */
-    public ReplayViewModel(Player player, Recorded recorded, ComparisonViewModel comparison) {
+    public ReplayViewModel(Player player, RecordingFacts recorded, ComparisonViewModel comparison) {
         this.comparison = comparison;
         this.player = player;
         this.recorded = recorded;
@@ -46,7 +46,7 @@ public final class ReplayViewModel {
         speed.addListener((_, _, wanted) -> player.setSpeed(wanted));
     }
 
-    Recorded recorded() {
+    RecordingFacts recorded() {
         return recorded;
     }
 

@@ -32,7 +32,7 @@ public record AcquireForm(String key, String waitSeconds, String leaseSeconds, S
 
     /** Whether the owner is blank, which leaves the choice to the console, or a number. */
     public boolean isOwnerRight() {
-        return owner.isBlank() || Numbers.unsigned(owner).isPresent();
+        return owner.isBlank() || TypedNumbers.unsigned(owner).isPresent();
     }
 
     /**
@@ -44,7 +44,7 @@ public record AcquireForm(String key, String waitSeconds, String leaseSeconds, S
         if (keyProblem().isPresent() || waiting().isEmpty() || leasing().isEmpty() || !isOwnerRight()) {
             return Optional.empty();
         }
-        OptionalLong typed = Numbers.unsigned(owner);
+        OptionalLong typed = TypedNumbers.unsigned(owner);
         return Optional.of(new Intent.Acquire(
                 Key.of(KeyText.ofField(key)), waiting().getAsInt(), leasing().getAsInt(), typed.orElseGet(owners)));
     }

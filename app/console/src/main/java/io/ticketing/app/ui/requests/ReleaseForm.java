@@ -16,7 +16,7 @@ public record ReleaseForm(String key, String token) {
 
     /** The token, or empty when it is none. */
     public OptionalLong fencingToken() {
-        OptionalLong number = Numbers.unsigned(token);
+        OptionalLong number = TypedNumbers.unsigned(token);
         return number.isPresent() && number.getAsLong() == 0 ? OptionalLong.empty() : number;
     }
 

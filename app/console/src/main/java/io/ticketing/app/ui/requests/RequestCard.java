@@ -1,8 +1,8 @@
 package io.ticketing.app.ui.requests;
 
 import io.ticketing.app.intent.Intent;
-import io.ticketing.app.state.Fate;
 import io.ticketing.app.state.RequestEntry;
+import io.ticketing.app.state.RequestStatus;
 import io.ticketing.app.ui.kit.Formats;
 import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.ui.kit.Texts;
@@ -22,7 +22,7 @@ final class RequestCard extends VBox {
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
     private final Texts texts = Texts.beside(RequestCard.class);
-    private final FateWords words = new FateWords();
+    private final RequestStatusWords words = new RequestStatusWords();
     private final Label what = new Label();
     private final Label asked = new Label();
     private final Label elapsed = new Label();
@@ -98,7 +98,7 @@ final class RequestCard extends VBox {
     }
 
     private boolean isHeld() {
-        return entry.fate() instanceof Fate.Granted granted && granted.held();
+        return entry.fate() instanceof RequestStatus.Granted granted && granted.held();
     }
 
     private Label noBytes() {

@@ -4,8 +4,8 @@ import io.ticketing.app.export.Cell;
 import io.ticketing.app.export.Columns;
 import io.ticketing.app.export.Instants;
 import io.ticketing.app.export.Sheet;
-import io.ticketing.app.state.Fate;
 import io.ticketing.app.state.RequestEntry;
+import io.ticketing.app.state.RequestStatus;
 import java.util.List;
 
 /** The operator's requests as a table to be exported. */
@@ -31,20 +31,20 @@ final class RequestSheet {
         return request.isAcquire() ? new Cell.Whole(seconds) : Cell.NOTHING;
     }
 
-    private static String outcome(Fate fate) {
+    private static String outcome(RequestStatus fate) {
         return switch (fate) {
-            case Fate.Running _ -> "RUNNING";
-            case Fate.Granted _ -> "GRANTED";
-            case Fate.TimedOut _ -> "TIMED_OUT";
-            case Fate.Busy _ -> "BUSY";
-            case Fate.Released _ -> "RELEASED";
-            case Fate.NotCurrent _ -> "NOT_CURRENT";
-            case Fate.NoLongerHeld _ -> "NO_LONGER_HELD";
-            case Fate.NotHeld _ -> "NOT_HELD";
-            case Fate.StillHeld _ -> "STILL_HELD";
-            case Fate.Refused _ -> "REFUSED";
-            case Fate.Unknown _ -> "UNKNOWN";
-            case Fate.Left _ -> "LEFT_BEFORE_THE_REPLY";
+            case RequestStatus.Running _ -> "RUNNING";
+            case RequestStatus.Granted _ -> "GRANTED";
+            case RequestStatus.TimedOut _ -> "TIMED_OUT";
+            case RequestStatus.Busy _ -> "BUSY";
+            case RequestStatus.Released _ -> "RELEASED";
+            case RequestStatus.NotCurrent _ -> "NOT_CURRENT";
+            case RequestStatus.NoLongerHeld _ -> "NO_LONGER_HELD";
+            case RequestStatus.NotHeld _ -> "NOT_HELD";
+            case RequestStatus.StillHeld _ -> "STILL_HELD";
+            case RequestStatus.Refused _ -> "REFUSED";
+            case RequestStatus.Unknown _ -> "UNKNOWN";
+            case RequestStatus.Left _ -> "LEFT_BEFORE_THE_REPLY";
         };
     }
 }

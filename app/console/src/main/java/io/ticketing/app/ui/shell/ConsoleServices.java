@@ -1,8 +1,8 @@
 package io.ticketing.app.ui.shell;
 
+import io.ticketing.app.archive.Archive;
 import io.ticketing.app.audit.AuditFile;
 import io.ticketing.app.export.Instants;
-import io.ticketing.app.history.Archive;
 import io.ticketing.app.insight.Insights;
 import io.ticketing.app.intent.Intent;
 import io.ticketing.app.settings.SettingsKeeper;
@@ -10,7 +10,7 @@ import io.ticketing.app.state.Target;
 import io.ticketing.app.threshold.Alarms;
 import io.ticketing.app.ui.connect.ConnectViewModel;
 import io.ticketing.app.ui.drill.DrillViewModel;
-import io.ticketing.app.ui.kit.Clocks;
+import io.ticketing.app.ui.kit.WindowClocks;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -36,7 +36,7 @@ public record ConsoleServices(
         SettingsKeeper settings,
         ConnectViewModel servers,
         Consumer<Intent> intents,
-        Clocks clocks,
+        WindowClocks clocks,
         Executor worker,
         Executor fx,
         LongSupplier owners,

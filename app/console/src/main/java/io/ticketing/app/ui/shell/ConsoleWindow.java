@@ -25,17 +25,17 @@ public final class ConsoleWindow extends BorderPane {
     private final Texts texts = Texts.beside(ConsoleWindow.class);
     private final ConsoleServices services;
     private final Views views = new Views();
-    private final Ways ways;
+    private final Navigation ways;
     private final Appearance appearance;
-    private final Speech speech;
-    private final Arrangement arrangement;
+    private final LanguageSwitch speech;
+    private final LayoutPerServer arrangement;
     private final Notices notices;
     private final AlarmBell bell;
     private final CurrentServer server;
     private final KeyActions actions;
     private final Workbench workbench;
     private final WindowDialogs dialogs;
-    private final Header header;
+    private final TopBar header;
     private final Footer footer;
     private final TourPane tour;
     private final PaletteCommands commands;
@@ -44,13 +44,13 @@ public final class ConsoleWindow extends BorderPane {
     /** The window's content, which knows of no server until the first frame. */
     public ConsoleWindow(ConsoleServices given) {
         this.services = given.asking(() -> state.target());
-        this.ways = Ways.between(views, services);
+        this.ways = Navigation.between(views, services);
         this.appearance = new Appearance(services.settings(), views::resizeColumns);
-        this.speech = new Speech(services.settings(), this);
-        this.arrangement = new Arrangement(services.settings());
+        this.speech = new LanguageSwitch(services.settings(), this);
+        this.arrangement = new LayoutPerServer(services.settings());
         this.notices = new Notices(services.clocks().pace(), appearance::isStill);
         this.bell = new AlarmBell(services.alarms(), this::isQuiet, notices::sayWhereSeen, () -> open("alarms"));
-        this.header = new Header(services, views, bell.badge());
+        this.header = new TopBar(services, views, bell.badge());
         this.server = new CurrentServer(arrangement, header, views, notices);
         this.actions = new KeyActions(
                 ways.keys(), () -> state, services.intents(), ways::prepareAcquire, this::window, services.isPast());
@@ -185,7 +185,7 @@ public final class ConsoleWindow extends BorderPane {
     /** Gives the window its place; before it is shown. */
     public void placeIn(Stage stage) {
         WindowPlace.show(stage, arrangement.now());
-        arrangement.add(new Arrangement.Part(
+        arrangement.add(new LayoutPerServer.Part(
                 layout -> WindowPlace.note(stage, layout), layout -> WindowPlace.show(stage, layout)));
     }
 

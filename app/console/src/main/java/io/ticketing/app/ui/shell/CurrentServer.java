@@ -10,13 +10,13 @@ import java.util.Optional;
  * is wanted next. On the JavaFX thread.
  */
 final class CurrentServer {
-    private final Arrangement arrangement;
-    private final Header header;
+    private final LayoutPerServer arrangement;
+    private final TopBar header;
     private final Views views;
     private final Notices notices;
     private Optional<Target> target = Optional.empty();
 
-    CurrentServer(Arrangement arrangement, Header header, Views views, Notices notices) {
+    CurrentServer(LayoutPerServer arrangement, TopBar header, Views views, Notices notices) {
         this.arrangement = arrangement;
         this.header = header;
         this.views = views;

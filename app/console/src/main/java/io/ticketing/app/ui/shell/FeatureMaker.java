@@ -12,8 +12,8 @@ import io.ticketing.app.ui.connect.ConnectView;
 import io.ticketing.app.ui.contention.ContentionView;
 import io.ticketing.app.ui.contention.ContentionViewModel;
 import io.ticketing.app.ui.drill.DrillView;
+import io.ticketing.app.ui.events.EventTabs;
 import io.ticketing.app.ui.events.EventsViewModel;
-import io.ticketing.app.ui.events.HistoryView;
 import io.ticketing.app.ui.events.RecordedEventsView;
 import io.ticketing.app.ui.kit.Texts;
 import io.ticketing.app.ui.matrix.MatrixView;
@@ -48,12 +48,12 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 final class FeatureMaker {
     private final Texts texts = Texts.beside(FeatureMaker.class);
     private final ConsoleServices services;
-    private final Ways ways;
+    private final Navigation ways;
     private final Workbench workbench;
     private final EventsViewModel events;
     private final WindowDialogs dialogs;
 
-    FeatureMaker(ConsoleServices services, Ways ways, Workbench workbench, WindowDialogs dialogs) {
+    FeatureMaker(ConsoleServices services, Navigation ways, Workbench workbench, WindowDialogs dialogs) {
         this.services = services;
         this.ways = ways;
         this.workbench = workbench;
@@ -136,7 +136,7 @@ final class FeatureMaker {
 
     private Feature events() {
         SettingsKeeper settings = services.settings();
-        HistoryView view = new HistoryView(
+        EventTabs view = new EventTabs(
                 events,
                 services.archive(),
                 settings.now().history(),

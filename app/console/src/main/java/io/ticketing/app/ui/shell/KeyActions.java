@@ -1,8 +1,8 @@
 package io.ticketing.app.ui.shell;
 
 import io.ticketing.app.intent.Intent;
-import io.ticketing.app.state.Care;
 import io.ticketing.app.state.ConsoleState;
+import io.ticketing.app.state.Safeguards;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.ui.forcerelease.ForceRelease;
 import io.ticketing.app.ui.forcerelease.ForceReleaseDialog;
@@ -85,8 +85,8 @@ final class KeyActions {
         return care().readOnly() ? Optional.of(texts.text("off.readonly")) : Optional.empty();
     }
 
-    private Care care() {
-        return state.get().target().map(Target::care).orElse(Care.USUAL);
+    private Safeguards care() {
+        return state.get().target().map(Target::care).orElse(Safeguards.USUAL);
     }
 
     private boolean isLive() {

@@ -14,7 +14,7 @@ import javafx.scene.input.KeyEvent;
  * @param replay of the recording that is shown, if it is one
  */
 record Keyboard(
-        Ways ways, Workbench workbench, WindowDialogs dialogs, Runnable openPalette, Optional<ReplayBar> replay) {
+        Navigation ways, Workbench workbench, WindowDialogs dialogs, Runnable openPalette, Optional<ReplayBar> replay) {
     /** Letters are for whoever types, where something can be typed. */
     void press(KeyEvent event) {
         if (shortcut(event) || event.getTarget() instanceof TextInputControl) {

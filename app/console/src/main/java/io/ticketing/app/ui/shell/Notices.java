@@ -12,7 +12,7 @@ import io.ticketing.app.state.Target;
 import io.ticketing.app.ui.kit.Clipboards;
 import io.ticketing.app.ui.kit.Formats;
 import io.ticketing.app.ui.kit.Texts;
-import io.ticketing.app.ui.requests.FateWords;
+import io.ticketing.app.ui.requests.RequestStatusWords;
 import io.ticketing.protocol.KeyText;
 import java.util.HashMap;
 import java.util.List;
@@ -34,13 +34,13 @@ final class Notices {
     private static final long REST_OF_THE_STORY_NANOS = 1_000_000_000L;
 
     private final Texts texts = Texts.beside(Notices.class);
-    private final FateWords words = new FateWords();
+    private final RequestStatusWords words = new RequestStatusWords();
     private final LongSupplier nanoTime;
     private final BooleanSupplier isStill;
     private final StillNotice still = new StillNotice();
     private final Map<String, Long> said = new HashMap<>();
     private final Map<Long, Long> heldBack = new HashMap<>();
-    private final Troubles troubles = new Troubles();
+    private final ConnectionLosses troubles = new ConnectionLosses();
     private @Nullable Window owner;
     private DesktopNotices desktop = DesktopNotices.NONE;
     private ConsoleState before = ConsoleState.EMPTY;
@@ -92,11 +92,11 @@ final class Notices {
         }
     }
 
-    private String wordsOf(Troubles.Trouble trouble) {
+    private String wordsOf(ConnectionLosses.Trouble trouble) {
         return switch (trouble) {
-            case Troubles.Trouble.LinkLost lost -> texts.text("notice.link.lost", lost.reason());
-            case Troubles.Trouble.NoLeader _ -> texts.text("notice.leaderless");
-            case Troubles.Trouble.NodeLost lost -> texts.text("notice.node.lost", lost.name(), lost.reason());
+            case ConnectionLosses.Trouble.LinkLost lost -> texts.text("notice.link.lost", lost.reason());
+            case ConnectionLosses.Trouble.NoLeader _ -> texts.text("notice.leaderless");
+            case ConnectionLosses.Trouble.NodeLost lost -> texts.text("notice.node.lost", lost.name(), lost.reason());
         };
     }
 

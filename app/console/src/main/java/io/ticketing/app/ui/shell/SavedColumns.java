@@ -9,10 +9,10 @@ import io.ticketing.app.ui.keys.KeyColumn;
 /** The columns of the keys table as the settings have them, with widths as at the usual size. */
 final class SavedColumns implements ColumnChoice {
     private final SettingsKeeper settings;
-    private final Arrangement arrangement;
+    private final LayoutPerServer arrangement;
 
     /** As they are arranged for what the console shows. */
-    SavedColumns(SettingsKeeper settings, Arrangement arrangement) {
+    SavedColumns(SettingsKeeper settings, LayoutPerServer arrangement) {
         this.settings = settings;
         this.arrangement = arrangement;
     }

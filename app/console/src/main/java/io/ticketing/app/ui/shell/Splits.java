@@ -12,8 +12,8 @@ final class Splits {
     private Splits() {}
 
     /** Arranges them as they were left, and has them kept. */
-    static void keep(Arrangement arrangement, SplitPane tables, MasterDetailPane details) {
-        arrangement.add(new Arrangement.Part(
+    static void keep(LayoutPerServer arrangement, SplitPane tables, MasterDetailPane details) {
+        arrangement.add(new LayoutPerServer.Part(
                 layout -> layout.withSplit(EVENTS, tables.getDividerPositions()[0])
                         .withSplit(DETAILS, details.getDividerPosition()),
                 layout -> show(layout, tables, details)));

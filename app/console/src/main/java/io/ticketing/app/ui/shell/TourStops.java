@@ -15,7 +15,8 @@ import javafx.scene.Node;
  * @param bar says what the console is connected to
  * @param state the one that is shown
  */
-record TourStops(Ways ways, Workbench workbench, Node bar, Supplier<ConsoleState> state, Consumer<Intent> intents) {
+record TourStops(
+        Navigation ways, Workbench workbench, Node bar, Supplier<ConsoleState> state, Consumer<Intent> intents) {
     List<TourStep> all() {
         return List.of(
                 new TourStep("start", view(Views.CONNECT), ways.views()::openConnect),

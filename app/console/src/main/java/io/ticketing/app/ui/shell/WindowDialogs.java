@@ -24,7 +24,7 @@ record WindowDialogs(
         Supplier<@Nullable Window> owner,
         SettingsKeeper settings,
         Appearance appearance,
-        Speech speech,
+        LanguageSwitch speech,
         Views views,
         LongSupplier shownNanos,
         SupportCommand support,

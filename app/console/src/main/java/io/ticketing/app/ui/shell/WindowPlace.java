@@ -13,7 +13,7 @@ final class WindowPlace {
         if (layout.window() != null) {
             put(
                     stage,
-                    Placing.on(
+                    WindowPlacement.on(
                             Screen.getScreens().stream()
                                     .map(Screen::getVisualBounds)
                                     .toList(),

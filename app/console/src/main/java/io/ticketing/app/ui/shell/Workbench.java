@@ -21,7 +21,7 @@ import org.controlsfx.control.MasterDetailPane;
 /** The table of keys, with the events below it and the details of the selected key beside it. On the JavaFX thread. */
 final class Workbench {
     private final SettingsKeeper settings;
-    private final Arrangement arrangement;
+    private final LayoutPerServer arrangement;
     private final SavedColumns columns;
     private final KeysViewModel model;
     private final EventsViewModel events;
@@ -31,7 +31,7 @@ final class Workbench {
     private final Node view;
 
     /** @param actions offered for the selected key */
-    Workbench(ConsoleServices services, Ways ways, KeyActions actions, Arrangement arrangement) {
+    Workbench(ConsoleServices services, Navigation ways, KeyActions actions, LayoutPerServer arrangement) {
         this.settings = services.settings();
         this.arrangement = arrangement;
         this.columns = new SavedColumns(settings, arrangement);
@@ -44,7 +44,7 @@ final class Workbench {
         this.view = sharingRoom(new EventsView(events));
         keys.offer(actions.menuItems());
         details.offer(actions.buttons());
-        arrangement.add(new Arrangement.Part(this::noteTable, this::arrangeTable));
+        arrangement.add(new LayoutPerServer.Part(this::noteTable, this::arrangeTable));
     }
 
     private Node sharingRoom(EventsView eventsBelow) {

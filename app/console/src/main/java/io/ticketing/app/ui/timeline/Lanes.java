@@ -34,7 +34,7 @@ record Lanes(List<Placed> bars, List<String> names, int leftOut) {
     }
 
     static long end(Bar bar, long nowNanos) {
-        return bar.outcome() == Bar.Outcome.LASTS ? nowNanos : bar.toNanos();
+        return bar.outcome() == Bar.Ending.LASTS ? nowNanos : bar.toNanos();
     }
 
     private static Lanes ofKey(List<Bar> visible, long nowNanos) {

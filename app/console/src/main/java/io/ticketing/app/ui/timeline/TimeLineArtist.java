@@ -122,7 +122,7 @@ final class TimeLineArtist {
     }
 
     private void write(Bar bar, double x, double y, double width) {
-        boolean hasSign = width > 14 && bar.outcome() != Bar.Outcome.LASTS;
+        boolean hasSign = width > 14 && bar.outcome() != Bar.Ending.LASTS;
         double room = width - (hasSign ? 18 : 6);
         Ink ink = bar.kind() == Bar.Kind.HOLD ? Ink.SURFACE : Ink.TEXT;
         words.labels(bar).stream()
@@ -153,7 +153,7 @@ final class TimeLineArtist {
         for (Placed placed : lanes.bars()) {
             int to = holds.getOrDefault(placed.bar().fencingToken(), Integer.MAX_VALUE);
             double x = x(placed.bar().toNanos());
-            boolean isLink = placed.bar().outcome() == Bar.Outcome.GRANTED && to < placed.lane();
+            boolean isLink = placed.bar().outcome() == Bar.Ending.GRANTED && to < placed.lane();
             if (isLink && x >= left && Math.abs(x - lastX) >= 3) {
                 lastX = x;
                 drawLink(x, y(placed.lane()) + laneHeight / 2, y(to) + laneHeight);

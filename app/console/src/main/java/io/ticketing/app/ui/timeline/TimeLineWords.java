@@ -36,7 +36,7 @@ final class TimeLineWords {
     }
 
     /** At the end of a bar: a sign that needs no colour. */
-    String sign(Bar.Outcome outcome) {
+    String sign(Bar.Ending outcome) {
         return switch (outcome) {
             case LASTS -> "";
             case RELEASED -> "R";

@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.waitgraph;
 
 import io.ticketing.app.ui.kit.DrawingPane;
-import io.ticketing.app.ui.kit.Inks;
+import io.ticketing.app.ui.kit.ThemeColours;
 import java.util.List;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.StackPane;
@@ -10,7 +10,7 @@ import javafx.scene.layout.StackPane;
 final class GraphPane extends StackPane {
     private final WaitWords words;
     private final WaitGraphViewModel model;
-    private final Inks inks = new Inks();
+    private final ThemeColours inks = new ThemeColours();
     private final DrawingPane picture = new DrawingPane(inks, sketch -> artist().draw(sketch));
     private Object drawn = List.of();
 

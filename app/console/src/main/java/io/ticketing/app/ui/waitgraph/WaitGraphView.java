@@ -7,9 +7,9 @@ import io.ticketing.app.fx.Frame;
 import io.ticketing.app.insight.Subject;
 import io.ticketing.app.ui.kit.Charts;
 import io.ticketing.app.ui.kit.Choice;
-import io.ticketing.app.ui.kit.Clocks;
 import io.ticketing.app.ui.kit.EmptyView;
 import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.ui.kit.WindowClocks;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -44,7 +44,7 @@ public final class WaitGraphView extends BorderPane {
     private final Label counts = new Label();
     private final Label leftOut = new Label();
     private final EmptyView empty;
-    private final Clocks clocks;
+    private final WindowClocks clocks;
     private final Runnable connect;
 
     /** How the links are shown. */
@@ -59,7 +59,7 @@ public final class WaitGraphView extends BorderPane {
      * @param open leads to what was clicked
      * @param connect what the button of the empty view does
      */
-    public WaitGraphView(WaitGraphViewModel model, Clocks clocks, Consumer<Subject> open, Runnable connect) {
+    public WaitGraphView(WaitGraphViewModel model, WindowClocks clocks, Consumer<Subject> open, Runnable connect) {
         this.model = model;
         this.clocks = clocks;
         this.connect = connect;

@@ -2,10 +2,10 @@ package io.ticketing.app.ui.waitgraph;
 
 import io.ticketing.app.insight.Subject;
 import io.ticketing.app.insight.WaitLink;
-import io.ticketing.app.ui.kit.Clocks;
 import io.ticketing.app.ui.kit.LiveCells;
 import io.ticketing.app.ui.kit.Texts;
 import io.ticketing.app.ui.kit.WholeNumbers;
+import io.ticketing.app.ui.kit.WindowClocks;
 import java.util.function.Consumer;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.scene.control.TableColumn;
@@ -22,7 +22,7 @@ final class WaitTable extends TableView<WaitLink> {
 
     private final LiveCells cells;
 
-    WaitTable(WaitGraphViewModel model, Clocks clocks, Texts texts, Consumer<Subject> open) {
+    WaitTable(WaitGraphViewModel model, WindowClocks clocks, Texts texts, Consumer<Subject> open) {
         cells = new LiveCells(clocks.shown());
         getStyleClass().addAll("wait-table", "dense");
         setId("wait-table");

@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.alarms;
 
-import io.ticketing.app.threshold.About;
 import io.ticketing.app.threshold.Alarm;
+import io.ticketing.app.threshold.AlarmSubject;
 import io.ticketing.app.threshold.Alarms;
 import io.ticketing.app.threshold.AlarmsSnapshot;
 import io.ticketing.app.threshold.Moment;
@@ -38,7 +38,7 @@ final class FakeAlarms implements Alarms {
         return new Alarm(
                 number,
                 new Threshold.Waiters(10),
-                new About.OfKey(Key.of(key)),
+                new AlarmSubject.OfKey(Key.of(key)),
                 new Moment(nanos, nanos / 1_000_000),
                 Optional.empty(),
                 11);

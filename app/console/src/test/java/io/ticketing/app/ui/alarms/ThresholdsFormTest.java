@@ -10,7 +10,7 @@ import io.ticketing.app.settings.SettingsKeeper;
 import io.ticketing.app.state.Action;
 import io.ticketing.app.state.Steps;
 import io.ticketing.app.state.Target;
-import io.ticketing.app.threshold.Expected;
+import io.ticketing.app.threshold.ExpectedInput;
 import io.ticketing.app.threshold.ThresholdReader.Reading;
 import io.ticketing.app.ui.alarms.ThresholdsForm.Scope;
 import io.ticketing.protocol.HostPort;
@@ -88,7 +88,7 @@ class ThresholdsFormTest {
         assertThat(form.reading()).hasValueSatisfying(reading -> assertThat(reading)
                 .isInstanceOfSatisfying(Reading.Unreadable.class, unreadable -> {
                     assertThat(unreadable.character()).isEqualTo(9);
-                    assertThat(unreadable.expected()).isEqualTo(Expected.COUNT);
+                    assertThat(unreadable.expected()).isEqualTo(ExpectedInput.COUNT);
                 }));
     }
 

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.audit.AuditFile;
 import io.ticketing.app.audit.AuditLine;
-import io.ticketing.app.export.Captured;
+import io.ticketing.app.export.ExportOutcome;
 import io.ticketing.app.export.Exporter;
 import io.ticketing.app.export.Format;
-import io.ticketing.app.export.Outcome;
 import io.ticketing.app.export.Progress;
+import io.ticketing.app.export.TableSnapshot;
 import io.ticketing.app.export.Written;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,7 +41,7 @@ class AuditViewModelTest {
     @Test
     void whatIsExportedIsWhatStandsInTheFileByThen() {
         AuditFile file = new AuditFile(folder.resolve("audit.jsonl"));
-        Captured captured = new AuditViewModel(file, Runnable::run, Runnable::run).captured();
+        TableSnapshot captured = new AuditViewModel(file, Runnable::run, Runnable::run).captured();
         file.append(asked("a"));
 
         assertThat(Written.csv(captured.sheet())).hasSize(2).last().asString().contains(",release,order:1,");
@@ -54,7 +54,7 @@ class AuditViewModelTest {
         Path to = folder.resolve("a.csv");
 
         assertThat(new Exporter(ZoneOffset.UTC).write(model.captured().sheet(), Format.CSV, to, Progress.SILENT))
-                .isInstanceOfSatisfying(Outcome.Written.class, written -> assertThat(written.leftOut())
+                .isInstanceOfSatisfying(ExportOutcome.Written.class, written -> assertThat(written.leftOut())
                         .singleElement()
                         .asString()
                         .startsWith(unreadable + " cannot be read: "));

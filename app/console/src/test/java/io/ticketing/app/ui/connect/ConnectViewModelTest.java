@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.intent.Intent;
 import io.ticketing.app.keyring.FakeKeyRing;
-import io.ticketing.app.keyring.Trouble;
+import io.ticketing.app.keyring.KeyRingFailure;
 import io.ticketing.app.settings.Marks;
 import io.ticketing.app.settings.Profile;
 import io.ticketing.app.settings.Settings;
 import io.ticketing.app.settings.SettingsFile;
 import io.ticketing.app.settings.SettingsKeeper;
 import io.ticketing.app.settings.TokenPlace;
-import io.ticketing.app.state.Care;
 import io.ticketing.app.state.Endpoint;
+import io.ticketing.app.state.Safeguards;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.state.Tokens;
 import io.ticketing.app.ui.connect.ConnectViewModel.Standing;
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ConnectViewModelTest {
     private static final Instant NOW = Instant.parse("2026-12-17T06:00:00Z");
     private static final Tokens BOTH = Tokens.of("client-secret", "observer-secret");
-    private static final Trouble SILENT = new Trouble(Trouble.Kind.SILENT, "");
+    private static final KeyRingFailure SILENT = new KeyRingFailure(KeyRingFailure.Kind.SILENT, "");
 
     @TempDir
     private Path folder;
@@ -178,7 +178,7 @@ class ConnectViewModelTest {
         unseal("wrong");
         assertThat(standing())
                 .isEqualTo(new Standing.PassphraseWanted(
-                        false, Optional.of(new Trouble(Trouble.Kind.WRONG_PASSPHRASE, ""))));
+                        false, Optional.of(new KeyRingFailure(KeyRingFailure.Kind.WRONG_PASSPHRASE, ""))));
         unseal("right");
         model.connect(profile(TokenPlace.FILE), Tokens.NONE);
         answer();
@@ -280,7 +280,7 @@ class ConnectViewModelTest {
 
         assertThat(intents)
                 .containsExactly(new Intent.Connect(
-                        Target.at(other).named("prod").with(BOTH).with(new Care(true, false))));
+                        Target.at(other).named("prod").with(BOTH).with(new Safeguards(true, false))));
         assertThat(model.profilesProperty().get().all()).hasSize(1);
     }
 

@@ -10,8 +10,8 @@ import io.ticketing.app.drill.FakeDrills;
 import io.ticketing.app.drill.Fault;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.state.Action;
-import io.ticketing.app.state.Care;
 import io.ticketing.app.state.ClusterObservations;
+import io.ticketing.app.state.Safeguards;
 import io.ticketing.app.state.Steps;
 import io.ticketing.app.state.Target;
 import io.ticketing.protocol.HostPort;
@@ -93,7 +93,7 @@ class DrillViewModelTest {
     @ParameterizedTest
     @CsvSource({"false, true, problem.readonly", "true, false, problem.production"})
     void aClusterToBeCarefulWithGetsNoLoad(boolean production, boolean readOnly, String problem) {
-        Target careful = ClusterObservations.cluster().with(new Care(production, readOnly));
+        Target careful = ClusterObservations.cluster().with(new Safeguards(production, readOnly));
         steps.reduce(new Action.TargetChosen(careful, false));
         steps.reduce(new Action.Observed(careful, ClusterObservations.observer(0), ClusterObservations.connected(0)));
         show();
@@ -120,7 +120,7 @@ class DrillViewModelTest {
         model.start();
         tell(60);
 
-        Strip strip = model.shown().strip();
+        GrantStrip strip = model.shown().strip();
         assertThat(strip.grants()).hasSize(60);
         assertThat(strip.fault()).hasValue(30);
         assertThat(strip.leader()).hasValue(39);

@@ -3,9 +3,9 @@ package io.ticketing.app.ui.events;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.Observed;
+import io.ticketing.app.archive.Archive;
+import io.ticketing.app.archive.EventLine;
 import io.ticketing.app.export.Written;
-import io.ticketing.app.history.Archive;
-import io.ticketing.app.history.EventLine;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;

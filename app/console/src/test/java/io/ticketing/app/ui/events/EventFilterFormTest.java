@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.Happenings;
 import io.ticketing.app.Observed;
-import io.ticketing.app.history.EventLine;
+import io.ticketing.app.archive.EventLine;
 import io.ticketing.app.time.TimeText;
 import io.ticketing.app.ui.events.EventFilterForm.Field;
 import io.ticketing.app.ui.events.EventFilterForm.Problem;

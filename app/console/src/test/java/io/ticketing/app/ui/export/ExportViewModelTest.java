@@ -6,9 +6,9 @@ import io.ticketing.app.drawing.Ink;
 import io.ticketing.app.drawing.Sketch;
 import io.ticketing.app.export.Cell;
 import io.ticketing.app.export.Columns;
+import io.ticketing.app.export.ExportOutcome;
 import io.ticketing.app.export.Exportable;
 import io.ticketing.app.export.Format;
-import io.ticketing.app.export.Outcome;
 import io.ticketing.app.export.Picture;
 import io.ticketing.app.export.PictureFormat;
 import java.io.IOException;
@@ -104,7 +104,7 @@ class ExportViewModelTest {
         disk.remove().run();
 
         assertThat(model.noteProperty().get())
-                .isEqualTo(new ExportNote.Ended(new Outcome.Written(folder.resolve("k.csv"), 2, List.of())));
+                .isEqualTo(new ExportNote.Ended(new ExportOutcome.Written(folder.resolve("k.csv"), 2, List.of())));
         assertThat(Files.readString(folder.resolve("k.csv")))
                 .isEqualTo("key,time\r\na,2026-03-02T12:30:00.000+01:00\r\n'=b,2026-03-02T12:30:00.000+01:00\r\n");
     }
@@ -131,7 +131,7 @@ class ExportViewModelTest {
         model.stop();
         disk.remove().run();
 
-        assertThat(model.noteProperty().get()).isEqualTo(new ExportNote.Ended(new Outcome.Stopped(there)));
+        assertThat(model.noteProperty().get()).isEqualTo(new ExportNote.Ended(new ExportOutcome.Stopped(there)));
         assertThat(there).hasContent("mine");
         assertThat(export()).isEqualTo(new ExportNote.IsThere(there));
     }
@@ -146,7 +146,7 @@ class ExportViewModelTest {
         model.fileProperty().set("other.csv");
         model.fileProperty().set("k.csv");
         assertThat(export()).isEqualTo(new ExportNote.IsThere(there));
-        assertThat(export()).isEqualTo(new ExportNote.Ended(new Outcome.Written(there, 2, List.of())));
+        assertThat(export()).isEqualTo(new ExportNote.Ended(new ExportOutcome.Written(there, 2, List.of())));
         assertThat(there).content().startsWith("key,time");
     }
 
@@ -155,7 +155,7 @@ class ExportViewModelTest {
         model.fileProperty().set("gone/k.csv");
         assertThat(export())
                 .isEqualTo(new ExportNote.Ended(
-                        new Outcome.Failed(folder.resolve("gone/k.csv"), "the folder is not there")));
+                        new ExportOutcome.Failed(folder.resolve("gone/k.csv"), "the folder is not there")));
         assertThat(model.fileProperty().get()).isEqualTo("gone/k.csv");
 
         model.fileProperty().set("a\0b");

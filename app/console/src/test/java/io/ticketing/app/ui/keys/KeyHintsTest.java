@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Observations;
-import io.ticketing.app.ui.kit.Clocks;
 import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.ui.kit.WindowClocks;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.protocol.Key;
 import java.util.List;
@@ -32,7 +32,8 @@ class KeyHintsTest {
     private static final ObservedKey HELD = held("a", 12, 30 * SECOND);
 
     private long now = SECOND;
-    private final KeysViewModel model = new KeysViewModel(Clocks.ofPresent(() -> now), Runnable::run, Runnable::run);
+    private final KeysViewModel model =
+            new KeysViewModel(WindowClocks.ofPresent(() -> now), Runnable::run, Runnable::run);
     private KeysTable table;
 
     @Start

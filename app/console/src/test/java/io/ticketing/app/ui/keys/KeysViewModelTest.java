@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.app.Observed;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.state.ConsoleState;
-import io.ticketing.app.ui.kit.Clocks;
+import io.ticketing.app.ui.kit.WindowClocks;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.protocol.Key;
 import java.util.LinkedHashMap;
@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Test;
 
 class KeysViewModelTest {
     private long now = 1_000 * SECOND;
-    private final KeysViewModel model = new KeysViewModel(Clocks.ofPresent(() -> now), Runnable::run, Runnable::run);
+    private final KeysViewModel model =
+            new KeysViewModel(WindowClocks.ofPresent(() -> now), Runnable::run, Runnable::run);
 
     @Test
     void rowsComeInTheOrderOfTheirKeys() {
@@ -36,7 +37,7 @@ class KeysViewModelTest {
 
         assertThat(model.shown().get(0)).isSameAs(row);
         assertThat(row.state().holder()).isNotNull();
-        assertThat(row.standing(now)).isEqualTo(Standing.HELD);
+        assertThat(row.standing(now)).isEqualTo(KeyStatus.HELD);
     }
 
     @Test
@@ -45,7 +46,7 @@ class KeysViewModelTest {
         passSeconds(5);
 
         assertThat(shownKeys()).containsExactly("a");
-        assertThat(model.shown().get(0).standing(now)).isEqualTo(Standing.EXPIRED);
+        assertThat(model.shown().get(0).standing(now)).isEqualTo(KeyStatus.EXPIRED);
     }
 
     @Test
@@ -54,14 +55,14 @@ class KeysViewModelTest {
         passSeconds(5);
         accept(false, held("a", 2, now + 30 * SECOND));
 
-        assertThat(model.shown().get(0).standing(now)).isEqualTo(Standing.HELD);
+        assertThat(model.shown().get(0).standing(now)).isEqualTo(KeyStatus.HELD);
     }
 
     @Test
     void theServersWordThatALeaseEndedCountsBeforeOurOwnClock() {
         accept(true, Observed.expired(held("a", 1, now + SECOND)));
 
-        assertThat(model.shown().get(0).standing(now)).isEqualTo(Standing.EXPIRED);
+        assertThat(model.shown().get(0).standing(now)).isEqualTo(KeyStatus.EXPIRED);
     }
 
     @Test
@@ -146,7 +147,7 @@ class KeysViewModelTest {
 
         assertThat(List.copyOf(model.shown())).isEqualTo(before);
         assertThat(model.selectedKeyProperty().get()).isEqualTo(Key.of("b"));
-        assertThat(model.shown().get(0).standing(now)).isEqualTo(Standing.HELD);
+        assertThat(model.shown().get(0).standing(now)).isEqualTo(KeyStatus.HELD);
     }
 
     @Test

@@ -113,7 +113,7 @@ class SentencesTest {
                 "protocol-client/src/main/java/io/ticketing/client",
                 "protocol-client/src/main/java/io/ticketing/observer",
                 "protocol-client/src/main/java/io/ticketing/tls",
-                "app/operations/src/main/java/io/ticketing/app/history",
+                "app/operations/src/main/java/io/ticketing/app/archive",
                 "app/lab/src/main/java/io/ticketing/app/localcluster",
                 "app/operations/src/main/java/io/ticketing/app/settings",
                 "app/console/src/main/java/io/ticketing/app/console/FirstServer.java",

@@ -3,7 +3,7 @@ package io.ticketing.app.ui.recordings;
 import static io.ticketing.app.Observed.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.replay.Recorded;
+import io.ticketing.app.replay.RecordingFacts;
 import io.ticketing.app.replay.ReplayStatus;
 import io.ticketing.protocol.HostPort;
 import java.nio.file.Path;
@@ -17,7 +17,7 @@ class ReplayViewModelTest {
     private final FakePlayer player = new FakePlayer();
     private final ReplayViewModel model = new ReplayViewModel(
             player,
-            new Recorded(
+            new RecordingFacts(
                     Path.of("a.rec"),
                     List.of(new HostPort("db7", 5325)),
                     START,

@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.settings.Settings;
 import io.ticketing.app.settings.Settings.Language;
-import io.ticketing.app.state.Care;
+import io.ticketing.app.state.Safeguards;
 import io.ticketing.protocol.Key;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -60,7 +60,7 @@ class AccessUiTest {
 
     @BeforeEach
     void connect() throws Exception {
-        console.connect(new Care(true, false));
+        console.connect(new Safeguards(true, false));
         await().until(() -> !console.network.subscriptions.isEmpty());
         long now = System.nanoTime();
         console.network.snapshot(held("order:1", 12, now + 60 * SECOND, List.of(waiter(8, now - SECOND))));

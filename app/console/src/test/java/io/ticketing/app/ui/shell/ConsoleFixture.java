@@ -2,13 +2,13 @@ package io.ticketing.app.ui.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.app.archive.DiskArchive;
 import io.ticketing.app.audit.AuditFile;
 import io.ticketing.app.audit.AuditTrail;
 import io.ticketing.app.console.ReplayWindow;
 import io.ticketing.app.drill.FakeDrills;
 import io.ticketing.app.fx.FxBridge;
 import io.ticketing.app.fx.Ticker;
-import io.ticketing.app.history.DiskArchive;
 import io.ticketing.app.insight.InsightFeed;
 import io.ticketing.app.intent.Intent;
 import io.ticketing.app.intent.IntentRunner;
@@ -19,15 +19,15 @@ import io.ticketing.app.recording.RecordingDesk;
 import io.ticketing.app.settings.Settings;
 import io.ticketing.app.settings.SettingsFile;
 import io.ticketing.app.settings.SettingsKeeper;
-import io.ticketing.app.state.Care;
 import io.ticketing.app.state.ClusterObservations;
+import io.ticketing.app.state.Safeguards;
 import io.ticketing.app.state.Store;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.state.Tokens;
 import io.ticketing.app.threshold.AlarmFeed;
 import io.ticketing.app.ui.connect.ConnectViewModel;
 import io.ticketing.app.ui.drill.DrillViewModel;
-import io.ticketing.app.ui.kit.Clocks;
+import io.ticketing.app.ui.kit.WindowClocks;
 import io.ticketing.app.ui.recordings.RecordingsViewModel;
 import io.ticketing.protocol.HostPort;
 import java.nio.file.Path;
@@ -91,7 +91,7 @@ final class ConsoleFixture implements AutoCloseable {
                 keeper,
                 servers,
                 runner::run,
-                Clocks.ofPresent(System::nanoTime),
+                WindowClocks.ofPresent(System::nanoTime),
                 worker,
                 FxBridge::later,
                 () -> 4_711,
@@ -117,7 +117,7 @@ final class ConsoleFixture implements AutoCloseable {
         runner.run(new Intent.Connect(TARGET));
     }
 
-    void connect(Care care) {
+    void connect(Safeguards care) {
         runner.run(new Intent.Connect(TARGET.with(care)));
     }
 
@@ -151,13 +151,13 @@ final class ConsoleFixture implements AutoCloseable {
     /** No test here starts a server: the sandbox is at once where the fake network answers. */
     static final class PretendedSandbox implements Sandbox {
         @Override
-        public Outcome start(boolean withLoad) {
-            return new Outcome.Running(TARGET);
+        public Start start(boolean withLoad) {
+            return new Start.Running(TARGET);
         }
 
         @Override
-        public Outcome startCluster() {
-            return new Outcome.Running(ClusterObservations.cluster());
+        public Start startCluster() {
+            return new Start.Running(ClusterObservations.cluster());
         }
 
         @Override

@@ -7,11 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.intent.Intent;
 import io.ticketing.app.state.Action;
-import io.ticketing.app.state.Fate;
 import io.ticketing.app.state.RequestEntry;
+import io.ticketing.app.state.RequestStatus;
 import io.ticketing.app.state.Steps;
 import io.ticketing.app.ui.keys.KeysViewModel;
-import io.ticketing.app.ui.kit.Clocks;
+import io.ticketing.app.ui.kit.WindowClocks;
 import io.ticketing.app.ui.palette.PaletteCommand;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObserverSignal;
@@ -27,7 +27,8 @@ class KeyActionsTest {
     private static final ObservedKey OURS = held("order:1", 12, 30 * SECOND);
 
     private final Steps steps = new Steps(() -> SECOND);
-    private final KeysViewModel keys = new KeysViewModel(Clocks.ofPresent(() -> SECOND), Runnable::run, Runnable::run);
+    private final KeysViewModel keys =
+            new KeysViewModel(WindowClocks.ofPresent(() -> SECOND), Runnable::run, Runnable::run);
     private final List<Intent> intents = new ArrayList<>();
     private final List<Optional<Key>> acquires = new ArrayList<>();
     private final KeyActions actions =
@@ -37,7 +38,7 @@ class KeyActionsTest {
     void selectALockOfOurs() {
         steps.reduce(new Action.TargetChosen(ConsoleFixture.TARGET, false));
         steps.reduce(new Action.RequestStarted(RequestEntry.acquire(1, OURS.key(), 10, 30, 7, 0)));
-        steps.reduce(new Action.RequestEnded(1, new Fate.Granted(12, true), SECOND));
+        steps.reduce(new Action.RequestEnded(1, new RequestStatus.Granted(12, true), SECOND));
         observe(new ObserverSignal.Snapshot(List.of(OURS), 0, SECOND));
         keys.accept(new Frame(steps.state(), true, false, Map.of(OURS.key(), Optional.of(OURS)), List.of(), 0));
         keys.selectedKeyProperty().set(OURS.key());

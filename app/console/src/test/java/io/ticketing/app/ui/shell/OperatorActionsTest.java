@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.settings.Settings;
-import io.ticketing.app.state.Care;
+import io.ticketing.app.state.Safeguards;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.ReleaseRequest;
 import io.ticketing.observer.ObserverSignal;
@@ -146,7 +146,7 @@ class OperatorActionsTest {
 
     @Test
     void productionAsksForTheNameOfTheKey() throws Exception {
-        connect(new Care(true, false));
+        connect(new Safeguards(true, false));
         assertThat(robot.lookup("#care-production").query().isVisible()).isTrue();
         openForceRelease(robot);
         assertThat(robot.lookup("#force-release").queryButton().isDisabled()).isTrue();
@@ -159,7 +159,7 @@ class OperatorActionsTest {
 
     @Test
     void inAReadOnlyProfileFOpensNothing() throws Exception {
-        connect(new Care(false, true));
+        connect(new Safeguards(false, true));
         select(robot);
         robot.type(KeyCode.F);
         WaitForAsyncUtils.waitForFxEvents();
@@ -212,10 +212,10 @@ class OperatorActionsTest {
     }
 
     private void connect() throws Exception {
-        connect(Care.USUAL);
+        connect(Safeguards.USUAL);
     }
 
-    private void connect(Care care) throws Exception {
+    private void connect(Safeguards care) throws Exception {
         console.connect(care);
         await().until(() -> !console.network.subscriptions.isEmpty());
         console.network.snapshot(held("order:1", 12, System.nanoTime() + 30 * SECOND));

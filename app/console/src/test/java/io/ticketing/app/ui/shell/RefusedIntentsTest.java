@@ -7,9 +7,9 @@ import io.ticketing.app.audit.AuditLine;
 import io.ticketing.app.audit.AuditTrail;
 import io.ticketing.app.intent.Intent;
 import io.ticketing.app.intent.IntentRunner;
-import io.ticketing.app.state.Care;
-import io.ticketing.app.state.Fate;
 import io.ticketing.app.state.RequestEntry;
+import io.ticketing.app.state.RequestStatus;
+import io.ticketing.app.state.Safeguards;
 import io.ticketing.app.state.Store;
 import io.ticketing.app.state.Target;
 import io.ticketing.protocol.HostPort;
@@ -53,7 +53,7 @@ class RefusedIntentsTest {
         return new Intent.ForceRelease(KEY, KeySet.of(KEY), 12, "", typedKey);
     }
 
-    private RequestEntry ended(Care care, Intent intent) {
+    private RequestEntry ended(Safeguards care, Intent intent) {
         runner.run(new Intent.Connect(ConsoleFixture.TARGET.with(care)));
         runner.run(intent);
         await().until(() -> !store.state().requests().isEmpty()
@@ -62,28 +62,29 @@ class RefusedIntentsTest {
     }
 
     private void isRefused(RequestEntry entry, String because) {
-        assertThat(entry.fate()).isInstanceOfSatisfying(Fate.Refused.class, refused -> assertThat(refused.sentence())
-                .contains(because, "Nothing was sent"));
+        assertThat(entry.fate())
+                .isInstanceOfSatisfying(RequestStatus.Refused.class, refused -> assertThat(refused.sentence())
+                        .contains(because, "Nothing was sent"));
         assertThat(network.releases).isEmpty();
         assertThat(network.acquires).isEmpty();
     }
 
     @Test
     void aReadOnlyProfileSendsNoRelease() {
-        isRefused(ended(new Care(false, true), new Intent.Release(KEY, 12)), "is read-only");
+        isRefused(ended(new Safeguards(false, true), new Intent.Release(KEY, 12)), "is read-only");
         assertThat(written).isEmpty();
     }
 
     @Test
     void aReadOnlyProfileSendsNoAcquire() {
-        isRefused(ended(new Care(false, true), new Intent.Acquire(KEY, 0, 30, 1)), "is read-only");
+        isRefused(ended(new Safeguards(false, true), new Intent.Acquire(KEY, 0, 30, 1)), "is read-only");
     }
 
     @Test
     void aReadOnlyConsoleSendsNothingToAnyProfile() {
         runner.close();
         runner = runner(true);
-        isRefused(ended(Care.USUAL, force("order:1")), "--read-only");
+        isRefused(ended(Safeguards.USUAL, force("order:1")), "--read-only");
         assertThat(store.state().target())
                 .hasValueSatisfying(target -> assertThat(target.care().readOnly())
                         .as("what banner and buttons go by")
@@ -92,12 +93,13 @@ class RefusedIntentsTest {
 
     @Test
     void productionIsNotForcedWithoutTheNameOfTheKey() {
-        isRefused(ended(new Care(true, false), force("order:2")), "production");
+        isRefused(ended(new Safeguards(true, false), force("order:2")), "production");
     }
 
     @Test
     void productionIsForcedWithTheNameOfTheKey() {
-        assertThat(ended(new Care(true, false), force("order:1")).fate()).isInstanceOf(Fate.Released.class);
+        assertThat(ended(new Safeguards(true, false), force("order:1")).fate())
+                .isInstanceOf(RequestStatus.Released.class);
         assertThat(network.releases).hasSize(1);
     }
 
@@ -105,28 +107,28 @@ class RefusedIntentsTest {
     void whatWasMeantForTheServerShownBeforeIsNotSentToTheNextOne() {
         Target before = Target.at(new HostPort("10.0.3.9", 5225));
 
-        isRefused(ended(Care.USUAL, force("").to(Optional.of(before))), "another server");
-        isRefused(ended(Care.USUAL, new Intent.Release(KEY, 12).to(Optional.of(before))), "another server");
-        isRefused(ended(Care.USUAL, new Intent.Acquire(KEY, 0, 30, 1).to(Optional.empty())), "another server");
+        isRefused(ended(Safeguards.USUAL, force("").to(Optional.of(before))), "another server");
+        isRefused(ended(Safeguards.USUAL, new Intent.Release(KEY, 12).to(Optional.of(before))), "another server");
+        isRefused(ended(Safeguards.USUAL, new Intent.Acquire(KEY, 0, 30, 1).to(Optional.empty())), "another server");
         assertThat(written).isEmpty();
     }
 
     @Test
     void whatIsMeantForTheServerThatIsConnectedIsSent() {
-        assertThat(ended(Care.USUAL, force("").to(Optional.of(ConsoleFixture.TARGET)))
+        assertThat(ended(Safeguards.USUAL, force("").to(Optional.of(ConsoleFixture.TARGET)))
                         .fate())
-                .isInstanceOf(Fate.Released.class);
+                .isInstanceOf(RequestStatus.Released.class);
     }
 
     @Test
     void whatCannotBeWrittenDownIsNotSent() {
         disk = Optional.of("The disk is full.");
-        isRefused(ended(Care.USUAL, force("")), "The disk is full.");
+        isRefused(ended(Safeguards.USUAL, force("")), "The disk is full.");
     }
 
     @Test
     void whatIsSentStandsInTheTrailWithItsOutcome() {
-        assertThat(ended(Care.USUAL, force("")).fate()).isInstanceOf(Fate.Released.class);
+        assertThat(ended(Safeguards.USUAL, force("")).fate()).isInstanceOf(RequestStatus.Released.class);
 
         await().untilAsserted(
                         () -> assertThat(written).extracting(AuditLine::outcome).startsWith("", "released"));

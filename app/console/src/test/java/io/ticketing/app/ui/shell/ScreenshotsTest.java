@@ -8,7 +8,7 @@ import static io.ticketing.app.Observed.waiter;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.settings.Settings.Theme;
-import io.ticketing.app.state.Care;
+import io.ticketing.app.state.Safeguards;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.protocol.Key;
@@ -99,7 +99,7 @@ class ScreenshotsTest {
 
     private static void production(ConsoleFixture console, FxRobot robot, String suffix) throws Exception {
         int asked = console.network.subscriptions.size();
-        console.connect(new Care(true, false));
+        console.connect(new Safeguards(true, false));
         await().until(() -> console.network.subscriptions.size() > asked);
         await().until(() -> robot.lookup("#care-production").query().isVisible());
         console.network.snapshot(held("order:2026-1042", 5_012, System.nanoTime() + 17 * SECOND));

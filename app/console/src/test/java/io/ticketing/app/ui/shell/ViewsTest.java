@@ -2,10 +2,10 @@ package io.ticketing.app.ui.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.export.Captured;
 import io.ticketing.app.export.Cell;
 import io.ticketing.app.export.Columns;
 import io.ticketing.app.export.Exportable;
+import io.ticketing.app.export.TableSnapshot;
 import io.ticketing.app.export.Written;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +24,7 @@ class ViewsTest {
                 .exporting(() -> List.of(new Exportable.Table(id, () -> captured(seen))));
     }
 
-    private static Captured captured(List<Long> seen) {
+    private static TableSnapshot captured(List<Long> seen) {
         return new Columns<Long>().with("nanos", Cell.Whole::new).over(seen);
     }
 

@@ -7,7 +7,7 @@ import io.ticketing.app.Happenings;
 import io.ticketing.app.drawing.Drawing;
 import io.ticketing.app.drawing.Mark;
 import io.ticketing.app.drawing.Sketch;
-import io.ticketing.app.insight.Look;
+import io.ticketing.app.insight.InsightQuery;
 import io.ticketing.app.insight.Scene;
 import io.ticketing.app.insight.WaitLink;
 import io.ticketing.app.ui.FakeInsights;
@@ -173,7 +173,7 @@ class WaitGraphViewModelTest {
     }
 
     private void show() {
-        insights.say(scene.see(happen).at(Look.FIRST, happen.now));
+        insights.say(scene.see(happen).at(InsightQuery.FIRST, happen.now));
         model.tick(happen.now);
     }
 

@@ -1,0 +1,67 @@
+package io.ticketing.app.cli;
+
+import java.io.PrintWriter;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** What all commands have: a place to print to, and an exit code. */
+abstract class BaseCommand implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    /** Does what is asked. */
+    abstract ExitCode run() throws InterruptedException;
+
+    @Override
+    public final Integer call() throws InterruptedException {
+        return run().number();
+    }
+
+    final TokenOption environmentTokens() {
+        return new TokenOption(spec);
+    }
+
+    /** Whether this option stands on the command line. */
+    final boolean isGiven(String option) {
+        return spec.commandLine().getParseResult().hasMatchedOption(option);
+    }
+
+    final PrintWriter out() {
+        return spec.commandLine().getOut();
+    }
+
+    final PrintWriter err() {
+        return spec.commandLine().getErr();
+    }
+
+    final Printer words() {
+        return new Printer(out(), false);
+    }
+
+    final Printer errors() {
+        return new Printer(spec.commandLine().getErr(), false);
+    }
+
+    final OutcomePrinter outcomes(boolean json) {
+        return new OutcomePrinter(new Printer(out(), json), errors());
+    }
+
+    /** What was asked for cannot be; the sentence says why. */
+    final ParameterException wrong(String sentence) {
+        return new ParameterException(spec.commandLine(), sentence);
+    }
+
+    /** Whoever reads a program's output expects one shape. */
+    final void checkOneShape(boolean json, boolean csv) {
+        if (json && csv) {
+            throw wrong("--json and --csv are two ways to print the same. Give one of them.");
+        }
+    }
+
+    final ExitCode fail(ExitCode code, String sentence) {
+        errors().line("ticketing: " + sentence);
+        return code;
+    }
+}

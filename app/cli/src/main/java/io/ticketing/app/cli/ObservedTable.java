@@ -1,0 +1,250 @@
+package io.ticketing.app.cli;
+
+import io.ticketing.app.intent.Watching;
+import io.ticketing.app.state.Action;
+import io.ticketing.app.state.Link;
+import io.ticketing.app.state.NodeState;
+import io.ticketing.app.state.Nodes;
+import io.ticketing.app.state.ReplicaState;
+import io.ticketing.app.state.Store;
+import io.ticketing.app.state.Target;
+import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ObserverClient;
+import io.ticketing.observer.ObserverOptions;
+import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.Key;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The keys and events of a server, or of whichever node leads a cluster, found as the console finds them. While no leader can be
+ * observed, the keys are a follower's copy. Used by one thread, and moves on only while that thread reads.
+ */
+final class ObservedTable implements AutoCloseable {
+    private static final int MAX_PENDING = 8;
+    private static final long POLL_MILLIS = 50;
+    private static final long QUIET_MILLIS = 10;
+    private static final long CATCH_UP_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** Longer than an election takes. */
+    private static final long LEADER_PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private final BlockingQueue<Pending> pending = new LinkedBlockingQueue<>(MAX_PENDING);
+    private final Map<HostPort, Map<Key, ObservedKey>> keysByNode = new HashMap<>();
+    private final LongSupplier nanoTime;
+    private final Store store;
+    private final Watching watching;
+    private Map<Key, ObservedKey> keys = Map.of();
+    private String problem = "";
+    private volatile boolean closed;
+
+    /** A signal on its way from a session's thread to the store. */
+    private record Pending(HostPort node, ObserverSignal signal, Consumer<ObserverSignal> store) {}
+
+    /** Events, and the name of the cluster's node that told them; a single server has none. */
+    record Told(ObserverSignal.Events batch, String node) {}
+
+    /** Begins to look. */
+    ObservedTable(Target target, ObserverSubscription subscription, Watching.Observing network, LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+        store = Store.ofCaller(nanoTime);
+        watching = new Watching(
+                store,
+                target,
+                subscription,
+                (node, wanted, signals) ->
+                        network.observe(node, wanted, signal -> put(new Pending(node, signal, signals))));
+    }
+
+    /** Begins to look over TCP, with the target's TLS and observer token. */
+    static ObservedTable at(Target target, ObserverSubscription subscription) {
+        return new ObservedTable(target, subscription, overTcp(target), System::nanoTime);
+    }
+
+    /** How commands open a session with a node of this target. */
+    static Watching.Observing overTcp(Target target) {
+        return (node, subscription, signals) -> ObserverClient.open(
+                ObserverOptions.to(node, "ticketing command line")
+                        .withObserverToken(target.tokens().observer())
+                        .withTls(target.tls()),
+                subscription,
+                signals);
+    }
+
+    /** A slow reader holds its sessions back, and so the server, which then coalesces and counts what it leaves out. */
+    private void put(Pending signal) {
+        try {
+            boolean taken = false;
+            while (!taken && !closed) {
+                taken = pending.offer(signal, POLL_MILLIS, TimeUnit.MILLISECONDS);
+            }
+        } catch (InterruptedException ending) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Looks at something else from now on. */
+    void subscribe(ObserverSubscription subscription) {
+        watching.subscribe(subscription);
+    }
+
+    Nodes nodes() {
+        return store.state().nodes();
+    }
+
+    /** The client addresses of all nodes, as far as they have told them. */
+    List<HostPort> clientAddresses() {
+        return store.state().clientAddresses();
+    }
+
+    /** Why the keys are not the server's or the leader's of now, or empty. */
+    String problem() {
+        return follower()
+                        .map(node ->
+                                "This is the copy of " + node.name() + ", which may be behind and shows no waiters. ")
+                        .orElse("")
+                + problem;
+    }
+
+    /** Whether the keys are a follower's, who knows of no waiters. */
+    boolean isCopy() {
+        return follower().isPresent();
+    }
+
+    private Optional<NodeState> follower() {
+        return store.state().replica().map(ReplicaState::node).flatMap(nodes()::node);
+    }
+
+    /** The keys as they stand, once they are known; empty, with a {@link #problem}, when they are not in time. */
+    Optional<List<ObservedKey>> snapshot(long seconds) throws InterruptedException {
+        await(seconds, () -> currentKeys().isPresent());
+        if (currentKeys().isEmpty() && problem.isEmpty()) {
+            problem = "The server did not answer within " + seconds + " s.";
+        }
+        return currentKeys().map(_ -> keys());
+    }
+
+    /** The key, when it meets the condition within the time; otherwise as last seen. */
+    Optional<ObservedKey> key(Key key, long seconds, Predicate<Optional<ObservedKey>> condition)
+            throws InterruptedException {
+        await(seconds, () -> condition.test(Optional.ofNullable(keys.get(key))));
+        return Optional.ofNullable(keys.get(key));
+    }
+
+    private void await(long seconds, BooleanSupplier condition) throws InterruptedException {
+        long end = nanoTime.getAsLong() + TimeUnit.SECONDS.toNanos(seconds);
+        while (!condition.getAsBoolean() && !isUnreachable() && nanoTime.getAsLong() - end < 0) {
+            var _ = next(POLL_MILLIS);
+        }
+    }
+
+    private boolean isUnreachable() {
+        return nodes().link() instanceof Link.Lost || nodes().link() instanceof Link.Refused;
+    }
+
+    /** Takes the next signal in, if one comes within the time; its events, if it has any. */
+    Optional<Told> next(long millis) throws InterruptedException {
+        Pending next = pending.poll(millis, TimeUnit.MILLISECONDS);
+        return next == null ? Optional.empty() : take(next);
+    }
+
+    /** Takes in all signals that have piled up; returns after a tenth of a second even if more keep coming. */
+    void catchUp() throws InterruptedException {
+        long end = nanoTime.getAsLong() + CATCH_UP_NANOS;
+        while (nanoTime.getAsLong() - end < 0) {
+            Pending next = pending.poll(QUIET_MILLIS, TimeUnit.MILLISECONDS);
+            if (next == null) {
+                return;
+            }
+            var _ = take(next);
+        }
+    }
+
+    private Optional<Told> take(Pending next) {
+        next.store().accept(next.signal());
+        problem = nodes().link().isLive() ? "" : LinkProblem.of(nodes()).orElse(problem);
+        chooseFollower();
+        noteKeys(next.node(), next.signal());
+        return next.signal() instanceof ObserverSignal.Events batch
+                ? nodes().node(next.node())
+                        .filter(node -> !node.isRefused())
+                        .map(node -> new Told(batch, node.isOfCluster() ? node.name() : ""))
+                : Optional.empty();
+    }
+
+    private void chooseFollower() {
+        boolean isNeeded = nodes().link() instanceof Link.NoLeader none
+                && !problem.isEmpty()
+                && nanoTime.getAsLong() - none.sinceNanos() >= LEADER_PATIENCE_NANOS;
+        Optional<NodeState> chosen =
+                isNeeded ? follower().filter(NodeState::isLive).or(this::furthestFollower) : Optional.empty();
+        if (!chosen.equals(follower())) {
+            store.dispatch(new Action.ReplicaChosen(chosen.map(NodeState::id)));
+        }
+    }
+
+    private Optional<NodeState> furthestFollower() {
+        return nodes().all().stream()
+                .filter(node -> node.isLive() && appliedIndex(node) > 0)
+                .max(Comparator.comparingLong(ObservedTable::appliedIndex));
+    }
+
+    private static long appliedIndex(NodeState node) {
+        return node.facts().figures().getAppliedIndex();
+    }
+
+    private void noteKeys(HostPort node, ObserverSignal signal) {
+        Map<Key, ObservedKey> known = keysByNode.get(node);
+        switch (signal) {
+            case ObserverSignal.Snapshot snapshot -> {
+                Map<Key, ObservedKey> all = new LinkedHashMap<>();
+                snapshot.keys().forEach(key -> all.put(key.key(), key));
+                keysByNode.put(node, all);
+            }
+            case ObserverSignal.Delta delta
+            when known != null -> {
+                delta.changed().forEach(key -> known.put(key.key(), key));
+                delta.gone().forEach(known::remove);
+            }
+            case ObserverSignal.Lost _ -> keysByNode.remove(node);
+            default -> {}
+        }
+        keysByNode
+                .keySet()
+                .retainAll(Stream.concat(nodes().source().stream(), follower().map(NodeState::id).stream())
+                        .toList());
+        keys = currentKeys().orElse(keys);
+    }
+
+    private Optional<Map<Key, ObservedKey>> currentKeys() {
+        Optional<HostPort> node =
+                nodes().link().isLive() ? nodes().source() : follower().map(NodeState::id);
+        return node.map(keysByNode::get);
+    }
+
+    /** The keys as last seen. */
+    List<ObservedKey> keys() {
+        return List.copyOf(keys.values());
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        watching.close();
+        store.close();
+    }
+}

@@ -1,0 +1,83 @@
+package io.ticketing.app.console;
+
+import io.ticketing.app.state.Changes;
+import io.ticketing.app.state.ConsoleState;
+import io.ticketing.app.state.Link;
+import io.ticketing.app.state.NodeState;
+import io.ticketing.app.state.Store;
+import io.ticketing.app.state.Target;
+import io.ticketing.client.ConnectionState;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes into the log how the console's connections fare. A loss is one line, however often connecting fails again for the same
+ * reason. Names no key, token or owner. On the state thread.
+ */
+final class ConnectionJournal implements Store.Listener {
+    private static final Logger LOG = LoggerFactory.getLogger(ConnectionJournal.class);
+
+    private final Map<Object, Object> known = new HashMap<>();
+    private final Map<Object, String> written = new HashMap<>();
+    private Optional<Target> target = Optional.empty();
+
+    @Override
+    public void onStep(ConsoleState state, Changes changes) {
+        if (!state.target().equals(target)) {
+            target = state.target();
+            known.clear();
+            written.clear();
+            LOG.info("Looking at {}.", target.map(ConnectionJournal::wordsOf).orElse("nothing"));
+        }
+        if (target.isPresent()) {
+            state.nodes().all().forEach(node -> follow(node.id(), node.link(), () -> wordsOf(node.link())));
+            follow("requests", state.client(), () -> wordsOf(state.client()));
+            state.nodes().leader().ifPresent(leader -> follow("leader", leader.term(), () -> wordsOf(leader)));
+        }
+    }
+
+    /** Most steps change nothing of this. Empty words are of something on its way. */
+    private void follow(Object subject, Object standing, Supplier<String> words) {
+        if (standing.equals(known.put(subject, standing))) {
+            return;
+        }
+        String now = words.get();
+        if (!now.isEmpty() && !now.equals(written.put(subject, now))) {
+            LOG.info("{}: {}", subject, now);
+        }
+    }
+
+    private static String wordsOf(Target chosen) {
+        String where = chosen.name().equals(chosen.clientText()) ? "" : " at " + chosen.clientText();
+        return chosen.name() + where + (chosen.care().readOnly() ? ", read-only" : "");
+    }
+
+    private static String wordsOf(NodeState leader) {
+        return leader.name() + ", term " + Long.toUnsignedString(leader.term());
+    }
+
+    private static String wordsOf(Link link) {
+        return switch (link) {
+            case Link.Live _ -> "live";
+            case Link.Silent _ -> "silent";
+            case Link.Lost lost -> "lost. " + lost.reason();
+            case Link.Refused refused -> "refused. " + refused.sentence();
+            case Link.None _, Link.Connecting _, Link.Reading _, Link.NoLeader _ -> "";
+        };
+    }
+
+    private static String wordsOf(ConnectionState connection) {
+        return switch (connection) {
+            case ConnectionState.Connected connected ->
+                "wire " + connected.wire().label() + " to " + connected.address();
+            case ConnectionState.Waiting waiting -> "not connected. " + waiting.reason();
+            case ConnectionState.Rejected rejected ->
+                "refused. " + rejected.refusal().sentence();
+            case ConnectionState.Connecting _, ConnectionState.Closed _ -> "";
+        };
+    }
+}

@@ -1,0 +1,91 @@
+package io.ticketing.app.ui.events;
+
+import io.ticketing.app.archive.Archive;
+import io.ticketing.app.export.Exportable;
+import io.ticketing.app.fx.Frame;
+import io.ticketing.app.settings.Settings.EventLimits;
+import io.ticketing.app.ui.kit.Choice;
+import io.ticketing.app.ui.kit.Texts;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.geometry.Pos;
+import javafx.scene.Node;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.StackPane;
+
+/** What happened, and when? All events that are kept, in memory and on disk, looked for by whatever is known of them. */
+public final class EventTabs extends BorderPane {
+    private final Texts texts = Texts.beside(EventTabs.class);
+    private final EventsViewModel events;
+    private final ArchiveViewModel disk;
+    private final Archive archive;
+    private final KeptBar kept;
+    private final ObjectProperty<Place> place = new SimpleObjectProperty<>(Place.MEMORY);
+
+    /** Where one looks. */
+    enum Place {
+        MEMORY,
+        DISK
+    }
+
+    /**
+     * The view.
+     *
+     * @param events what is in memory
+     * @param first how much is kept
+     * @param changes told when that is chosen anew
+     * @param fx brings what was found on disk back to the JavaFX thread
+     */
+    public EventTabs(
+            EventsViewModel events, Archive archive, EventLimits first, Consumer<EventLimits> changes, Executor fx) {
+        this.events = events;
+        this.archive = archive;
+        this.disk = new ArchiveViewModel(events.form(), archive, fx);
+        this.kept = new KeptBar(texts, first, next -> {
+            keep(next);
+            changes.accept(next);
+        });
+        getStyleClass().add("history-view");
+        Node live = new EventsView(events);
+        Node archived = new ArchivePane(texts, disk, events);
+        SearchPane search = new SearchPane(texts, events.form());
+        Choice<Place> places =
+                new Choice<>("events", List.of(Place.values()), one -> texts.text("place." + one), place);
+        places.setAlignment(Pos.CENTER_LEFT);
+        search.getChildren().addFirst(places);
+        setTop(search);
+        // Both stay in the scene, so that both speak the language that is chosen later.
+        setCenter(new StackPane(live, archived));
+        live.visibleProperty().bind(place.isEqualTo(Place.MEMORY));
+        archived.visibleProperty().bind(live.visibleProperty().not());
+        setBottom(kept);
+        place.addListener((_, _, next) -> disk.open(next == Place.DISK));
+        keep(first);
+    }
+
+    private void keep(EventLimits next) {
+        events.keep(next.events());
+        archive.keep(next.diskBytes());
+    }
+
+    /** What can be exported: all events that pass the filter, first those of the place where one looks. */
+    public List<Exportable> exports() {
+        Exportable inMemory = new Exportable.Table("events", () -> events.captured());
+        Exportable onDisk = new Exportable.Table("events-on-disk", disk::captured);
+        return place.get() == Place.DISK ? List.of(onDisk, inMemory) : List.of(inMemory, onDisk);
+    }
+
+    /** Shows what happened since the last frame. */
+    public void accept(Frame frame) {
+        events.accept(frame);
+        disk.accept(frame);
+    }
+
+    /** Counts what there is. */
+    public void tick() {
+        kept.show(events.ring());
+    }
+}

@@ -1,0 +1,105 @@
+package io.ticketing.app.ui.shell;
+
+import io.ticketing.app.state.ConsoleState;
+import io.ticketing.app.state.Link;
+import io.ticketing.app.state.NodeState;
+import io.ticketing.app.state.Nodes;
+import io.ticketing.app.state.Target;
+import io.ticketing.protocol.HostPort;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Which losses are worth a notice: one that lasts, once until it is over, however often connecting again fails meanwhile. That no
+ * node is seen is one loss, not one for each. So a machine that slept, or changed its network, says little or nothing.
+ */
+final class ConnectionLosses {
+    static final long LASTING_NANOS = 1_000_000_000L;
+
+    private final Map<Object, Open> open = new LinkedHashMap<>();
+    private final Set<HostPort> seen = new HashSet<>();
+    private Optional<Target> target = Optional.empty();
+
+    /** What is not as it should be. */
+    sealed interface Trouble {
+        /** Nothing comes from the server, or from any node. */
+        record LinkLost(String reason) implements Trouble {}
+
+        /** Nodes are seen, and none of them leads. */
+        record NoLeader() implements Trouble {}
+
+        /** A node is not seen any more, while others are. */
+        record NodeLost(String name, String reason) implements Trouble {}
+    }
+
+    private record Open(Trouble trouble, long sinceNanos, boolean isTold) {}
+
+    /** Takes the state as it is now. */
+    void look(ConsoleState state, long nowNanos) {
+        if (!state.target().equals(target)) {
+            target = state.target();
+            open.clear();
+            seen.clear();
+        }
+        lookAtLink(state, nowNanos);
+        lookAtNodes(state.nodes(), nowNanos);
+    }
+
+    /** While an attempt is under way the loss is neither new nor over. */
+    private void lookAtLink(ConsoleState state, long nowNanos) {
+        switch (state.link()) {
+            case Link.Live _ -> {
+                open.remove(Trouble.LinkLost.class);
+                open.remove(Trouble.NoLeader.class);
+            }
+            case Link.Lost lost -> {
+                open.remove(Trouble.NoLeader.class);
+                note(Trouble.LinkLost.class, new Trouble.LinkLost(lost.reason()), nowNanos);
+            }
+            // While the first leader is looked for there is nothing to say.
+            case Link.NoLeader _
+            when state.nodes().leadership().slot() != NodeState.NO_SLOT -> {
+                open.remove(Trouble.LinkLost.class);
+                note(Trouble.NoLeader.class, new Trouble.NoLeader(), nowNanos);
+            }
+            default -> {}
+        }
+    }
+
+    private void lookAtNodes(Nodes nodes, long nowNanos) {
+        boolean anyLive = nodes.all().stream().anyMatch(NodeState::isLive);
+        for (NodeState node : nodes.all()) {
+            if (node.isLive()) {
+                seen.add(node.id());
+            }
+            if (node.isLive() || !anyLive) {
+                open.remove(node.id());
+            } else if (node.isOfCluster() && seen.contains(node.id()) && node.link() instanceof Link.Lost lost) {
+                note(node.id(), new Trouble.NodeLost(node.name(), lost.reason()), nowNanos);
+            }
+        }
+    }
+
+    private void note(Object what, Trouble trouble, long nowNanos) {
+        open.merge(
+                what,
+                new Open(trouble, nowNanos, false),
+                (known, _) -> new Open(trouble, known.sinceNanos(), known.isTold()));
+    }
+
+    /** What has lasted by now and was not told yet. */
+    List<Trouble> due(long nowNanos) {
+        Predicate<Open> isDue = one -> !one.isTold() && nowNanos - one.sinceNanos() >= LASTING_NANOS;
+        List<Trouble> due =
+                open.values().stream().filter(isDue).map(Open::trouble).toList();
+        if (!due.isEmpty()) {
+            open.replaceAll((_, one) -> isDue.test(one) ? new Open(one.trouble(), one.sinceNanos(), true) : one);
+        }
+        return due;
+    }
+}

@@ -1,0 +1,73 @@
+package io.ticketing.app.ui.shell;
+
+import io.ticketing.app.insight.Subject;
+import io.ticketing.app.intent.Intent;
+import io.ticketing.app.threshold.Alarm;
+import io.ticketing.app.threshold.AlarmSubject;
+import io.ticketing.app.threshold.Threshold;
+import io.ticketing.app.ui.keys.KeysViewModel;
+import io.ticketing.app.ui.nodes.NodesViewModel;
+import io.ticketing.app.ui.requests.RequestsView;
+import io.ticketing.app.ui.timeline.TimeLineView;
+import io.ticketing.app.ui.timeline.TimeLineViewModel;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.Key;
+import java.util.Optional;
+
+/** The ways from what one view shows to the view that has more of it. On the JavaFX thread. */
+record Navigation(Views views, KeysViewModel keys, NodesViewModel nodes, TimeLineView timeLine, RequestsView requests) {
+    /** Between these views, each with its model. */
+    static Navigation between(Views views, ConsoleServices services) {
+        return new Navigation(
+                views,
+                new KeysViewModel(services.clocks(), services.worker(), services.fx()),
+                new NodesViewModel(node -> services.intents().accept(new Intent.ShowReplica(node)), services.isPast()),
+                new TimeLineView(
+                        new TimeLineViewModel(services.insights()),
+                        services.clocks().pace(),
+                        views::openConnect,
+                        () -> views.open("contention")),
+                new RequestsView(services.intents(), services.owners()));
+    }
+
+    void lead(Subject subject) {
+        if (subject instanceof Subject.OfKey(Key key)) {
+            keys.selectedKeyProperty().set(key);
+            views.open(Views.KEYS);
+        } else {
+            showTimeLine(subject);
+        }
+    }
+
+    void lead(Alarm alarm) {
+        switch (alarm.about()) {
+            case AlarmSubject.OfKey(Key key) -> lead(new Subject.OfKey(key));
+            case AlarmSubject.OfNode(HostPort client) -> showNode(client);
+            case AlarmSubject.OfServer _ ->
+                views.open(alarm.threshold() instanceof Threshold.LeaderChanges ? "nodes" : "contention");
+        }
+    }
+
+    /** What there is to say of a single server stands where one connects. */
+    private void showNode(HostPort client) {
+        views.open(nodes.select(client) ? "nodes" : Views.CONNECT);
+    }
+
+    private void showTimeLine(Subject subject) {
+        timeLine.show(subject);
+        views.open("timeline");
+    }
+
+    /** Without a selected key, all stays as it is. */
+    void showTimeLineOfSelectedKey() {
+        Key selected = keys.selectedKeyProperty().get();
+        if (selected != null) {
+            showTimeLine(new Subject.OfKey(selected));
+        }
+    }
+
+    void prepareAcquire(Optional<Key> key) {
+        views.open("requests");
+        requests.prepareAcquire(key);
+    }
+}

@@ -1,0 +1,43 @@
+package io.ticketing.app.ui.shell;
+
+import io.ticketing.app.state.ConsoleState;
+import io.ticketing.app.state.Safeguards;
+import io.ticketing.app.state.Target;
+import io.ticketing.app.ui.kit.Icons;
+import io.ticketing.app.ui.kit.Texts;
+import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.VBox;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignE;
+
+/** Says for as long as it is so that the server is one to be careful with; takes no place otherwise. */
+final class SafeguardsBanner extends VBox {
+    private final Texts texts = Texts.beside(SafeguardsBanner.class);
+    private final Label production = new Label("", Icons.of(MaterialDesignA.ALERT));
+    private final Label readOnly = new Label("", Icons.of(MaterialDesignE.EYE_OUTLINE));
+    private final HBox productionLine = line("care-production", production);
+    private final HBox readOnlyLine = line("care-readonly", readOnly);
+
+    SafeguardsBanner() {
+        getChildren().addAll(productionLine, readOnlyLine);
+        show(ConsoleState.EMPTY);
+    }
+
+    private static HBox line(String name, Label label) {
+        HBox line = new HBox(label);
+        line.setId(name);
+        line.getStyleClass().addAll("care-banner", name);
+        line.managedProperty().bind(line.visibleProperty());
+        return line;
+    }
+
+    void show(ConsoleState state) {
+        Safeguards care = state.target().map(Target::care).orElse(Safeguards.USUAL);
+        String name = state.target().map(Target::name).orElse("");
+        production.setText(texts.text("care.production", name));
+        readOnly.setText(texts.text("care.readonly", name));
+        productionLine.setVisible(care.production());
+        readOnlyLine.setVisible(care.readOnly());
+    }
+}

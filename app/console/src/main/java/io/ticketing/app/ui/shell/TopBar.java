@@ -1,0 +1,62 @@
+package io.ticketing.app.ui.shell;
+
+import io.ticketing.app.intent.Intent;
+import io.ticketing.app.settings.Profile;
+import io.ticketing.app.state.ConsoleState;
+import io.ticketing.app.ui.connect.ProfileColours;
+import io.ticketing.app.ui.nodes.DivergenceBanner;
+import io.ticketing.app.ui.recordings.ReplayBar;
+import io.ticketing.app.ui.status.ConnectionBar;
+import io.ticketing.app.ui.waitgraph.WaitBadge;
+import java.util.List;
+import java.util.Optional;
+import javafx.scene.Node;
+import javafx.scene.layout.VBox;
+
+/** What stands above every view: what the console looks at, and what to be careful about. On the JavaFX thread. */
+final class TopBar extends VBox {
+    private final Optional<ReplayBar> replay;
+    private final WaitBadge waits;
+    private final ConnectionBar bar;
+    private final SafeguardsBanner care = new SafeguardsBanner();
+    private final DivergenceBanner banner;
+
+    /** @param bell the way to the alarms */
+    TopBar(ConsoleServices services, Views views, Node bell) {
+        this.replay = services.recordings() instanceof RecordingsPart.OfPast past
+                ? Optional.of(new ReplayBar(past.model()))
+                : Optional.empty();
+        this.waits = new WaitBadge(services.insights(), () -> views.open("waitgraph"));
+        this.bar = new ConnectionBar(List.of(bell, waits));
+        this.banner = new DivergenceBanner(
+                () -> views.open("nodes"), () -> services.intents().accept(new Intent.AcknowledgeDivergences()));
+        bar.setPast(services.isPast());
+        replay.ifPresent(getChildren()::add);
+        getChildren().addAll(bar, care, banner);
+    }
+
+    /** There only for a recording. */
+    Optional<ReplayBar> replay() {
+        return replay;
+    }
+
+    Node bar() {
+        return bar;
+    }
+
+    /** Has it in the colour that a saved server was given. */
+    void paint(Optional<Profile> profile) {
+        bar.paint(ProfileColours.styleOf(profile));
+    }
+
+    void accept(ConsoleState state) {
+        care.show(state);
+        banner.accept(state);
+    }
+
+    void tick(ConsoleState state, long nowNanos) {
+        replay.ifPresent(ReplayBar::tick);
+        bar.show(state, nowNanos);
+        waits.tick();
+    }
+}

@@ -1,0 +1,62 @@
+package io.ticketing.app.ui.connect;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.settings.Marks;
+import io.ticketing.app.settings.Profile;
+import io.ticketing.app.settings.Profiles;
+import io.ticketing.app.settings.TokenPlace;
+import io.ticketing.app.state.Target;
+import io.ticketing.protocol.HostPort;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+class ServerListItemTest {
+    private static Profile profile(String name, String folder, int used) {
+        Target target = new Target(name, new HostPort(name + ".example", 1), new HostPort(name + ".example", 2));
+        return Profile.of(target, folder, Marks.NONE, TokenPlace.NONE).usedAt(Instant.ofEpochSecond(used));
+    }
+
+    /** As one would read it aloud. */
+    private static String shown(List<ServerListItem> listed) {
+        return listed.stream()
+                .map(one -> switch (one) {
+                    case ServerListItem.Server(Profile profile) -> profile.name();
+                    case ServerListItem.Recent(List<ServerListItem> content) -> "recent(" + shown(content) + ")";
+                    case ServerListItem.Folder folder -> folder.name() + "(" + shown(folder.content()) + ")";
+                })
+                .collect(Collectors.joining(" "));
+    }
+
+    private static String shown(String search, Profile... profiles) {
+        return shown(ServerListItem.of(new Profiles(List.of(profiles)), search));
+    }
+
+    @Test
+    void aFewWithoutFoldersStandAsTheyAre() {
+        assertThat(shown("", profile("b", "", 1), profile("a", "", 2))).isEqualTo("b a");
+    }
+
+    @Test
+    void foldersStandInFoldersAndTheLatestComeFirst() {
+        assertThat(shown(
+                        "",
+                        profile("n1", "prod/eu", 1),
+                        profile("n2", " prod / us ", 4),
+                        profile("all", "prod", 2),
+                        profile("mine", "", 3),
+                        profile("t", "/test/", 5)))
+                .isEqualTo("recent(t n2 mine all n1) prod(eu(n1) us(n2) all) test(t) mine");
+    }
+
+    @Test
+    void aSearchFindsByNameAddressAndFolder() {
+        Profile[] all = {profile("orders", "prod", 1), profile("stock", "test", 2), profile("audit", "test", 3)};
+
+        assertThat(shown("TEST", all)).isEqualTo("audit stock");
+        assertThat(shown("orders.ex", all)).isEqualTo("orders");
+        assertThat(shown("nothing", all)).isEmpty();
+    }
+}

@@ -1,0 +1,139 @@
+package io.ticketing.app.ui.shell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.state.Action;
+import io.ticketing.app.state.ClusterObservations;
+import io.ticketing.app.state.Steps;
+import io.ticketing.app.state.Target;
+import io.ticketing.app.ui.shell.ConnectionLosses.Trouble;
+import io.ticketing.observer.ObserverSignal;
+import io.ticketing.protocol.HostPort;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ConnectionLossesTest {
+    private static final Target SINGLE =
+            new Target("db7", new HostPort("10.0.3.1", 5_225), new HostPort("10.0.3.1", 5_325));
+    private static final ObserverSignal KEYS = new ObserverSignal.Snapshot(List.of(), 0, 0);
+
+    private long nowNanos = 1;
+    private final Steps steps = new Steps(() -> nowNanos);
+    private final ConnectionLosses troubles = new ConnectionLosses();
+    private final List<Trouble> told = new ArrayList<>();
+
+    @Test
+    void aConnectionThatIsBackWithinASecondIsNoNews() {
+        single(KEYS);
+        single(lost("The server closed the connection."));
+        passMillis(300);
+        single(KEYS);
+        passMillis(5_000);
+
+        assertThat(told).isEmpty();
+    }
+
+    @Test
+    void anHourWithoutNetworkIsOneNoticeHoweverManyAttemptsFail() {
+        single(KEYS);
+        for (int attempt = 1; attempt < 300; attempt++) {
+            single(lost("Attempt " + attempt + " failed."));
+            passMillis(3_200);
+            single(new ObserverSignal.Connecting(SINGLE.observer(), attempt));
+            passMillis(8_800);
+        }
+        assertThat(told).containsExactly(new Trouble.LinkLost("Attempt 1 failed."));
+
+        single(KEYS);
+        single(lost("Again."));
+        passMillis(1_000);
+        assertThat(told).hasSize(2);
+    }
+
+    @Test
+    void aClusterThatIsOutOfSightIsOneLossAndNotOneForEachNode() {
+        cluster();
+        for (int slot = 0; slot < 3; slot++) {
+            node(slot, ClusterObservations.lost(slot, nowNanos));
+            passMillis(10);
+        }
+        passMillis(60_000);
+
+        assertThat(told).singleElement().isInstanceOf(Trouble.LinkLost.class);
+    }
+
+    @Test
+    void aFollowerThatComesBackBeforeTheLeaderIsNoClusterWithoutALeader() {
+        cluster();
+        for (int slot = 0; slot < 3; slot++) {
+            node(slot, ClusterObservations.lost(slot, nowNanos));
+        }
+        for (int slot = 2; slot >= 0; slot--) {
+            node(slot, ClusterObservations.connected(slot));
+            node(slot, figures(slot));
+            passMillis(100);
+        }
+        node(0, KEYS);
+        passMillis(5_000);
+
+        assertThat(told).isEmpty();
+    }
+
+    @Test
+    void aNodeThatStaysAwayWhileOthersAreSeenIsToldOnce() {
+        cluster();
+        for (int attempt = 0; attempt < 20; attempt++) {
+            node(2, ClusterObservations.lost(2, nowNanos));
+            passMillis(3_200);
+        }
+
+        assertThat(told).singleElement().isInstanceOfSatisfying(Trouble.NodeLost.class, lost -> assertThat(lost.name())
+                .isEqualTo("n2"));
+    }
+
+    private void single(ObserverSignal signal) {
+        if (steps.state().target().isEmpty()) {
+            steps.reduce(new Action.TargetChosen(SINGLE, false));
+        }
+        take(new Action.Observed(SINGLE, SINGLE.observer(), signal));
+    }
+
+    private ObserverSignal lost(String reason) {
+        return new ObserverSignal.Lost(SINGLE.observer(), reason, nowNanos);
+    }
+
+    private void cluster() {
+        steps.reduce(new Action.TargetChosen(ClusterObservations.cluster(), false));
+        for (int slot = 0; slot < 3; slot++) {
+            node(slot, ClusterObservations.connected(slot));
+            node(slot, figures(slot));
+        }
+        node(0, KEYS);
+        passMillis(5_000);
+        assertThat(told).isEmpty();
+        assertThat(steps.state().link().isLive()).isTrue();
+    }
+
+    private ObserverSignal figures(int slot) {
+        return ClusterObservations.says(
+                slot == 0 ? ClusterObservations.leads(0, 3, 10) : ClusterObservations.follows(0, 3, 10), nowNanos);
+    }
+
+    private void node(int slot, ObserverSignal signal) {
+        take(new Action.Observed(ClusterObservations.cluster(), ClusterObservations.observer(slot), signal));
+    }
+
+    private void take(Action action) {
+        steps.reduce(action);
+        troubles.look(steps.state(), nowNanos);
+        told.addAll(troubles.due(nowNanos));
+    }
+
+    private void passMillis(long millis) {
+        for (long passed = 0; passed < millis; passed += 10) {
+            nowNanos += 10_000_000L;
+            told.addAll(troubles.due(nowNanos));
+        }
+    }
+}

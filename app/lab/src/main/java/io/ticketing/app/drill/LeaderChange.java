@@ -1,4 +1,0 @@
-package io.ticketing.app.drill;
-
-/** A node said for the first time that it leads. */
-public record LeaderChange(int slot, long term, long atNanos) {}

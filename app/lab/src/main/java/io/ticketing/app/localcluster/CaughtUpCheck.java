@@ -1,0 +1,68 @@
+package io.ticketing.app.localcluster;
+
+import io.ticketing.observer.proto.NodeFigures;
+import io.ticketing.observer.proto.Role;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
+
+/**
+ * Whether all nodes follow one leader and have what it had committed when it was first heard of. Only then does a cluster bear
+ * the loss of a node as it is meant to: while a node that was lost before is not back, one more is one too many. Pure; to be
+ * used by one thread at a time.
+ */
+final class CaughtUpCheck {
+    private final int size;
+    private final Map<Integer, NodeFigures> nodes = new HashMap<>();
+    private OptionalInt leader = OptionalInt.empty();
+    private long term;
+    private long committed;
+
+    /** @param size how many nodes there are */
+    CaughtUpCheck(int size) {
+        this.size = size;
+    }
+
+    /** The node at this slot said how it stands. */
+    void stands(int slot, NodeFigures figures) {
+        nodes.put(slot, figures);
+        if (figures.getRole() == Role.ROLE_LEADER && figures.getTerm() > term) {
+            leader = OptionalInt.of(slot);
+            term = figures.getTerm();
+            committed = figures.getCommitIndex();
+        }
+    }
+
+    boolean isWhole() {
+        return leader.isPresent() && IntStream.range(0, size).allMatch(this::isThere);
+    }
+
+    private boolean isThere(int slot) {
+        NodeFigures node = nodes.get(slot);
+        return node != null
+                && node.getTerm() == term
+                && isInItsPlace(slot, node)
+                && node.getAppliedIndex() >= committed;
+    }
+
+    private boolean isInItsPlace(int slot, NodeFigures node) {
+        return slot == leader.orElse(-1)
+                ? node.getRole() == Role.ROLE_LEADER
+                : node.getRole() == Role.ROLE_FOLLOWER && node.getLeaderSlot() == leader.orElse(-1);
+    }
+
+    /** What is missing, for people. */
+    String missing() {
+        if (leader.isEmpty()) {
+            return "no node leads";
+        }
+        return String.join(
+                ", ",
+                IntStream.range(0, size)
+                        .filter(slot -> !isThere(slot))
+                        .mapToObj(
+                                slot -> "node " + slot + (nodes.containsKey(slot) ? " is behind" : " does not answer"))
+                        .toList());
+    }
+}

@@ -1,0 +1,70 @@
+package io.ticketing.app.network;
+
+import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import java.util.function.Consumer;
+
+/** Makes the second half of a connection once its link is open both ways. Used on the event loop of its first half. */
+final class UpstreamConnector {
+    private final Channel dialler;
+    private final ProxiedLink link;
+    private final Consumer<Channel> made;
+    private final Runnable wake = this::wake;
+    private boolean hasBegun;
+
+    /** @param made told the second half when bytes are about to pass */
+    UpstreamConnector(Channel dialler, ProxiedLink link, Consumer<Channel> made) {
+        this.dialler = dialler;
+        this.link = link;
+        this.made = made;
+    }
+
+    void begin() {
+        link.there().onHeal(wake);
+        link.back().onHeal(wake);
+        dialler.closeFuture().addListener(_ -> forget());
+        tryIt();
+    }
+
+    private void wake() {
+        dialler.eventLoop().execute(this::tryIt);
+    }
+
+    private void tryIt() {
+        if (hasBegun || !link.isOpen() || !dialler.isActive()) {
+            return;
+        }
+        hasBegun = true;
+        forget();
+        new Bootstrap()
+                .group(dialler.eventLoop())
+                .channel(NioSocketChannel.class)
+                .option(ChannelOption.AUTO_READ, false)
+                .handler(new ChannelInboundHandlerAdapter())
+                .connect(link.target().host(), link.target().port())
+                .addListener((ChannelFuture dialled) -> {
+                    if (dialled.isSuccess()) {
+                        join(dialled.channel());
+                    } else {
+                        dialler.close();
+                    }
+                });
+    }
+
+    private void join(Channel target) {
+        dialler.pipeline().addLast(new Pipe(link.there(), target));
+        target.pipeline().addLast(new Pipe(link.back(), dialler));
+        made.accept(target);
+        dialler.read();
+        target.read();
+    }
+
+    private void forget() {
+        link.there().forget(wake);
+        link.back().forget(wake);
+    }
+}

@@ -1,0 +1,32 @@
+package io.ticketing.app.scenario;
+
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.MatrixRow;
+import java.util.Optional;
+
+/**
+ * What a step must bring about.
+ *
+ * @param actor whose request or grant
+ * @param key where one was named
+ */
+public record Expectation(MatrixRow row, StepOutcome outcome, String actor, Optional<Key> key) {
+    /** Whether this is what was expected. */
+    boolean fits(StepEffect happening) {
+        return row == happening.row() && fitsWithoutRow(happening);
+    }
+
+    /** The same where nobody tells the row: at a server that is asked as clients ask it. */
+    boolean fitsWithoutRow(StepEffect happening) {
+        return outcome == happening.outcome()
+                && actor.equals(happening.actor())
+                && key.map(happening.keys().keys()::contains).orElse(true);
+    }
+
+    /** As the file writes it. */
+    @Override
+    public String toString() {
+        return row + " " + outcome.word() + " " + actor
+                + key.map(named -> " " + named).orElse("");
+    }
+}

@@ -1,0 +1,73 @@
+package io.ticketing.app.scenario;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Compares what a step brought about with what was written. */
+final class ExpectationCheck {
+    private ExpectationCheck() {}
+
+    /** A sentence when these are not exactly the expected ones, in order. */
+    static Optional<String> ordered(List<Expectation> expected, List<StepEffect> got) {
+        boolean same = expected.size() == got.size();
+        for (int i = 0; same && i < got.size(); i++) {
+            same = expected.get(i).fits(got.get(i));
+        }
+        return same ? Optional.empty() : Optional.of(sentence(list(expected), list(got)));
+    }
+
+    /** A sentence when the replies are not the expected ones, in any order and whatever their rows. */
+    static Optional<String> replies(List<Expectation> expected, List<StepEffect> got) {
+        List<Expectation> open = new ArrayList<>(repliesOf(expected));
+        List<StepEffect> replies =
+                got.stream().filter(one -> one.outcome().isReply()).toList();
+        boolean same = open.size() == replies.size() && replies.stream().allMatch(reply -> takeOne(open, reply));
+        return same ? Optional.empty() : Optional.of(sentence(list(repliesOf(expected)), list(replies)));
+    }
+
+    private static boolean takeOne(List<Expectation> open, StepEffect reply) {
+        Optional<Expectation> fitting =
+                open.stream().filter(one -> one.fitsWithoutRow(reply)).findFirst();
+        fitting.ifPresent(open::remove);
+        return fitting.isPresent();
+    }
+
+    /** Those that a client is sent. */
+    static List<Expectation> repliesOf(List<Expectation> expected) {
+        return expected.stream().filter(one -> one.outcome().isReply()).toList();
+    }
+
+    /** A sentence when what a key looks like is not what was written. */
+    static Optional<String> check(Step.Check step, Optional<KeyPicture> picture) {
+        String holder = picture.map(KeyPicture::holder).orElse(Step.Check.NOBODY);
+        List<String> waiters = picture.map(KeyPicture::waiters).orElse(List.of());
+        boolean expired = picture.map(KeyPicture::expired).orElse(false);
+        boolean same = step.holder().map(holder::equals).orElse(true)
+                && step.waiters().map(waiters::equals).orElse(true)
+                && step.expired().map(wanted -> wanted == expired).orElse(true);
+        return same
+                ? Optional.empty()
+                : Optional.of(sentence(
+                        state(
+                                step.holder().orElse(holder),
+                                step.waiters().orElse(waiters),
+                                step.expired().orElse(expired)),
+                        state(holder, waiters, expired)));
+    }
+
+    private static String state(String holder, List<String> waiters, boolean expired) {
+        return "holder " + holder + (expired ? " (expired)" : "") + ", waiters " + waiters;
+    }
+
+    static String sentence(String expected, String got) {
+        return "expected " + expected + "; got " + got + ".";
+    }
+
+    private static String list(List<?> things) {
+        return things.isEmpty()
+                ? "nothing"
+                : things.stream().map(Object::toString).collect(Collectors.joining(", "));
+    }
+}

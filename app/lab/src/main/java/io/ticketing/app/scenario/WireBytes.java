@@ -1,0 +1,132 @@
+package io.ticketing.app.scenario;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.ticketing.app.state.RequestEntry.Frame;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.WireVersion;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The bytes of requests and replies on either wire. What a wire cannot say is empty there. Source: {@code docs/wire.md}. */
+public final class WireBytes {
+    private static final int LONGEST_WAIT_04 = 255;
+    private static final int LONGEST_LEASE_04 = 250;
+
+    private WireBytes() {}
+
+    /** A request as a client sends it. */
+    public static Optional<Frame> request(WireVersion wire, SentRequest asked) {
+        return wire == WireVersion.V0_4 ? request04(asked) : request03(asked);
+    }
+
+    /** A reply as a server sends it; {@code requestId} is 0 where nobody told it. */
+    public static Optional<Frame> reply(WireVersion wire, StepEffect happening, long requestId) {
+        return wire == WireVersion.V0_4 ? reply04(happening, requestId) : reply03(happening);
+    }
+
+    private static Optional<Frame> request03(SentRequest asked) {
+        if (!asked.keys().isSingle()) {
+            return Optional.empty();
+        }
+        Key key = asked.keys().first();
+        return Optional.of(frame(true, WireVersion.V0_3, out -> {
+            switch (asked) {
+                case SentRequest.Acquire acquire ->
+                    io.ticketing.wire.v03.RequestEncoder.encode(
+                            new io.ticketing.wire.v03.request.Acquire(
+                                    acquire.waitSeconds(), acquire.leaseSeconds(), acquire.owner(), key),
+                            out);
+                case SentRequest.Release release ->
+                    io.ticketing.wire.v03.RequestEncoder.encode(
+                            new io.ticketing.wire.v03.request.Release(release.fencingToken(), key), out);
+            }
+        }));
+    }
+
+    private static Optional<Frame> request04(SentRequest asked) {
+        return switch (asked) {
+            case SentRequest.Acquire acquire -> acquire04(acquire);
+            case SentRequest.Release release ->
+                Optional.of(frame(
+                        true,
+                        WireVersion.V0_4,
+                        out -> io.ticketing.wire.v04.RequestEncoder.encode(
+                                new io.ticketing.wire.v04.request.Release(
+                                        release.requestId(), release.fencingToken(), release.keys()),
+                                out)));
+        };
+    }
+
+    private static Optional<Frame> acquire04(SentRequest.Acquire asked) {
+        if (asked.waitSeconds() > LONGEST_WAIT_04 || asked.leaseSeconds() > LONGEST_LEASE_04) {
+            return Optional.empty();
+        }
+        return Optional.of(frame(
+                true,
+                WireVersion.V0_4,
+                out -> io.ticketing.wire.v04.RequestEncoder.encode(
+                        new io.ticketing.wire.v04.request.Acquire(
+                                asked.requestId(), asked.waitSeconds(), asked.leaseSeconds(), asked.keys()),
+                        out)));
+    }
+
+    private static Optional<Frame> reply03(StepEffect happening) {
+        if (!happening.outcome().isReply() || !happening.keys().isSingle()) {
+            return Optional.empty();
+        }
+        io.ticketing.wire.v03.reply.Reply reply = said03(happening);
+        return Optional.ofNullable(reply)
+                .map(said ->
+                        frame(false, WireVersion.V0_3, out -> io.ticketing.wire.v03.ReplyEncoder.encode(said, out)));
+    }
+
+    private static io.ticketing.wire.v03.reply.@Nullable Reply said03(StepEffect happening) {
+        Key key = happening.keys().first();
+        long token = happening.fencingToken();
+        return switch (happening.outcome()) {
+            case GRANTED -> new io.ticketing.wire.v03.reply.Granted(token, happening.owner(), key);
+            case TIMED_OUT -> new io.ticketing.wire.v03.reply.TimedOut(happening.owner(), key);
+            case BUSY -> new io.ticketing.wire.v03.reply.Busy(happening.owner(), key);
+            case RELEASED -> new io.ticketing.wire.v03.reply.Released(token, key);
+            case NOT_CURRENT -> new io.ticketing.wire.v03.reply.NotCurrent(token, key);
+            case QUEUED, EXPIRED, DROPPED -> null;
+        };
+    }
+
+    private static Optional<Frame> reply04(StepEffect happening, long id) {
+        io.ticketing.wire.v04.reply.Reply reply = said04(happening, id);
+        return Optional.ofNullable(reply)
+                .map(said ->
+                        frame(false, WireVersion.V0_4, out -> io.ticketing.wire.v04.ReplyEncoder.encode(said, out)));
+    }
+
+    private static io.ticketing.wire.v04.reply.@Nullable Reply said04(StepEffect happening, long id) {
+        boolean single = happening.keys().isSingle();
+        long token = happening.fencingToken();
+        return switch (happening.outcome()) {
+            case GRANTED ->
+                single
+                        ? new io.ticketing.wire.v04.reply.Granted(id, token)
+                        : new io.ticketing.wire.v04.reply.SetGranted(id, token);
+            case TIMED_OUT -> new io.ticketing.wire.v04.reply.TimedOut(id);
+            case BUSY -> new io.ticketing.wire.v04.reply.Busy(id);
+            case RELEASED ->
+                single ? new io.ticketing.wire.v04.reply.Released(id) : new io.ticketing.wire.v04.reply.SetReleased(id);
+            case NOT_CURRENT -> new io.ticketing.wire.v04.reply.NotCurrent(id);
+            case QUEUED, EXPIRED, DROPPED -> null;
+        };
+    }
+
+    private static Frame frame(boolean sent, WireVersion wire, Consumer<ByteBuf> writer) {
+        ByteBuf buffer = Unpooled.buffer();
+        try {
+            writer.accept(buffer);
+            return new Frame(sent, wire, ByteBufUtil.getBytes(buffer));
+        } finally {
+            buffer.release();
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package io.ticketing.app.localcluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.observer.proto.NodeFigures;
+import io.ticketing.observer.proto.Role;
+import org.junit.jupiter.api.Test;
+
+/** What nodes say of themselves, made up. */
+final class CaughtUpCheckTest {
+    private final CaughtUpCheck wholeness = new CaughtUpCheck(3);
+
+    @Test
+    void aClusterIsWholeOnceAllFollowOneLeaderAndHaveWhatItHadCommitted() {
+        leads(1, 4, 100);
+        follows(0, 1, 4, 100);
+        follows(2, 1, 4, 99);
+        assertThat(wholeness.isWhole()).isFalse();
+        assertThat(wholeness.missing()).isEqualTo("node 2 is behind");
+
+        follows(2, 1, 4, 100);
+        assertThat(wholeness.isWhole()).isTrue();
+    }
+
+    @Test
+    void whatIsCommittedMeanwhileIsNotWaitedFor() {
+        leads(1, 4, 100);
+        leads(1, 4, 900);
+        follows(0, 1, 4, 100);
+        follows(2, 1, 4, 100);
+        assertThat(wholeness.isWhole()).isTrue();
+    }
+
+    @Test
+    void aNodeThatDoesNotAnswerIsMissing() {
+        leads(0, 4, 100);
+        follows(1, 0, 4, 100);
+        assertThat(wholeness.isWhole()).isFalse();
+        assertThat(wholeness.missing()).isEqualTo("node 2 does not answer");
+    }
+
+    @Test
+    void withoutLeaderNothingIsWhole() {
+        follows(0, -1, 4, 100);
+        follows(1, -1, 4, 100);
+        follows(2, -1, 4, 100);
+        assertThat(wholeness.isWhole()).isFalse();
+        assertThat(wholeness.missing()).isEqualTo("no node leads");
+    }
+
+    @Test
+    void aLeaderOfAnEarlierTermCountsNoMore() {
+        leads(0, 4, 100);
+        follows(1, 0, 4, 100);
+        leads(2, 5, 120);
+        follows(1, 2, 5, 120);
+        assertThat(wholeness.isWhole()).isFalse();
+
+        follows(0, 2, 5, 120);
+        assertThat(wholeness.isWhole()).isTrue();
+    }
+
+    @Test
+    void aNodeThatKnowsNoLeaderYetIsBehindWhateverItHasApplied() {
+        leads(1, 4, 100);
+        follows(0, 1, 4, 100);
+        follows(2, -1, 4, 100);
+        assertThat(wholeness.isWhole()).isFalse();
+    }
+
+    private void leads(int slot, long term, long index) {
+        wholeness.stands(slot, figures(Role.ROLE_LEADER, term, slot, index));
+    }
+
+    private void follows(int slot, int leader, long term, long appliedIndex) {
+        wholeness.stands(slot, figures(Role.ROLE_FOLLOWER, term, leader, appliedIndex));
+    }
+
+    private static NodeFigures figures(Role role, long term, int leader, long index) {
+        return NodeFigures.newBuilder()
+                .setRole(role)
+                .setTerm(term)
+                .setLeaderSlot(leader)
+                .setCommitIndex(index)
+                .setAppliedIndex(index)
+                .build();
+    }
+}

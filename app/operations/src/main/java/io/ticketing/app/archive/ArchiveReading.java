@@ -1,0 +1,125 @@
+package io.ticketing.app.archive;
+
+import io.ticketing.app.recording.RecordedSignal;
+import io.ticketing.app.recording.Recording;
+import io.ticketing.app.recording.RecordingCursor;
+import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ObserverSignal;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All of the archive that is wanted, the oldest first. Of a file that cannot be read the rest is left out and told, and what
+ * follows begins anew. On one thread.
+ */
+final class ArchiveReading {
+    private final Archive.Question question;
+    private final Archive.Taker taker;
+    private final Archive.Pause pause;
+    private final List<String> problems = new ArrayList<>();
+    private String beginning = "";
+    private @Nullable SourcedEvent before;
+    /** Whether what follows under this beginning happened after all that is wanted. */
+    private boolean isPast;
+
+    ArchiveReading(Archive.Question question, Archive.Taker taker, Archive.Pause pause) {
+        this.question = question;
+        this.taker = taker;
+        this.pause = pause;
+    }
+
+    /** Returns what could not be read, in sentences. */
+    List<String> through(ArchiveFolder folder) throws IOException {
+        for (Path file : folder.newestFirst().reversed()) {
+            if (!ArchiveFolder.beginning(file).equals(beginning)) {
+                beginning = ArchiveFolder.beginning(file);
+                before = null;
+                isPast = ArchiveFolder.beganMillis(file) - ArchiveSearch.SLACK_MILLIS > question.latestMillis();
+            }
+            pause.goOn();
+            if (!isPast) {
+                through(file);
+            }
+        }
+        return problems;
+    }
+
+    private void through(Path file) throws IOException {
+        Optional<Recording> opened = open(file);
+        if (opened.isPresent()) {
+            try (Recording recording = opened.get()) {
+                RecordingCursor reel = recording.reelTo(beginningIn(recording), 0, 0);
+                for (Optional<RecordedSignal> next = next(reel, file);
+                        next.isPresent() && !isPast;
+                        next = next(reel, file)) {
+                    take(next.get());
+                    pause.goOn();
+                }
+            }
+        }
+    }
+
+    private long beginningIn(Recording recording) {
+        long earliestMillis = Math.max(question.earliestMillis(), recording.startWallMillis());
+        return recording.nanos(earliestMillis - ArchiveSearch.SLACK_MILLIS);
+    }
+
+    private Optional<Recording> open(Path file) {
+        try {
+            return Optional.of(Recording.open(file));
+        } catch (NoSuchFileException removed) {
+            // Another console made room.
+            before = null;
+        } catch (IOException unreadable) {
+            leaveOut(file, unreadable);
+        }
+        return Optional.empty();
+    }
+
+    private Optional<RecordedSignal> next(RecordingCursor reel, Path file) {
+        try {
+            Optional<RecordedSignal> next = reel.peek();
+            reel.skip();
+            return next;
+        } catch (UncheckedIOException changed) {
+            leaveOut(file, changed);
+            return Optional.empty();
+        }
+    }
+
+    private void leaveOut(Path file, Exception unreadable) {
+        problems.add(ArchiveFolder.problem(file, unreadable));
+        before = null;
+    }
+
+    private void take(RecordedSignal entry) throws IOException {
+        if (entry.signal() instanceof ObserverSignal.Events batch) {
+            for (ObservedEvent event : batch.events()) {
+                take(new SourcedEvent(entry.node(), event));
+            }
+        }
+    }
+
+    private void take(SourcedEvent next) throws IOException {
+        Optional<EventLine> between =
+                before == null ? Optional.of(next.asFirst()) : before.until(next, question.names());
+        before = next;
+        if (between.isPresent()) {
+            take(between.get());
+        }
+        take(next.line(question.names()));
+        isPast |= next.event().wallMillis() - ArchiveSearch.SLACK_MILLIS > question.latestMillis();
+    }
+
+    private void take(EventLine line) throws IOException {
+        if (question.wanted().test(line)) {
+            taker.take(line);
+        }
+    }
+}

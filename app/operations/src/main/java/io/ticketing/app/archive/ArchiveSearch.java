@@ -1,0 +1,114 @@
+package io.ticketing.app.archive;
+
+import io.ticketing.app.recording.RecordedSignal;
+import io.ticketing.app.recording.Recording;
+import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ObserverSignal;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** One search through the archive, from the newest event back. On one thread. */
+final class ArchiveSearch {
+    /** Clocks are set by so much without anybody noticing. */
+    static final long SLACK_MILLIS = 60_000;
+
+    private final Archive.Question question;
+    private final int most;
+    private final BooleanSupplier isWanted;
+    private final List<EventLine> newestFirst = new ArrayList<>();
+    private final List<String> problems = new ArrayList<>();
+    private @Nullable SourcedEvent newer;
+    private boolean isOver;
+
+    /**
+     * @param most the newest so many lines
+     * @param isWanted whether anybody still waits for the answer
+     */
+    ArchiveSearch(Archive.Question question, int most, BooleanSupplier isWanted) {
+        this.question = question;
+        this.most = most;
+        this.isWanted = isWanted;
+    }
+
+    /** Looks until enough is found; a file that cannot be read is told and left out. */
+    Archive.Found in(ArchiveFolder folder) {
+        long bytes = 0;
+        try {
+            search(folder.newestFirst());
+            bytes = folder.bytes();
+        } catch (IOException unreadable) {
+            problems.add(folder.path() + " cannot be read: " + unreadable);
+        }
+        Collections.reverse(newestFirst);
+        return new Archive.Found(List.copyOf(newestFirst), newestFirst.size() >= most, bytes, problems);
+    }
+
+    private void search(List<Path> files) {
+        String beginning = files.isEmpty() ? "" : ArchiveFolder.beginning(files.getFirst());
+        for (Path file : files) {
+            if (isOver || !isWanted.getAsBoolean()) {
+                return;
+            }
+            if (!ArchiveFolder.beginning(file).equals(beginning)) {
+                beginning = ArchiveFolder.beginning(file);
+                begin();
+            }
+            search(file);
+        }
+        if (!isOver) {
+            begin();
+        }
+    }
+
+    /** Nothing is known of the time before the events that were read last. */
+    private void begin() {
+        if (newer != null) {
+            add(newer.asFirst());
+            newer = null;
+        }
+    }
+
+    /** The end of a file that is being written is often not whole. */
+    private void search(Path file) {
+        try (Recording recording = Recording.open(file)) {
+            recording.newestFirst(this::take);
+        } catch (NoSuchFileException removed) {
+            // Another console made room.
+        } catch (IOException | UncheckedIOException unreadable) {
+            problems.add(ArchiveFolder.problem(file, unreadable));
+        }
+    }
+
+    /** Returns whether to go on. */
+    private boolean take(RecordedSignal entry) {
+        if (entry.signal() instanceof ObserverSignal.Events batch) {
+            for (ObservedEvent event : batch.events().reversed()) {
+                take(new SourcedEvent(entry.node(), event));
+            }
+        }
+        return !isOver && isWanted.getAsBoolean();
+    }
+
+    private void take(SourcedEvent event) {
+        if (newer != null) {
+            event.until(newer, question.names()).ifPresent(this::add);
+        }
+        newer = event;
+        add(event.line(question.names()));
+        isOver |= event.event().wallMillis() + SLACK_MILLIS < question.earliestMillis();
+    }
+
+    private void add(EventLine line) {
+        if (!isOver && question.wanted().test(line)) {
+            newestFirst.add(line);
+            isOver = newestFirst.size() >= most;
+        }
+    }
+}

@@ -1,0 +1,126 @@
+package io.ticketing.app.archive;
+
+import io.ticketing.app.recording.Recorder;
+import io.ticketing.app.state.Changes;
+import io.ticketing.app.state.ConsoleState;
+import io.ticketing.app.state.Store;
+import io.ticketing.observer.ObserverSignal;
+import io.ticketing.protocol.HostPort;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/**
+ * Keeps the events that a store learns of in files of {@code ticketing record}, on a thread of its own. Where the disk is
+ * slower than the events, some are left out there; the list in memory does not wait for it.
+ */
+public final class DiskArchive implements Archive, AutoCloseable {
+    private static final int MAX_WAITING = 2_000;
+    private static final long POLL_MILLIS = 200;
+
+    private final ArchiveFolder folder;
+    private final ArchiveWriter keeping;
+    private final BlockingQueue<Report> waiting = new ArrayBlockingQueue<>(MAX_WAITING);
+    private final ExecutorService searcher = Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().name("console-archive-search").daemon().factory());
+    private final AtomicInteger newestSearch = new AtomicInteger();
+    private final Store.Subscription subscription;
+    private final Thread writer;
+    private volatile long limitBytes;
+    private volatile boolean isClosed;
+
+    /** What a node reported. */
+    private record Report(HostPort node, ObserverSignal.Events events) {}
+
+    /**
+     * Begins to follow the store; nothing is kept before {@link #keep}.
+     *
+     * @param folder which need not be there
+     * @param nanoTime the clock of all its instants
+     * @param problems told once when the disk fails, in a sentence, on a thread of the archive
+     */
+    public DiskArchive(Store store, Path folder, LongSupplier nanoTime, InstantSource wall, Consumer<String> problems) {
+        this.folder = new ArchiveFolder(folder);
+        this.keeping = new ArchiveWriter(
+                this.folder, nanoTime, wall, (path, limit) -> Recorder.create(path, limit, nanoTime, wall), problems);
+        this.subscription = store.listen(this::onStep);
+        this.writer = Thread.ofPlatform().name("console-archive").daemon().start(this::write);
+    }
+
+    private void onStep(ConsoleState state, Changes changes) {
+        if (limitBytes > 0 && !changes.events().isEmpty()) {
+            ObserverSignal.Events events = new ObserverSignal.Events(changes.events(), changes.missedEvents());
+            state.nodes().source().ifPresent(node -> waiting.offer(new Report(node, events)));
+        }
+    }
+
+    private void write() {
+        try {
+            while (!isClosed || !waiting.isEmpty()) {
+                Report report = waiting.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
+                keeping.limit(limitBytes);
+                if (report != null) {
+                    keeping.accept(report.node(), report.events());
+                }
+                keeping.tick();
+            }
+        } catch (InterruptedException ended) {
+            Thread.currentThread().interrupt();
+        }
+        keeping.end();
+    }
+
+    @Override
+    public void keep(long nextLimitBytes) {
+        limitBytes = nextLimitBytes;
+    }
+
+    @Override
+    public Path folder() {
+        return folder.path();
+    }
+
+    @Override
+    public void find(Question question, int most, Consumer<Found> found) {
+        int mine = newestSearch.incrementAndGet();
+        try {
+            searcher.execute(() -> {
+                Found answer = new ArchiveSearch(question, most, () -> mine == newestSearch.get()).in(folder);
+                if (mine == newestSearch.get()) {
+                    found.accept(answer);
+                }
+            });
+        } catch (RejectedExecutionException closed) {
+            // The window is closing: nobody looks any more.
+        }
+    }
+
+    @Override
+    public List<String> read(Question question, Taker taker, Pause pause) throws IOException {
+        return new ArchiveReading(question, taker, pause).through(folder);
+    }
+
+    /** Writes what has come until now; waits for that a moment. */
+    @Override
+    public void close() {
+        subscription.close();
+        isClosed = true;
+        newestSearch.incrementAndGet();
+        searcher.shutdown();
+        try {
+            writer.join(TimeUnit.SECONDS.toMillis(2));
+        } catch (InterruptedException ended) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

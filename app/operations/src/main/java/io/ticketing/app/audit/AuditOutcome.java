@@ -1,0 +1,49 @@
+package io.ticketing.app.audit;
+
+import io.ticketing.app.state.RequestStatus;
+import io.ticketing.app.state.RequestStatus.After;
+
+/**
+ * What became of a request, as the audit file has it.
+ *
+ * @param word one word or two
+ * @param tokenAfter the fencing token of whoever holds the key afterwards; empty when nobody does or it is not known
+ * @param detail what else is known; may be empty
+ */
+record AuditOutcome(String word, String tokenAfter, String detail) {
+    /** Of a fate that is not {@link RequestStatus.Running}. */
+    static AuditOutcome of(RequestStatus fate) {
+        return switch (fate) {
+            case RequestStatus.Running _ -> unknown("No reply has come yet.");
+            case RequestStatus.Granted granted ->
+                new AuditOutcome("granted", Long.toUnsignedString(granted.fencingToken()), "");
+            case RequestStatus.TimedOut _ -> plain("timed out");
+            case RequestStatus.Busy _ -> plain("busy");
+            case RequestStatus.Released released -> after("released", released.after());
+            case RequestStatus.NotCurrent notCurrent -> after("not current", notCurrent.now());
+            case RequestStatus.NoLongerHeld gone -> after("unknown, no longer held", gone.now());
+            case RequestStatus.NotHeld _ -> plain("unknown, not held");
+            case RequestStatus.StillHeld _ -> plain("unknown, still held");
+            case RequestStatus.Refused refused -> new AuditOutcome("refused", "", refused.sentence());
+            case RequestStatus.Unknown unknown -> unknown(unknown.sentence());
+            case RequestStatus.Left _ -> unknown("The console left the server before the reply came.");
+        };
+    }
+
+    static AuditOutcome unknown(String detail) {
+        return new AuditOutcome("unknown", "", detail);
+    }
+
+    private static AuditOutcome plain(String word) {
+        return new AuditOutcome(word, "", "");
+    }
+
+    private static AuditOutcome after(String word, After after) {
+        return switch (after) {
+            case After.NotYetKnown _ -> plain(word);
+            case After.Nobody _ -> new AuditOutcome(word, "", "nobody holds it");
+            case After.HeldBy by ->
+                new AuditOutcome(word, Long.toUnsignedString(by.fencingToken()), "held by " + by.address());
+        };
+    }
+}

@@ -1,0 +1,88 @@
+package io.ticketing.app.compare;
+
+import io.ticketing.app.recording.Recording;
+import io.ticketing.app.replay.StoreSeeker;
+import io.ticketing.app.state.Changes;
+import io.ticketing.observer.ObservedEvent;
+import io.ticketing.protocol.Key;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * All that happened in a recording, counted. What the server told of the time before it does not count. Immutable.
+ *
+ * @param events that were seen
+ * @param missed events that were not
+ * @param leftOut events of keys that are in no figures but those of all, since there are too many keys
+ */
+public record RecordingTotals(
+        Path file, long lengthNanos, long events, long missed, Totals all, Map<Key, Totals> byKey, long leftOut) {
+    private static final int MOST_KEYS = 10_000;
+
+    /**
+     * Reads all of it.
+     *
+     * @throws java.io.UncheckedIOException if the file cannot be read any more
+     */
+    public static RecordingTotals of(Recording recording) {
+        long lengthNanos = recording.endNanos() - recording.startNanos();
+        StoreSeeker projector = new StoreSeeker(recording, lengthNanos);
+        Count count = new Count(recording.startNanos());
+        var _ = projector.store().listen((_, changes) -> count.add(changes));
+        boolean hasArrived = false;
+        while (!hasArrived) {
+            hasArrived = projector.goTowards(recording.endNanos(), Integer.MAX_VALUE);
+        }
+        return count.of(recording.path(), lengthNanos);
+    }
+
+    /** What has been counted so far. */
+    private static final class Count {
+        private final long startNanos;
+        private final EventCounter all = new EventCounter();
+        private final Map<Key, EventCounter> byKey = new HashMap<>();
+        private long events;
+        private long missed;
+        private long leftOut;
+
+        Count(long startNanos) {
+            this.startNanos = startNanos;
+        }
+
+        /** What is missing happened before the first event that is there. */
+        void add(Changes changes) {
+            if (changes.events().isEmpty() || isSinceStart(changes.events().getFirst())) {
+                missed += changes.missedEvents();
+            }
+            changes.events().stream().filter(this::isSinceStart).forEach(this::add);
+        }
+
+        private boolean isSinceStart(ObservedEvent event) {
+            return event.atNanos() - startNanos >= 0;
+        }
+
+        private void add(ObservedEvent event) {
+            events++;
+            all.add(event);
+            event.keys().forEach(key -> tallying(key).add(event));
+        }
+
+        private EventCounter tallying(Key key) {
+            EventCounter known = byKey.get(key);
+            if (known == null && byKey.size() >= MOST_KEYS) {
+                leftOut++;
+                return new EventCounter();
+            }
+            return byKey.computeIfAbsent(key, _ -> new EventCounter());
+        }
+
+        RecordingTotals of(Path file, long lengthNanos) {
+            Map<Key, Totals> keys = byKey.entrySet().stream()
+                    .collect(Collectors.toUnmodifiableMap(
+                            Map.Entry::getKey, entry -> entry.getValue().totals()));
+            return new RecordingTotals(file, lengthNanos, events, missed, all.totals(), keys, leftOut);
+        }
+    }
+}

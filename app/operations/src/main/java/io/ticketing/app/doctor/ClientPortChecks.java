@@ -1,0 +1,127 @@
+package io.ticketing.app.doctor;
+
+import io.ticketing.client.ClientOptions;
+import io.ticketing.client.ConnectionState;
+import io.ticketing.client.NettyTicketingClient;
+import io.ticketing.client.Refusal;
+import io.ticketing.client.ReleaseOutcome;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.WireVersion;
+import io.ticketing.tls.ClientTls;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Speaks to a server as clients do: which wire it has, whether it takes the token, whether and how fast it answers. */
+final class ClientPortChecks {
+    private static final String WIRE = "wire";
+    private static final String AUTHENTICATION = "authentication";
+    private static final String REQUESTS = "requests";
+
+    private final HostPort address;
+    private final DoctorRequest question;
+    private final DiagnosisBuilder notes;
+
+    ClientPortChecks(HostPort address, DoctorRequest question, DiagnosisBuilder notes) {
+        this.address = address;
+        this.question = question;
+        this.notes = notes;
+    }
+
+    /** Whether it is a Ticketing server at all. */
+    boolean speak() throws InterruptedException {
+        CompletableFuture<ConnectionState> settled = new CompletableFuture<>();
+        ClientOptions options = HarmlessRequests.options(question, ClientOptions.to(address))
+                .withoutRetry()
+                .withOnConnection(state -> settle(state, settled));
+        try (NettyTicketingClient client = NettyTicketingClient.open(options)) {
+            return heard(settled.get(2 * question.patience().toMillis(), TimeUnit.MILLISECONDS), client);
+        } catch (ExecutionException | TimeoutException impossible) {
+            return unknown(address + " neither greeted nor hung up.", "");
+        }
+    }
+
+    private static void settle(ConnectionState state, CompletableFuture<ConnectionState> settled) {
+        if (!(state instanceof ConnectionState.Connecting)) {
+            settled.complete(state);
+        }
+    }
+
+    private boolean unknown(String sentence, String advice) {
+        notes.failed(WIRE, sentence, advice);
+        return false;
+    }
+
+    private boolean heard(ConnectionState state, NettyTicketingClient client) throws InterruptedException {
+        return switch (state) {
+            case ConnectionState.Connected connected -> greeted(connected.wire(), client);
+            case ConnectionState.Rejected(var _, Refusal refusal) -> rejected(refusal);
+            case ConnectionState.Waiting waiting -> unknown(waiting.reason(), whoIsIt());
+            case ConnectionState.Connecting _, ConnectionState.Closed _ ->
+                throw new IllegalStateException("Not settled: " + state);
+        };
+    }
+
+    private String whoIsIt() throws InterruptedException {
+        return question.tls() instanceof ClientTls.Off ? new OtherServiceProbe(address, question).advice() : "";
+    }
+
+    private boolean rejected(Refusal refusal) {
+        return switch (refusal.reason()) {
+            case AUTH_FAILED, BAD_REQUEST -> {
+                notes.failed(AUTHENTICATION, refusal.sentence(), tokenAdvice());
+                yield true;
+            }
+            default -> unknown(refusal.sentence(), "");
+        };
+    }
+
+    private String tokenAdvice() {
+        return question.clientToken().isNone()
+                ? "Set TICKETING_CLIENT_TOKEN, or name a file with --client-token-file."
+                : "Compare the token with the server's; on wire 0.4 the identity fingerprint, too.";
+    }
+
+    private boolean greeted(WireVersion wire, NettyTicketingClient client) throws InterruptedException {
+        notes.passed(WIRE, wire.label());
+        if (wire == WireVersion.V0_4) {
+            accepted();
+        }
+        if (wire == WireVersion.V0_4 && question.identity().isPresent()) {
+            notes.skipped(REQUESTS, "asked of the cluster as a whole");
+        } else {
+            HarmlessRequests.Answer answer = new HarmlessRequests(client, question.patience()).ask();
+            judge(answer, wire);
+        }
+        return true;
+    }
+
+    private void accepted() {
+        notes.passed(
+                AUTHENTICATION,
+                question.clientToken().isNone() ? "the server wants no client token" : "the client token is accepted");
+    }
+
+    /** On wire 0.3 only the first answer tells that the token was accepted. */
+    private void judge(HarmlessRequests.Answer answer, WireVersion wire) {
+        Optional<Refusal> refusal = answer.refusal();
+        if (refusal.filter(ClientPortChecks::isAboutTheToken).isPresent()) {
+            rejected(refusal.get());
+        } else {
+            judgeAccepted(answer, wire);
+        }
+    }
+
+    private void judgeAccepted(HarmlessRequests.Answer answer, WireVersion wire) {
+        if (wire == WireVersion.V0_3 && !(answer.outcome() instanceof ReleaseOutcome.Unknown)) {
+            accepted();
+        }
+        answer.note(REQUESTS, notes);
+    }
+
+    private static boolean isAboutTheToken(Refusal refusal) {
+        return refusal.reason() == Refusal.Reason.AUTH_FAILED;
+    }
+}

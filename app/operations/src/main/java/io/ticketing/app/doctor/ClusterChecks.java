@@ -1,0 +1,103 @@
+package io.ticketing.app.doctor;
+
+import io.ticketing.client.ClientOptions;
+import io.ticketing.client.NettyTicketingClient;
+import io.ticketing.observer.proto.NodeFigures;
+import io.ticketing.observer.proto.Welcome;
+import io.ticketing.protocol.HostPort;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** What only all nodes of a cluster together can tell. */
+final class ClusterChecks {
+    private static final String LEADER = "leader";
+    private static final String STATE = "state";
+    private static final long LOOK_AGAIN_MILLIS = 100;
+    private static final long MUCH_LAG = 1_000;
+
+    private final DoctorRequest question;
+    private final List<Examined> nodes;
+    private final List<HostPort> addresses;
+    private final DiagnosisBuilder notes = new DiagnosisBuilder(Diagnosis.CLUSTER);
+
+    /** @param nodes whose addresses can be read */
+    ClusterChecks(DoctorRequest question, List<Examined> nodes) {
+        this.question = question;
+        this.nodes = nodes;
+        this.addresses = question.clients();
+    }
+
+    Diagnosis compare() throws InterruptedException {
+        new NodeListCheck(welcomes(), addresses).compare(notes);
+        compareStates();
+        askAsAClient();
+        return notes.findings();
+    }
+
+    private List<Welcome> welcomes() {
+        return nodes.stream()
+                .flatMap(node -> node.look().flatMap(ObserverProbe::known).stream())
+                .toList();
+    }
+
+    private void compareStates() throws InterruptedException {
+        Agreement agreement = agreement();
+        if (agreement.nodes().size() < 2) {
+            notes.skipped(LEADER, "fewer than two nodes can be observed");
+            return;
+        }
+        if (agreement.isOnLeader()) {
+            notes.passed(LEADER, agreement.leaderWords());
+        } else {
+            notes.failed(
+                    LEADER,
+                    agreement.leaderWords(),
+                    "Without a majority of nodes that reach each other nobody can lead: check the nodes' log ports.");
+        }
+        compareReplicas(agreement);
+    }
+
+    /** During an election nodes differ for a moment. */
+    private Agreement agreement() throws InterruptedException {
+        long end = System.nanoTime() + question.patience().toNanos();
+        Agreement agreement = askAll();
+        while (!agreement.isOnLeader() && agreement.nodes().size() > 1 && System.nanoTime() < end) {
+            Thread.sleep(LOOK_AGAIN_MILLIS);
+            agreement = askAll();
+        }
+        return agreement;
+    }
+
+    private Agreement askAll() throws InterruptedException {
+        List<Agreement.Said> said = new ArrayList<>();
+        for (Examined node : nodes) {
+            Optional<NodeFigures> figures =
+                    node.look().isPresent() ? node.look().get().figures() : Optional.empty();
+            figures.ifPresent(newest -> said.add(new Agreement.Said(node.address(), newest)));
+        }
+        return new Agreement(said);
+    }
+
+    private void compareReplicas(Agreement agreement) {
+        if (agreement.isDiverged()) {
+            notes.failed(
+                    STATE,
+                    "Nodes hold different states at the same index: " + agreement.indexWords() + ".",
+                    "Stop the node that differs, keep its data directory, and report this.");
+        } else if (agreement.lag() > MUCH_LAG) {
+            notes.warned(STATE, agreement.indexWords(), "Look at the node that is behind: its disk, its network.");
+        } else {
+            notes.passed(STATE, agreement.indexWords());
+        }
+    }
+
+    /** With all addresses, as applications do. */
+    private void askAsAClient() throws InterruptedException {
+        ClientOptions options = HarmlessRequests.options(
+                question, ClientOptions.to(addresses.getFirst()).withAddresses(addresses));
+        try (NettyTicketingClient client = NettyTicketingClient.open(options)) {
+            new HarmlessRequests(client, question.patience()).ask().note("requests", notes);
+        }
+    }
+}

@@ -1,0 +1,34 @@
+package io.ticketing.app.doctor;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Writes down the steps of one subject in their order. Used by one thread. */
+final class DiagnosisBuilder {
+    private final String subject;
+    private final List<CheckResult> steps = new ArrayList<>();
+
+    DiagnosisBuilder(String subject) {
+        this.subject = subject;
+    }
+
+    void passed(String name, String detail) {
+        steps.add(new CheckResult(name, CheckStatus.PASSED, detail, ""));
+    }
+
+    void warned(String name, String detail, String advice) {
+        steps.add(new CheckResult(name, CheckStatus.WARNED, detail, advice));
+    }
+
+    void failed(String name, String detail, String advice) {
+        steps.add(new CheckResult(name, CheckStatus.FAILED, detail, advice));
+    }
+
+    void skipped(String name, String why) {
+        steps.add(new CheckResult(name, CheckStatus.SKIPPED, why, ""));
+    }
+
+    Diagnosis findings() {
+        return new Diagnosis(subject, steps);
+    }
+}

@@ -1,0 +1,104 @@
+package io.ticketing.app.doctor;
+
+import io.ticketing.client.ClientOptions;
+import io.ticketing.client.Refusal;
+import io.ticketing.client.ReleaseOutcome;
+import io.ticketing.client.ReleaseRequest;
+import io.ticketing.client.TicketingClient;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeySet;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.LongSummaryStatistics;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Requests that change nothing: releases of a key that nobody has, which a server answers with N. */
+final class HarmlessRequests {
+    private static final int TRIES = 5;
+    private static final double NANOS_PER_MILLI = 1e6;
+
+    private final TicketingClient client;
+    private final Duration patience;
+
+    HarmlessRequests(TicketingClient client, Duration patience) {
+        this.client = client;
+        this.patience = patience;
+    }
+
+    /** With what the question says of tokens, TLS and times. */
+    static ClientOptions options(DoctorRequest question, ClientOptions base) {
+        return new ClientOptions(
+                base.addresses(),
+                question.clientToken(),
+                question.identity(),
+                question.tls(),
+                base.wire(),
+                base.retry(),
+                question.patience(),
+                question.patience(),
+                question.patience(),
+                question.patience(),
+                base.maxInFlight(),
+                base.onConnection());
+    }
+
+    /**
+     * How the last one ended, and how long those took that were answered.
+     *
+     * @param nanos of the answered ones
+     */
+    record Answer(ReleaseOutcome outcome, LongSummaryStatistics nanos) {
+        Optional<Refusal> refusal() {
+            return outcome instanceof ReleaseOutcome.Refused(Refusal refusal) ? Optional.of(refusal) : Optional.empty();
+        }
+
+        void note(String step, DiagnosisBuilder notes) {
+            switch (outcome) {
+                case ReleaseOutcome.NotCurrent _, ReleaseOutcome.Released _, ReleaseOutcome.OtherKeySet _ ->
+                    notes.passed(step, latency());
+                case ReleaseOutcome.Moved moved -> notes.passed(step, "sent on to the leader, " + moved.leader());
+                case ReleaseOutcome.Refused(Refusal refusal) -> notes.failed(step, refusal.sentence(), "");
+                case ReleaseOutcome.Unknown(String what) ->
+                    notes.failed(step, what, "Look at the server's log, and whether it is overloaded.");
+            }
+        }
+
+        private String latency() {
+            return String.format(
+                    Locale.ROOT,
+                    "answered in %.1f to %.1f ms, %d tries",
+                    nanos.getMin() / NANOS_PER_MILLI,
+                    nanos.getMax() / NANOS_PER_MILLI,
+                    nanos.getCount());
+        }
+    }
+
+    /** Asks some times, one after the other, until one is not answered as it should. */
+    Answer ask() throws InterruptedException {
+        LongSummaryStatistics nanos = new LongSummaryStatistics();
+        ReleaseOutcome outcome = new ReleaseOutcome.Unknown("Nothing was asked.");
+        for (int i = 0; i < TRIES; i++) {
+            long start = System.nanoTime();
+            outcome = askOnce();
+            if (!(outcome instanceof ReleaseOutcome.NotCurrent)) {
+                break;
+            }
+            nanos.accept(System.nanoTime() - start);
+        }
+        return new Answer(outcome, nanos);
+    }
+
+    private ReleaseOutcome askOnce() throws InterruptedException {
+        Key key = Key.of("ticketing-doctor:" + UUID.randomUUID());
+        try {
+            return client.release(new ReleaseRequest(KeySet.of(key), 1))
+                    .get(2 * patience.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException | ExecutionException silent) {
+            return new ReleaseOutcome.Unknown("No answer came.");
+        }
+    }
+}

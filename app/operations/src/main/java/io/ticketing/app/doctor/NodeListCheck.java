@@ -1,0 +1,62 @@
+package io.ticketing.app.doctor;
+
+import io.ticketing.observer.proto.Listener;
+import io.ticketing.observer.proto.Mode;
+import io.ticketing.observer.proto.NodeAddress;
+import io.ticketing.observer.proto.Welcome;
+import io.ticketing.protocol.HostPort;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Whether nodes are those of one cluster, and were named as they name each other. Pure.
+ *
+ * @param welcomes of the nodes that can be observed
+ * @param given the client addresses that were named, in their order
+ */
+record NodeListCheck(List<Welcome> welcomes, List<HostPort> given) {
+    private static final String STEP = "members";
+
+    void compare(DiagnosisBuilder notes) {
+        if (welcomes.isEmpty()) {
+            notes.skipped(STEP, "no node can be observed");
+        } else if (welcomes.stream().anyMatch(welcome -> welcome.getMode() != Mode.MODE_CLUSTER)) {
+            notes.failed(STEP, "Not all of these are nodes of a cluster.", "Name the nodes of one cluster.");
+        } else if (welcomes.stream().map(NodeListCheck::lists).distinct().count() > 1) {
+            notes.failed(STEP, differences(), "Give all nodes the same --peers.");
+        } else {
+            compareWithGiven(lists(welcomes.getFirst()), notes);
+        }
+    }
+
+    private String differences() {
+        return welcomes.stream().map(welcome -> lists(welcome).toString()).collect(Collectors.joining(" against "));
+    }
+
+    /** The client addresses in slot order, by wire. */
+    private static Map<String, List<String>> lists(Welcome welcome) {
+        Map<String, List<String>> lists = new TreeMap<>();
+        for (NodeAddress node : welcome.getNodesList()) {
+            for (Listener listener : node.getListenersList()) {
+                lists.computeIfAbsent(listener.getWire(), _ -> new ArrayList<>())
+                        .add(listener.getAddress());
+            }
+        }
+        return lists;
+    }
+
+    private void compareWithGiven(Map<String, List<String>> lists, DiagnosisBuilder notes) {
+        List<String> named = given.stream().map(HostPort::toString).toList();
+        if (lists.containsValue(named)) {
+            notes.passed(STEP, "all nodes have these addresses in this order");
+        } else {
+            notes.failed(
+                    STEP,
+                    "The nodes are " + lists + ", and " + named + " was named.",
+                    "Clients must name all nodes, letter for letter and in the order of the slots.");
+        }
+    }
+}

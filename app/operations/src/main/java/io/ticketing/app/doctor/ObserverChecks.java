@@ -1,0 +1,100 @@
+package io.ticketing.app.doctor;
+
+import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.proto.Mode;
+import io.ticketing.observer.proto.Welcome;
+import io.ticketing.protocol.AddressText;
+import io.ticketing.protocol.HostPort;
+import java.net.InetSocketAddress;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Looks at a server through its observer port: its version, what it is, and its clock. */
+final class ObserverChecks {
+    private static final String OBSERVER = "observer";
+    private static final String CLOCK = "clock";
+    private static final long FAR_MILLIS = 2_000;
+    private static final double NANOS_PER_MILLI = 1e6;
+
+    private final DoctorRequest question;
+    private final DiagnosisBuilder notes;
+
+    ObserverChecks(DoctorRequest question, DiagnosisBuilder notes) {
+        this.question = question;
+        this.notes = notes;
+    }
+
+    /** The look goes on, for the caller to close; empty if there is nothing to see. */
+    Optional<ObserverProbe> look(HostPort client, Optional<String> named) throws InterruptedException {
+        Optional<HostPort> address = addressOf(client, named);
+        if (address.isEmpty()) {
+            return Optional.empty();
+        }
+        ObserverProbe observing = new ObserverProbe(address.get(), question);
+        switch (observing.greeting()) {
+            case Greeting.Welcomed(Welcome welcome) -> {
+                welcomed(address.get(), welcome);
+                noteClock(observing.trip());
+                return Optional.of(observing);
+            }
+            case Greeting.TurnedAway(String sentence) -> {
+                observing.close();
+                turnedAway(address.get(), named.isPresent(), sentence);
+                return Optional.empty();
+            }
+        }
+    }
+
+    private Optional<HostPort> addressOf(HostPort client, Optional<String> named) {
+        try {
+            return Optional.of(
+                    named.map(text -> AddressText.observer(text, client)).orElseGet(client::observerByConvention));
+        } catch (IllegalArgumentException none) {
+            notes.failed(OBSERVER, String.valueOf(none.getMessage()), "Name the observer port with --observer.");
+            return Optional.empty();
+        }
+    }
+
+    private void welcomed(HostPort address, Welcome welcome) {
+        notes.passed(
+                OBSERVER,
+                address + ", server version " + welcome.getServerVersion() + ", "
+                        + (welcome.getMode() == Mode.MODE_CLUSTER
+                                ? "slot " + welcome.getSlot() + " of a cluster of " + welcome.getNodesCount()
+                                : "single mode"));
+    }
+
+    /** A server need not have an observer port, nor one that is open to all machines: no failure unless it was named. */
+    private void turnedAway(HostPort address, boolean isNamed, String sentence) {
+        if (!isNamed
+                && PortProbe.of(new InetSocketAddress(address.host(), address.port()), question.patience())
+                        instanceof PortProbe.Closed) {
+            notes.warned(
+                    OBSERVER,
+                    sentence,
+                    "Console, keys and watch need it. If it is elsewhere, name it with --observer; by default it"
+                            + " listens on loopback only, and older servers have none.");
+        } else {
+            notes.failed(OBSERVER, sentence, "");
+        }
+    }
+
+    private void noteClock(Optional<ObserverSignal.RoundTrip> measured) {
+        if (measured.isEmpty()) {
+            notes.failed(CLOCK, "No answer to a ping came.", "Look whether the server is overloaded.");
+            return;
+        }
+        ObserverSignal.RoundTrip trip = measured.get();
+        long offset = trip.wallOffsetMillis();
+        String detail = String.format(
+                Locale.ROOT,
+                "%+d ms against this machine's, round trip %.1f ms",
+                offset,
+                trip.roundTripNanos() / NANOS_PER_MILLI);
+        if (Math.abs(offset) > FAR_MILLIS) {
+            notes.warned(CLOCK, detail, "Leases do not depend on it, certificates and log times do: set both by NTP.");
+        } else {
+            notes.passed(CLOCK, detail);
+        }
+    }
+}

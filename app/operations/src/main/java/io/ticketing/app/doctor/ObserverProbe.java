@@ -1,0 +1,101 @@
+package io.ticketing.app.doctor;
+
+import io.ticketing.observer.ObserverClient;
+import io.ticketing.observer.ObserverOptions;
+import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.observer.proto.NodeFigures;
+import io.ticketing.observer.proto.Welcome;
+import io.ticketing.protocol.HostPort;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/** A look at one server's observer port, until closed. Its signals come on a thread of their own. */
+final class ObserverProbe implements AutoCloseable {
+    private static final Duration PING_EVERY = Duration.ofMillis(100);
+    private static final int FIGURES_EVERY_MILLIS = 100;
+    private static final int TRIPS = 3;
+
+    private final CompletableFuture<Greeting> greeted = new CompletableFuture<>();
+    private final CompletableFuture<ObserverSignal.RoundTrip> measured = new CompletableFuture<>();
+    private final CompletableFuture<NodeFigures> described = new CompletableFuture<>();
+    private final AtomicInteger trips = new AtomicInteger();
+    private final Duration patience;
+    private final ObserverClient session;
+    private volatile @Nullable NodeFigures figures;
+
+    ObserverProbe(HostPort address, DoctorRequest question) {
+        patience = question.patience();
+        ObserverOptions options = new ObserverOptions(
+                address,
+                question.observerToken(),
+                question.tls(),
+                "ticketing doctor",
+                patience,
+                PING_EVERY,
+                System::nanoTime,
+                InstantSource.system());
+        session = ObserverClient.open(options, ObserverSubscription.figuresOnly(FIGURES_EVERY_MILLIS), this::happened);
+    }
+
+    private void happened(ObserverSignal signal) {
+        switch (signal) {
+            case ObserverSignal.Connected(var _, Welcome welcome) -> greeted.complete(new Greeting.Welcomed(welcome));
+            case ObserverSignal.Refused(var _, String sentence) -> greeted.complete(new Greeting.TurnedAway(sentence));
+            case ObserverSignal.Lost(var _, String reason, var _) -> greeted.complete(new Greeting.TurnedAway(reason));
+            case ObserverSignal.Figures(NodeFigures newest, var _) -> {
+                figures = newest;
+                described.complete(newest);
+            }
+            case ObserverSignal.RoundTrip trip when trips.incrementAndGet() >= TRIPS -> measured.complete(trip);
+            default -> {}
+        }
+    }
+
+    /** What the server says of itself, or why it says nothing; not to be in time is a reason too. */
+    Greeting greeting() throws InterruptedException {
+        return within(greeted, patience.multipliedBy(2)).orElseGet(() -> new Greeting.TurnedAway("No welcome came."));
+    }
+
+    /** Whether it answers as an observer port, with a welcome or a refusal. */
+    boolean isObserverPort() throws InterruptedException {
+        return greeting() instanceof Greeting.Welcomed || session.hasAnswered();
+    }
+
+    /** The welcome, where there is one already. */
+    Optional<Welcome> known() {
+        return greeted.getNow(new Greeting.TurnedAway("")) instanceof Greeting.Welcomed(Welcome welcome)
+                ? Optional.of(welcome)
+                : Optional.empty();
+    }
+
+    /** With the clock offset of the best round trip. */
+    Optional<ObserverSignal.RoundTrip> trip() throws InterruptedException {
+        return within(measured, patience);
+    }
+
+    private static <T> Optional<T> within(CompletableFuture<T> future, Duration time) throws InterruptedException {
+        try {
+            return Optional.of(future.get(time.toMillis(), TimeUnit.MILLISECONDS));
+        } catch (TimeoutException | ExecutionException none) {
+            return Optional.empty();
+        }
+    }
+
+    /** The newest, waiting for the first. */
+    Optional<NodeFigures> figures() throws InterruptedException {
+        return within(described, patience).map(first -> figures == null ? first : figures);
+    }
+
+    @Override
+    public void close() {
+        session.close();
+    }
+}

@@ -1,8 +1,0 @@
-package io.ticketing.app.export;
-
-/** A table as it stood when this was made; may be worked out on any thread, since that may take a while. */
-@FunctionalInterface
-public interface Captured {
-    /** The table. */
-    Sheet<?> sheet();
-}

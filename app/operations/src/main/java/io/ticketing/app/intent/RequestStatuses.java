@@ -1,0 +1,42 @@
+package io.ticketing.app.intent;
+
+import io.ticketing.app.state.RequestStatus;
+import io.ticketing.app.state.RequestStatus.After;
+import io.ticketing.client.AcquireOutcome;
+import io.ticketing.client.ReleaseOutcome;
+
+/** The client's outcomes as the fates of the operator's requests. */
+public final class RequestStatuses {
+    private RequestStatuses() {}
+
+    /** Of an acquire. */
+    public static RequestStatus acquire(AcquireOutcome outcome) {
+        return switch (outcome) {
+            case AcquireOutcome.Granted granted -> new RequestStatus.Granted(granted.fencingToken(), true);
+            case AcquireOutcome.TimedOut _ -> new RequestStatus.TimedOut();
+            case AcquireOutcome.Busy _ -> new RequestStatus.Busy();
+            case AcquireOutcome.Moved moved -> moved(moved.leader().toString());
+            case AcquireOutcome.Refused refused ->
+                new RequestStatus.Refused(refused.refusal().sentence());
+            case AcquireOutcome.Unknown unknown -> new RequestStatus.Unknown(unknown.what());
+        };
+    }
+
+    /** Of a release. */
+    public static RequestStatus release(ReleaseOutcome outcome) {
+        return switch (outcome) {
+            case ReleaseOutcome.Released _ -> new RequestStatus.Released(new After.NotYetKnown());
+            case ReleaseOutcome.NotCurrent _ -> new RequestStatus.NotCurrent(new After.NotYetKnown());
+            case ReleaseOutcome.OtherKeySet _ ->
+                new RequestStatus.Refused("The token belongs to a set of keys; name all of them to release it.");
+            case ReleaseOutcome.Moved moved -> moved(moved.leader().toString());
+            case ReleaseOutcome.Refused refused ->
+                new RequestStatus.Refused(refused.refusal().sentence());
+            case ReleaseOutcome.Unknown unknown -> new RequestStatus.Unknown(unknown.what());
+        };
+    }
+
+    private static RequestStatus moved(String leader) {
+        return new RequestStatus.Refused("The leader is " + leader + ". Connect to it and ask again.");
+    }
+}

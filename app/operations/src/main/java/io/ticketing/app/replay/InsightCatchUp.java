@@ -1,0 +1,140 @@
+package io.ticketing.app.replay;
+
+import io.ticketing.app.recording.Recording;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Works out, on a thread of its own, what follows from a longer time before the moment that is shown than could be read at once:
+ * from a minute first, and in the end from an hour. Its methods are called by one thread.
+ */
+final class InsightCatchUp implements AutoCloseable {
+    private static final long MINUTE_NANOS = 60_000_000_000L;
+    /** The times that figures are counted over. */
+    private static final List<Long> REACHES = List.of(MINUTE_NANOS, 5 * MINUTE_NANOS, 60 * MINUTE_NANOS);
+    /** Between two looks whether it is still wanted. */
+    private static final int EVENTS_A_TURN = 10_000;
+
+    private final ExecutorService thread = Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().name("replay-hindsight").daemon().factory());
+    private final Recording recording;
+    private final Supplier<ReplayInsights> fresh;
+    private volatile @Nullable Search newest;
+    private volatile long shownNanos;
+
+    /** @param fresh makes findings that were told nothing yet */
+    InsightCatchUp(Recording recording, Supplier<ReplayInsights> fresh) {
+        this.recording = recording;
+        this.fresh = fresh;
+    }
+
+    /** What follows from all that the recording tells from an instant on. */
+    record Found(StoreSeeker projector, ReplayInsights findings) {
+        long sinceNanos() {
+            return projector.beganNanos();
+        }
+
+        /** As of the moment that is shown by now. */
+        ReplayInsights at(long nowNanos) {
+            var _ = projector.playTowards(nowNanos, Integer.MAX_VALUE);
+            return findings;
+        }
+    }
+
+    /** One look back. */
+    private final class Search implements Runnable {
+        private final long reachNanos;
+        private @Nullable Found found;
+        private @Nullable UncheckedIOException trouble;
+        /** Written last: what was found is seen by whoever sees this. */
+        private volatile boolean isOver;
+
+        private Search(long reachNanos) {
+            this.reachNanos = reachNanos;
+        }
+
+        @Override
+        public void run() {
+            try {
+                lookBack();
+            } catch (UncheckedIOException changed) {
+                trouble = changed;
+            } finally {
+                isOver = true;
+            }
+        }
+
+        private Optional<Found> result() {
+            UncheckedIOException changed = trouble;
+            if (changed != null) {
+                throw changed;
+            }
+            return Optional.ofNullable(found);
+        }
+
+        private void lookBack() {
+            StoreSeeker projector = new StoreSeeker(recording, reachNanos);
+            ReplayInsights findings = fresh.get();
+            var _ = projector.store().listen((state, changes) -> findings.accept(state, changes, projector.nowNanos()));
+            boolean hasArrived = false;
+            while (newest == this && !hasArrived) {
+                hasArrived = projector.goTowards(shownNanos, EVENTS_A_TURN);
+            }
+            found = new Found(projector, findings);
+        }
+    }
+
+    /** This moment is shown by now, which follows the one before. */
+    void follow(long nowNanos) {
+        shownNanos = nowNanos;
+    }
+
+    /** Begins to look at what was before {@code sinceNanos}, as far as it matters at {@code nowNanos}. */
+    void lookBefore(long sinceNanos, long nowNanos) {
+        follow(nowNanos);
+        newest = REACHES.stream()
+                .filter(reach -> nowNanos - reach < sinceNanos && sinceNanos > recording.startNanos())
+                .findFirst()
+                .map(Search::new)
+                .orElse(null);
+        Search next = newest;
+        if (next != null) {
+            thread.execute(next);
+        }
+    }
+
+    /** Ends what is under way: another moment is shown, which does not follow the one before. */
+    void forget() {
+        newest = null;
+    }
+
+    /** Whether something is still to be found. */
+    boolean isLooking() {
+        return newest != null;
+    }
+
+    /**
+     * What was found, once.
+     *
+     * @throws UncheckedIOException once, if the file cannot be read any more
+     */
+    Optional<Found> take() {
+        Search search = newest;
+        if (search == null || !search.isOver) {
+            return Optional.empty();
+        }
+        forget();
+        return search.result();
+    }
+
+    @Override
+    public void close() {
+        forget();
+        thread.shutdown();
+    }
+}

@@ -1,0 +1,28 @@
+package io.ticketing.app.replay;
+
+import io.ticketing.app.insight.InsightQuery;
+import io.ticketing.app.threshold.Threshold;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/** What views want to know, whatever moment they are shown. Safe for any thread. */
+final class ReplayQueries {
+    private volatile InsightQuery look = InsightQuery.FIRST;
+    private volatile List<Threshold> thresholds = List.of();
+
+    InsightQuery look() {
+        return look;
+    }
+
+    synchronized void look(UnaryOperator<InsightQuery> change) {
+        look = change.apply(look);
+    }
+
+    List<Threshold> thresholds() {
+        return thresholds;
+    }
+
+    void watch(List<Threshold> next) {
+        thresholds = List.copyOf(next);
+    }
+}

@@ -1,0 +1,136 @@
+package io.ticketing.app.replay;
+
+import io.ticketing.app.recording.RecordedSignal;
+import io.ticketing.app.recording.Recording;
+import io.ticketing.app.recording.RecordingCursor;
+import io.ticketing.app.state.Action;
+import io.ticketing.app.state.Endpoint;
+import io.ticketing.app.state.Store;
+import io.ticketing.app.state.Target;
+import io.ticketing.app.state.Tokens;
+import io.ticketing.client.ConnectionState;
+import io.ticketing.observer.ObserverSignal;
+import java.util.Optional;
+
+/**
+ * Brings a store to what was seen at any instant of a recording, by the signals that led there. Used by one thread, which is
+ * the store's too.
+ */
+public final class StoreSeeker {
+    private final Recording recording;
+    private final long historyNanos;
+    private final long mostBytes;
+    private final Target target;
+    private final Store store = Store.ofCaller(this::nowNanos);
+    private RecordingCursor reel;
+    private long nowNanos;
+    private long beganNanos;
+    private long begunForNanos;
+
+    /**
+     * At the beginning. The store has no listeners yet, and nothing was told to it.
+     *
+     * @param historyNanos for how long what came before an instant is told too
+     */
+    public StoreSeeker(Recording recording, long historyNanos) {
+        this(recording, historyNanos, Long.MAX_VALUE);
+    }
+
+    /**
+     * The same in less time.
+     *
+     * @param mostBytes of the file: what is further away than that is not read on the way to an instant
+     */
+    StoreSeeker(Recording recording, long historyNanos, long mostBytes) {
+        recording.requireNodes();
+        this.recording = recording;
+        this.historyNanos = historyNanos;
+        this.mostBytes = mostBytes;
+        this.target = new Target(
+                String.valueOf(recording.path().getFileName()),
+                recording.nodes().stream().map(node -> new Endpoint(node, node)).toList(),
+                Tokens.NONE);
+        this.nowNanos = recording.startNanos();
+        this.reel = recording.reelTo(nowNanos, 0, 0);
+    }
+
+    /** What the recording feeds. */
+    public Store store() {
+        return store;
+    }
+
+    /** The instant up to which the store was told everything, by the clock of the recording. */
+    public long nowNanos() {
+        return nowNanos;
+    }
+
+    /** The instant from which on the store was told everything. */
+    long beganNanos() {
+        return beganNanos;
+    }
+
+    /**
+     * Goes to this instant or, where more than so many events lie before it, a part of the way there.
+     *
+     * @return whether it has arrived
+     * @throws java.io.UncheckedIOException if the file cannot be read any more
+     */
+    public boolean goTowards(long wantedNanos, int mostEvents) {
+        if (isFar(wantedNanos)) {
+            beginFor(wantedNanos);
+        }
+        return playTowards(wantedNanos, mostEvents);
+    }
+
+    /** Whether beginning anew leads there sooner. */
+    private boolean isFar(long wantedNanos) {
+        long fromNanos = Math.max(nowNanos, begunForNanos);
+        return wantedNanos < nowNanos
+                || store.state().target().isEmpty()
+                || wantedNanos > fromNanos && reelTo(wantedNanos).beginNanos() > fromNanos;
+    }
+
+    private RecordingCursor reelTo(long wantedNanos) {
+        return recording.reelTo(wantedNanos, historyNanos, mostBytes);
+    }
+
+    /** The same to an instant ahead, with all that lies between. */
+    boolean playTowards(long wantedNanos, int mostEvents) {
+        int events = 0;
+        Optional<RecordedSignal> next = reel.peek();
+        while (events < mostEvents && next.isPresent() && next.get().atNanos() <= wantedNanos) {
+            events += eventsIn(next.get());
+            tell(next.get());
+            reel.skip();
+            next = reel.peek();
+        }
+        boolean hasArrived = next.isEmpty() || next.get().atNanos() > wantedNanos;
+        nowNanos = hasArrived ? wantedNanos : nowNanos;
+        return hasArrived;
+    }
+
+    private void beginFor(long wantedNanos) {
+        begunForNanos = wantedNanos;
+        reel = reelTo(wantedNanos);
+        nowNanos = reel.beginNanos();
+        beganNanos = nowNanos;
+        store.dispatch(new Action.TargetChosen(target, false));
+        store.dispatch(new Action.ClientChanged(target, new ConnectionState.Closed()));
+    }
+
+    private void tell(RecordedSignal entry) {
+        nowNanos = Math.max(nowNanos, entry.atNanos());
+        store.dispatch(new Action.Observed(target, entry.node(), entry.signal()));
+    }
+
+    /** As if the node whose keys are shown had said so just now. */
+    void tellSource(ObserverSignal signal) {
+        store.state().nodes().source().ifPresent(node -> store.dispatch(new Action.Observed(target, node, signal)));
+    }
+
+    private static int eventsIn(RecordedSignal entry) {
+        return entry.signal() instanceof ObserverSignal.Events batch
+                ? batch.events().size()
+                : 0;
+    }
+}

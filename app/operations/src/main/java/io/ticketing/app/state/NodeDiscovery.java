@@ -1,0 +1,167 @@
+package io.ticketing.app.state;
+
+import io.ticketing.observer.proto.Mode;
+import io.ticketing.observer.proto.NodeAddress;
+import io.ticketing.observer.proto.Welcome;
+import io.ticketing.protocol.HostPort;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Which nodes there are, from what the operator named and what each node's welcome tells. */
+final class NodeDiscovery {
+    /** More than any cluster has; what a server says is not believed beyond it. */
+    private static final int MAX_NODES = 9;
+
+    private NodeDiscovery() {}
+
+    /** The nodes once this one has been welcomed: it may be refused, and others may become known through it. */
+    static List<NodeState> after(List<NodeState> nodes, NodeState welcomed) {
+        Optional<String> stranger = strangeness(nodes, welcomed);
+        if (stranger.isPresent()) {
+            return replaced(nodes, welcomed.withLink(new Link.Refused(stranger.get())));
+        }
+        if (!welcomed.isOfCluster()) {
+            return replaced(nodes, welcomed);
+        }
+        NodeState placed = welcomed.withSlot(welcomed.facts().welcome().getSlot());
+        return inOrder(withOthers(withoutDoubles(replaced(nodes, placed), placed), placed));
+    }
+
+    static List<NodeState> replaced(List<NodeState> nodes, NodeState next) {
+        return nodes.stream()
+                .map(node -> node.id().equals(next.id()) ? next : node)
+                .toList();
+    }
+
+    private static Optional<String> strangeness(List<NodeState> nodes, NodeState welcomed) {
+        Welcome welcome = welcomed.facts().welcome();
+        if (welcome.getMode() != Mode.MODE_CLUSTER) {
+            return nodes.size() == 1
+                    ? Optional.empty()
+                    : Optional.of(
+                            welcomed.id() + " runs in single mode and is no node of a cluster. Connect to it alone.");
+        }
+        return members(nodes, welcomed)
+                .filter(member -> !isSameCluster(member.facts().welcome(), welcome))
+                .findFirst()
+                .map(member -> welcomed.id() + " is a node of another cluster than " + member.id()
+                        + ": it names other nodes. Check the addresses.")
+                .or(() -> sameProcess(nodes, welcomed));
+    }
+
+    /** Others that are known to belong to the cluster. */
+    private static Stream<NodeState> members(List<NodeState> nodes, NodeState but) {
+        return nodes.stream().filter(node -> !node.id().equals(but.id()) && node.isOfCluster() && !node.isRefused());
+    }
+
+    /** While a node is replaced by one at another address, not all tell the same. */
+    private static boolean isSameCluster(Welcome one, Welcome other) {
+        int size = Math.max(one.getNodesCount(), other.getNodesCount());
+        long alike = IntStream.range(0, Math.min(one.getNodesCount(), other.getNodesCount()))
+                .filter(slot -> one.getNodes(slot)
+                        .getObserverAddress()
+                        .equals(other.getNodes(slot).getObserverAddress()))
+                .count();
+        return 2 * alike > size;
+    }
+
+    private static Optional<String> sameProcess(List<NodeState> nodes, NodeState welcomed) {
+        return members(nodes, welcomed)
+                .filter(member -> !member.told() || welcomed.told())
+                .filter(member -> !(member.link() instanceof Link.Lost) && isSameProcess(member, welcomed))
+                .findFirst()
+                .map(member -> welcomed.id() + " leads to the same node as " + member.id() + ".");
+    }
+
+    private static boolean isSameProcess(NodeState one, NodeState other) {
+        return one.facts()
+                .welcome()
+                .getServerId()
+                .equals(other.facts().welcome().getServerId());
+    }
+
+    /** A slot is that of whoever says so itself: one that was only told of goes, and one that was guessed has none again. */
+    private static List<NodeState> withoutDoubles(List<NodeState> nodes, NodeState placed) {
+        return nodes.stream()
+                .filter(node -> !isDouble(node, placed) || !node.told())
+                .map(node -> isDouble(node, placed) && !node.isOfCluster() ? node.withSlot(NodeState.NO_SLOT) : node)
+                .toList();
+    }
+
+    private static boolean isDouble(NodeState node, NodeState placed) {
+        return !node.id().equals(placed.id()) && node.slot() == placed.slot();
+    }
+
+    private static List<NodeState> withOthers(List<NodeState> nodes, NodeState told) {
+        List<NodeState> next = new ArrayList<>(nodes);
+        List<NodeAddress> addresses = told.facts().welcome().getNodesList();
+        int slots = Math.min(addresses.size(), MAX_NODES);
+        for (int slot = 0; slot < slots; slot++) {
+            place(next, slot, addresses.get(slot));
+        }
+        for (int slot = 0; slot < slots; slot++) {
+            fill(next, slot, addresses.get(slot), slots);
+        }
+        return next;
+    }
+
+    private static boolean isTaken(List<NodeState> nodes, int slot) {
+        return nodes.stream().anyMatch(node -> node.slot() == slot);
+    }
+
+    /** A node that was named by the address that others have for it. */
+    private static void place(List<NodeState> nodes, int slot, NodeAddress address) {
+        Optional<HostPort> observer = read(address.getObserverAddress());
+        if (!isTaken(nodes, slot)) {
+            nodes.replaceAll(node -> observer.filter(node.id()::equals).isPresent() ? node.withSlot(slot) : node);
+        }
+    }
+
+    /** Where as many nodes were named as there are, they were named in slot order; otherwise the rest is as told. */
+    private static void fill(List<NodeState> nodes, int slot, NodeAddress address, int slots) {
+        Optional<HostPort> observer = read(address.getObserverAddress());
+        if (isTaken(nodes, slot)) {
+            return;
+        }
+        if (nodes.stream().filter(node -> !node.isRefused()).count() >= slots) {
+            placeNextNamed(nodes, slot);
+        } else if (observer.isPresent()) {
+            nodes.add(NodeState.toldOf(new Endpoint(clientOf(address, observer.get()), observer.get()), slot));
+        }
+    }
+
+    private static void placeNextNamed(List<NodeState> nodes, int slot) {
+        for (int i = 0; i < nodes.size(); i++) {
+            NodeState node = nodes.get(i);
+            if (node.slot() == NodeState.NO_SLOT && !node.isRefused()) {
+                nodes.set(i, node.withSlot(slot));
+                return;
+            }
+        }
+    }
+
+    private static HostPort clientOf(NodeAddress address, HostPort observer) {
+        return address.getListenersList().stream()
+                .flatMap(listener -> read(listener.getAddress()).stream())
+                .findFirst()
+                .orElse(observer);
+    }
+
+    private static Optional<HostPort> read(String address) {
+        try {
+            return address.isBlank() ? Optional.empty() : Optional.of(HostPort.parse(address, 0));
+        } catch (IllegalArgumentException unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    /** By slot; what has none yet comes last, as it was named. */
+    private static List<NodeState> inOrder(List<NodeState> nodes) {
+        return nodes.stream()
+                .sorted((one, other) -> Integer.compareUnsigned(one.slot(), other.slot()))
+                .toList();
+    }
+}

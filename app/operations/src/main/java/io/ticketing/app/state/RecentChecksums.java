@@ -1,0 +1,70 @@
+package io.ticketing.app.state;
+
+import io.ticketing.observer.proto.NodeFigures;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The checksums that the nodes named lately, by applied index. Figures of two nodes seldom come at the same index, but each
+ * node passes the places of the others. On the state thread only.
+ */
+final class RecentChecksums {
+    private static final int KEPT = 256;
+
+    private final Map<Integer, Map<Long, Long>> bySlot = new HashMap<>();
+
+    /**
+     * What the comparison of one node's newest figures with the others tells.
+     *
+     * @param differing those that it does not agree with
+     * @param agreeing the slots that it agrees with
+     */
+    record Verdict(List<Divergence> differing, Set<Integer> agreeing) {}
+
+    /** A node was started anew, or is another one. */
+    void forget(int slot) {
+        bySlot.remove(slot);
+    }
+
+    void clear() {
+        bySlot.clear();
+    }
+
+    /** Notes what this node says of its state, and holds it against the others. */
+    Verdict note(int slot, NodeFigures figures) {
+        long index = figures.getAppliedIndex();
+        long checksum = figures.getStateChecksum();
+        bySlot.computeIfAbsent(slot, _ -> bounded()).put(index, checksum);
+        List<Divergence> differing = new ArrayList<>();
+        Set<Integer> agreeing = new HashSet<>();
+        bySlot.forEach((other, marks) -> {
+            Long there = other == slot ? null : marks.get(index);
+            if (there != null && there == checksum) {
+                agreeing.add(other);
+            } else if (there != null) {
+                differing.add(between(slot, checksum, other, there, index));
+            }
+        });
+        return new Verdict(differing, agreeing);
+    }
+
+    private static Divergence between(int slot, long checksum, int other, long there, long index) {
+        return slot < other
+                ? new Divergence(slot, other, index, checksum, there, false)
+                : new Divergence(other, slot, index, there, checksum, false);
+    }
+
+    private static Map<Long, Long> bounded() {
+        return new LinkedHashMap<>() {
+            @Override
+            protected boolean removeEldestEntry(Map.Entry<Long, Long> eldest) {
+                return size() > KEPT;
+            }
+        };
+    }
+}

@@ -1,0 +1,117 @@
+package io.ticketing.app.threshold;
+
+import io.ticketing.app.state.Changes;
+import io.ticketing.app.state.ConsoleState;
+import io.ticketing.app.state.Target;
+import io.ticketing.observer.ObservedEvent;
+import io.ticketing.protocol.Key;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Holds what a store learns against thresholds. What happened before the server was chosen does not count; while keys and
+ * events do not come, nothing that follows from them starts or ends. Safe for any thread.
+ */
+public final class ThresholdMonitor {
+    private final Predicate<Key> passes;
+    private final Watched watched;
+    private final AlarmBook book = new AlarmBook();
+    private Map<Threshold, Gauge> gauges = Map.of();
+    private Optional<Target> target = Optional.empty();
+    private long sinceNanos;
+    private boolean hasSeenEvents;
+    private long missedEvents;
+
+    /**
+     * One that looks at nothing yet.
+     *
+     * @param passes which keys count
+     */
+    public ThresholdMonitor(Predicate<Key> passes) {
+        this.passes = passes;
+        this.watched = new Watched(passes);
+    }
+
+    /** Looks at these thresholds from now on; those that it looked at before go on as they are. */
+    public synchronized void watch(List<Threshold> thresholds, Moment now) {
+        Map<Threshold, Gauge> before = gauges;
+        gauges = thresholds.stream()
+                .distinct()
+                .collect(Collectors.toMap(
+                        Function.identity(),
+                        threshold -> before.getOrDefault(threshold, Gauge.of(threshold)),
+                        (first, _) -> first,
+                        LinkedHashMap::new));
+        book.retain(gauges::containsKey, now);
+    }
+
+    /** Takes a step of a store. */
+    public synchronized void accept(ConsoleState state, Changes changes, long nowNanos) {
+        if (!state.target().equals(target)) {
+            target = state.target();
+            beginAnew(nowNanos);
+        }
+        watched.apply(changes);
+        watched.apply(state, nowNanos);
+        List<Long> leaderChanges = watched.newLeaderChanges(state).stream()
+                .filter(atNanos -> atNanos - sinceNanos >= 0)
+                .toList();
+        countMissed(changes);
+        gauges.values().forEach(gauge -> see(gauge, changes, leaderChanges, nowNanos));
+    }
+
+    private void beginAnew(long nowNanos) {
+        sinceNanos = nowNanos;
+        hasSeenEvents = false;
+        missedEvents = 0;
+        watched.clear();
+        book.clear();
+        gauges = gauges.keySet().stream()
+                .collect(Collectors.toMap(Function.identity(), Gauge::of, (first, _) -> first, LinkedHashMap::new));
+    }
+
+    /** What is missing before the first ones happened before anybody looked. */
+    private void countMissed(Changes changes) {
+        missedEvents += hasSeenEvents ? changes.missedEvents() : 0;
+        hasSeenEvents = hasSeenEvents || !changes.events().isEmpty();
+    }
+
+    private void see(Gauge gauge, Changes changes, List<Long> leaderChanges, long nowNanos) {
+        changes.keys().stream().filter(key -> passes.test(key.key())).forEach(key -> gauge.see(key, nowNanos));
+        changes.events().stream().filter(this::counts).forEach(gauge::see);
+        leaderChanges.forEach(gauge::seeLeaderChange);
+    }
+
+    private boolean counts(ObservedEvent event) {
+        return event.atNanos() - sinceNanos >= 0 && event.keys().stream().anyMatch(passes);
+    }
+
+    /** Judges, some times a second, and says which alarms started or ended since the last time. */
+    public synchronized List<Alarm> look(Moment now) {
+        Map<AlarmBook.Cause, Double> passed = new HashMap<>();
+        gauges.forEach((threshold, gauge) -> {
+            if (canJudge(threshold)) {
+                gauge.measure(
+                        watched,
+                        now.nanos(),
+                        (about, figure) -> passed.put(new AlarmBook.Cause(threshold, about), figure));
+            }
+        });
+        return book.look(passed, this::canJudge, now);
+    }
+
+    private boolean canJudge(Threshold threshold) {
+        return watched.isLive() || !threshold.needsTheLiveState();
+    }
+
+    /** The alarms as they are. */
+    public synchronized AlarmsSnapshot snapshot() {
+        return book.snapshot(missedEvents);
+    }
+}

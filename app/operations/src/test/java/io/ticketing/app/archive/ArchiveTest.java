@@ -1,0 +1,276 @@
+package io.ticketing.app.archive;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import io.ticketing.app.Observed;
+import io.ticketing.app.recording.Recorder;
+import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ObserverSignal;
+import io.ticketing.protocol.HostPort;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Keeping events in files and finding them there, in virtual time. */
+class ArchiveTest {
+    private static final HostPort NODE = new HostPort("10.0.0.1", 5325);
+    private static final HostPort OTHER = new HostPort("10.0.0.2", 5325);
+    private static final long SECOND = Observed.SECOND;
+    private static final long LIMIT = 1_000_000;
+
+    @TempDir
+    private Path temporary = Path.of("");
+
+    private ArchiveFolder folder = new ArchiveFolder(Path.of(""));
+    private final List<String> problems = new ArrayList<>();
+    private long nowNanos = 5 * SECOND;
+    private boolean isDiskFull;
+
+    @BeforeEach
+    void begin() {
+        folder = new ArchiveFolder(temporary.resolve("events"));
+    }
+
+    private Instant wall() {
+        return Instant.ofEpochMilli(1_764_590_400_000L + nowNanos / 1_000_000);
+    }
+
+    private ArchiveWriter keeping(long limitBytes) {
+        ArchiveWriter keeping = new ArchiveWriter(folder, () -> nowNanos, this::wall, this::start, problems::add);
+        keeping.limit(limitBytes);
+        return keeping;
+    }
+
+    private Recorder start(Path path, long limitBytes) throws IOException {
+        if (isDiskFull) {
+            Files.createFile(path);
+            throw new IOException("No space left on device");
+        }
+        return Recorder.create(path, limitBytes, () -> nowNanos, this::wall);
+    }
+
+    /** Reports them a second after what was before, which is on the disk by then. */
+    private void report(ArchiveWriter keeping, HostPort node, long... sequences) {
+        List<ObservedEvent> events = LongStream.of(sequences)
+                .mapToObj(sequence -> Observed.granted(sequence, "k" + sequence % 3, sequence))
+                .toList();
+        keeping.accept(node, new ObserverSignal.Events(events, 0));
+        nowNanos += SECOND;
+        keeping.tick();
+    }
+
+    private Archive.Found find(Predicate<EventLine> wanted, int most) {
+        return new ArchiveSearch(question(wanted), most, () -> true).in(folder);
+    }
+
+    private static Archive.Question question(Predicate<EventLine> wanted) {
+        return new Archive.Question(HostPort::host, wanted, Long.MIN_VALUE, Long.MAX_VALUE);
+    }
+
+    private List<EventLine> read(Predicate<EventLine> wanted) throws IOException {
+        List<EventLine> lines = new ArrayList<>();
+        problems.addAll(new ArchiveReading(question(wanted), lines::add, () -> {}).through(folder));
+        return lines;
+    }
+
+    /** Sequences of events, and what stands between them. */
+    private List<String> told() {
+        return find(_ -> true, 1_000).lines().stream()
+                .map(line -> switch (line) {
+                    case EventLine.Happened(ObservedEvent event, var _) -> Long.toString(event.sequence());
+                    case EventLine.Gap gap -> "gap of " + gap.missed();
+                    case EventLine.Source source -> "from " + source.node();
+                    case EventLine.Began _ -> "began";
+                })
+                .toList();
+    }
+
+    @Test
+    void eventsOutlastARestartAndTheTimeBetweenIsNotPassedOver() {
+        ArchiveWriter first = keeping(LIMIT);
+        report(first, NODE, 1, 2);
+        report(first, NODE, 3);
+        first.end();
+        ArchiveWriter second = keeping(LIMIT);
+        report(second, NODE, 40);
+        second.end();
+
+        assertThat(told()).containsExactly("began", "1", "2", "3", "began", "40");
+    }
+
+    @Test
+    void whatIsMissingIsAGapOfItsSizeWhateverTheReason() {
+        ArchiveWriter keeping = keeping(LIMIT);
+        report(keeping, NODE, 1, 2);
+        report(keeping, NODE, 20);
+        report(keeping, OTHER, 7);
+        report(keeping, OTHER, 1);
+        keeping.end();
+
+        assertThat(told()).containsExactly("began", "1", "2", "gap of 17", "20", "from 10.0.0.2", "7", "began", "1");
+    }
+
+    @Test
+    void fromTheBeginningOnTheSameIsReadAsFromTheEndBack() throws IOException {
+        for (int start = 0; start < 3; start++) {
+            ArchiveWriter keeping = keeping(20_000);
+            for (long i = 1; i <= 30; i++) {
+                report(keeping, i % 9 == 0 ? OTHER : NODE, i, i + i % 2);
+            }
+            keeping.end();
+        }
+        Files.writeString(folder.path().resolve("events-20200101-000000-000-1.rec"), "x".repeat(100));
+
+        assertThat(read(_ -> true))
+                .hasSizeGreaterThan(100)
+                .isEqualTo(find(_ -> true, 10_000).lines());
+        Predicate<EventLine> gaps = EventLine.Gap.class::isInstance;
+        assertThat(read(gaps)).isEqualTo(find(gaps, 10_000).lines());
+    }
+
+    @Test
+    void theNewestAreFoundFirstAndNoMoreThanWanted() {
+        ArchiveWriter keeping = keeping(LIMIT);
+        for (long i = 1; i <= 50; i++) {
+            report(keeping, NODE, i);
+        }
+        keeping.end();
+        Predicate<EventLine> ofAKey = line -> line instanceof EventLine.Happened(ObservedEvent event, var _)
+                && event.keys().getFirst().text().equals("k1");
+
+        Archive.Found found = find(ofAKey, 2);
+        assertThat(found.isMore()).isTrue();
+        assertThat(found.lines())
+                .containsExactly(
+                        new EventLine.Happened(Observed.granted(46, "k1", 46), "10.0.0.1"),
+                        new EventLine.Happened(Observed.granted(49, "k1", 49), "10.0.0.1"));
+        assertThat(find(ofAKey, 100).isMore()).isFalse();
+    }
+
+    @Test
+    void aDamagedEndCostsWhatStoodThereAndNoMore() throws IOException {
+        ArchiveWriter keeping = keeping(LIMIT);
+        report(keeping, NODE, 1);
+        report(keeping, NODE, 2);
+        report(keeping, NODE, 3);
+        keeping.end();
+        Path file = folder.newestFirst().getFirst();
+        byte[] whole = Files.readAllBytes(file);
+        Files.write(file, Arrays.copyOf(whole, whole.length - 3));
+        ArchiveWriter later = keeping(LIMIT);
+        report(later, NODE, 9);
+        later.end();
+
+        assertThat(told()).containsExactly("began", "1", "2", "began", "9");
+    }
+
+    @Test
+    void aFileThatIsNoneIsToldAndTheOthersAreRead() throws IOException {
+        ArchiveWriter keeping = keeping(LIMIT);
+        report(keeping, NODE, 1);
+        keeping.end();
+        Files.writeString(folder.path().resolve("events-20200101-000000-000-1.rec"), "x".repeat(100));
+
+        Archive.Found found = find(_ -> true, 100);
+        assertThat(found.lines()).hasSize(2);
+        assertThat(found.problems()).singleElement().asString().contains("is no recording");
+        assertThat(read(_ -> true)).isEqualTo(found.lines());
+        assertThat(problems).isEqualTo(found.problems());
+    }
+
+    @Test
+    void nothingIsReadThatHappenedLongAfterWhatIsWanted() throws IOException {
+        for (int start = 0; start < 3; start++) {
+            ArchiveWriter keeping = keeping(LIMIT);
+            for (long i = 0; i < 300; i++) {
+                // These events bear the time of their number, in milliseconds.
+                report(keeping, NODE, 1_000 * (300 * start + i));
+            }
+            keeping.end();
+        }
+        long latestMillis = Observed.granted(100_000, "k", 1).wallMillis();
+        List<EventLine> seen = new ArrayList<>();
+        Archive.Question question = new Archive.Question(HostPort::host, seen::add, Long.MIN_VALUE, latestMillis);
+        assertThat(new ArchiveReading(question, _ -> {}, () -> {}).through(folder))
+                .isEmpty();
+
+        assertThat(seen).hasSizeGreaterThan(100);
+        assertThat(seen.getLast().wallMillis()).isBetween(latestMillis + 60_000, latestMillis + 62_000);
+    }
+
+    @Test
+    void whoeverWantsNoMoreIsAskedAlsoWhereNothingFits() {
+        ArchiveWriter keeping = keeping(LIMIT);
+        report(keeping, NODE, 1);
+        report(keeping, NODE, 2);
+        keeping.end();
+        List<EventLine> seen = new ArrayList<>();
+        Predicate<EventLine> nothing = line -> !seen.add(line);
+
+        assertThatIOException()
+                .isThrownBy(() -> new ArchiveReading(question(nothing), _ -> {}, () -> {
+                            if (!seen.isEmpty()) {
+                                throw new IOException("enough");
+                            }
+                        })
+                        .through(folder))
+                .withMessage("enough");
+        assertThat(seen).hasSize(2);
+    }
+
+    @Test
+    void theFilesNeverTakeMoreThanTheLimitAndLoseTheOldest() throws IOException {
+        long limit = 20_000;
+        for (int start = 0; start < 6; start++) {
+            ArchiveWriter keeping = keeping(limit);
+            for (long i = 1; i <= 60; i++) {
+                report(keeping, NODE, 100 * start + i);
+                assertThat(folder.bytes()).isLessThanOrEqualTo(limit);
+            }
+            keeping.end();
+        }
+
+        assertThat(told()).last().isEqualTo("560");
+        assertThat(told()).doesNotContain("1");
+    }
+
+    @Test
+    void aFullDiskIsToldOnceAndKeepingGoesOnWhenThereIsRoom() throws IOException {
+        isDiskFull = true;
+        ArchiveWriter keeping = keeping(LIMIT);
+        report(keeping, NODE, 1);
+        report(keeping, NODE, 2);
+        assertThat(problems)
+                .singleElement()
+                .asString()
+                .contains("No space left on device", folder.path().toString());
+        assertThat(folder.newestFirst()).isEmpty();
+
+        isDiskFull = false;
+        nowNanos += 60 * SECOND;
+        report(keeping, NODE, 8);
+        keeping.end();
+        assertThat(told()).containsExactly("began", "8");
+        assertThat(problems).hasSize(1);
+    }
+
+    @Test
+    void nothingIsKeptUnlessWanted() throws IOException {
+        ArchiveWriter keeping = keeping(0);
+        report(keeping, NODE, 1);
+        keeping.end();
+
+        assertThat(folder.newestFirst()).isEmpty();
+        assertThat(find(_ -> true, 10)).isEqualTo(new Archive.Found(List.of(), false, 0, List.of()));
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.ticketing.app.archive;
+
+import org.jspecify.annotations.NullMarked;

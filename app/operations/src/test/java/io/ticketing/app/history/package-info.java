@@ -1,4 +1,0 @@
-@NullMarked
-package io.ticketing.app.history;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,63 @@
+package io.ticketing.app.replay;
+
+import static io.ticketing.app.Observed.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.Happenings;
+import io.ticketing.app.insight.Bar;
+import io.ticketing.app.insight.Subject;
+import io.ticketing.app.state.Action;
+import io.ticketing.app.state.Store;
+import io.ticketing.app.state.Target;
+import io.ticketing.observer.ObserverSignal;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.Key;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class ReplayInsightsTest {
+    private static final Target SERVER = Target.at(new HostPort("10.0.0.1", 5225));
+
+    private long now = 1_000 * SECOND;
+    private final ReplayQueries questions = new ReplayQueries();
+    private final ReplayInsights findings = new ReplayInsights(questions, _ -> 0);
+    private final Store store = Store.ofCaller(() -> now);
+
+    @BeforeEach
+    void begin() {
+        questions.look(look -> look.at(new Subject.OfKey(Key.of("k"))));
+        store.listen((state, changes) -> findings.accept(state, changes, now));
+        store.dispatch(new Action.TargetChosen(SERVER, false));
+    }
+
+    /** As the console said when it was live: what ended meanwhile is told once the server is heard again. */
+    @Test
+    void whileTheServerWasNotHeardNothingIsSaidToHaveEnded() {
+        hear(new ObserverSignal.Events(new Happenings(now).granted(1, 5, "k").take(), 0));
+        hear(new ObserverSignal.Snapshot(List.of(), 0, now));
+        pass(1);
+        hear(new ObserverSignal.Lost(SERVER.observer(), "gone", now));
+        pass(20);
+        assertThat(outcomes()).containsExactly(Bar.Ending.LASTS);
+
+        hear(new ObserverSignal.Snapshot(List.of(), 0, now));
+        pass(5);
+        assertThat(outcomes()).containsExactly(Bar.Ending.NOT_SEEN);
+    }
+
+    private void hear(ObserverSignal signal) {
+        store.dispatch(new Action.Observed(SERVER, SERVER.observer(), signal));
+    }
+
+    private void pass(int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            now += SECOND;
+            findings.refresh(now);
+        }
+    }
+
+    private List<Bar.Ending> outcomes() {
+        return findings.insight().timeLine().bars().stream().map(Bar::outcome).toList();
+    }
+}

@@ -1,0 +1,102 @@
+package io.ticketing.app.replay;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.Observed;
+import io.ticketing.app.recording.Recording;
+import io.ticketing.app.replay.LiveLook.Seen;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class StoreSeekerTest {
+    private static final long HOUR_NANOS = 3_600 * Observed.SECOND;
+    private static final int STEPS = 1_500;
+
+    @TempDir
+    private Path folder = Path.of("");
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void whereverOneGoesAllIsAsItWasSeenThen(long seed) throws IOException {
+        List<Seen> live = record(seed);
+        Collections.shuffle(live, new Random(seed));
+        try (Recording recording = Recording.open(folder.resolve("a.rec"))) {
+            StoreSeeker projector = new StoreSeeker(recording, HOUR_NANOS);
+            LiveLook.Watched replayed = new LiveLook.Watched(projector.store(), projector::nowNanos);
+            for (Seen seen : live) {
+                go(projector, seen.atNanos());
+
+                Seen shown = replayed.at(seen.atNanos());
+                assertThat(shown.keys()).isEqualTo(seen.keys());
+                assertThat(shown.events()).isEqualTo(seen.events());
+                assertThat(shown.insight().rows())
+                        .hasSameElementsAs(seen.insight().rows());
+                assertThat(shown.insight().timeLine()).isEqualTo(seen.insight().timeLine());
+                // What was seen live has learnt since whether it can be certain.
+                assertThat(shown.insight().graph())
+                        .usingRecursiveComparison()
+                        .ignoringFieldsMatchingRegexes(".*\\.certain")
+                        .isEqualTo(seen.insight().graph());
+                assertThat(shown.insight().fairness())
+                        .usingRecursiveComparison()
+                        .ignoringFieldsMatchingRegexes(".*\\.certain")
+                        .isEqualTo(seen.insight().fairness());
+                assertThat(shown.nodes()).isEqualTo(seen.nodes());
+            }
+        }
+    }
+
+    /** After a beginning in the middle, only events that go further back are not known. */
+    @ParameterizedTest
+    @ValueSource(longs = {4, 5})
+    void fromABlockThatRepeatsAllKeysAndNodesAreTheSame(long seed) throws IOException {
+        List<Seen> live = record(seed);
+        Collections.reverse(live);
+        try (Recording recording = Recording.open(folder.resolve("a.rec"))) {
+            StoreSeeker projector = new StoreSeeker(recording, 0);
+            LiveLook.Watched replayed = new LiveLook.Watched(projector.store(), projector::nowNanos);
+            for (Seen seen : live) {
+                go(projector, seen.atNanos());
+
+                Seen shown = replayed.at(seen.atNanos());
+                assertThat(shown.keys()).isEqualTo(seen.keys());
+                assertThat(shown.nodes().link()).isEqualTo(seen.nodes().link());
+                assertThat(shown.nodes().source()).isEqualTo(seen.nodes().source());
+                assertThat(shown.nodes().all()).isEqualTo(seen.nodes().all());
+                assertThat(shown.nodes().divergences()).isEqualTo(seen.nodes().divergences());
+                assertThat(shown.nodes().leadership().changes())
+                        .isEqualTo(seen.nodes().leadership().changes());
+            }
+        }
+    }
+
+    private static void go(StoreSeeker projector, long nanos) {
+        boolean hasArrived = false;
+        while (!hasArrived) {
+            hasArrived = projector.goTowards(nanos, 100);
+        }
+    }
+
+    /** Some minutes, and what was seen at some instants of them. */
+    private List<Seen> record(long seed) throws IOException {
+        List<Seen> seen = new ArrayList<>();
+        try (LiveLook live = new LiveLook(seed, folder.resolve("a.rec"))) {
+            live.begin();
+            for (int i = 0; i < STEPS; i++) {
+                live.step();
+                if (i % 157 == 0) {
+                    seen.add(live.see());
+                }
+            }
+        }
+        assertThat(seen.getLast().nodes().divergences().all()).isNotEmpty();
+        return seen;
+    }
+}

@@ -1,0 +1,309 @@
+package io.ticketing.app.threshold;
+
+import static io.ticketing.app.Observed.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.observer.ObservedKey;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.MatrixRow;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class ThresholdMonitorTest {
+    private static final AlarmSubject KEY = new AlarmSubject.OfKey(Key.of("k"));
+    private static final double MILLION = 1e6;
+
+    private final WatchedServer server = new WatchedServer();
+
+    private List<Alarm> current() {
+        return server.watchman.snapshot().current();
+    }
+
+    private List<Alarm> ended() {
+        return server.watchman.snapshot().ended();
+    }
+
+    // ---- keys
+
+    @Test
+    void moreWaitersThanTheLimitAreAnAlarmOfTheirKeyUntilTenSecondsAfter() {
+        server.watch("waiters>2");
+        server.single(server.waitedFor("k", 2), server.waitedFor("calm", 1));
+        assertThat(server.looks(1)).isEmpty();
+
+        server.change(server.waitedFor("k", 3));
+        Moment start = server.moment();
+        assertThat(server.looks(5)).singleElement().satisfies(alarm -> {
+            assertThat(alarm.about()).isEqualTo(KEY);
+            assertThat(alarm.start()).isEqualTo(start);
+            assertThat(alarm.stands()).isTrue();
+        });
+        server.change(server.waitedFor("k", 5));
+        server.looks(1);
+        server.change(server.waitedFor("k", 1));
+        Moment end = server.moment();
+        assertThat(server.looks(9.75)).isEmpty();
+        assertThat(current()).hasSize(1);
+
+        assertThat(server.looks(0.5)).singleElement().satisfies(alarm -> {
+            assertThat(alarm.end()).contains(end);
+            assertThat(alarm.worst()).isEqualTo(5);
+        });
+        assertThat(current()).isEmpty();
+        assertThat(ended()).hasSize(1);
+    }
+
+    @Test
+    void whatComesAndGoesIsOneAlarm() {
+        server.watch("waiters>2");
+        server.single();
+        int news = 0;
+        for (int i = 0; i < 30; i++) {
+            server.change(server.waitedFor("k", i % 2 == 0 ? 3 : 1));
+            news += server.looks(4).size();
+        }
+        assertThat(news).isEqualTo(1);
+        assertThat(current()).hasSize(1);
+    }
+
+    @Test
+    void whatComesAndGoesBetweenTwoLooksIsSeen() {
+        server.watch("waiters>2", "wait>5s");
+        server.single();
+        server.look();
+        server.change(server.waitedFor("k", 3));
+        server.change(server.waitedFor("k", 0));
+        server.happen().handed(MatrixRow.R1, 4, 9, 8, 5_001, "k");
+        server.seen(0);
+
+        assertThat(server.look()).extracting(Alarm::worst).containsExactlyInAnyOrder(3.0, 5_001 * MILLION);
+        assertThat(server.looks(1)).isEmpty();
+    }
+
+    @Test
+    void aWaitIsAnAlarmAsSoonAsItIsTooLongWithoutAnyNews() {
+        server.watch("wait>5s");
+        server.single(server.waitedFor("k", 1));
+        assertThat(server.looks(5)).isEmpty();
+        assertThat(server.looks(0.25)).extracting(Alarm::about).containsExactly(KEY);
+
+        server.gone("k");
+        assertThat(server.looks(11)).singleElement().satisfies(alarm -> assertThat(alarm.worst())
+                .isEqualTo(5.25 * SECOND));
+    }
+
+    @Test
+    void keysThatDoNotPassTheFilterDoNotCount() {
+        server.watch("waiters>0", "wait>1s", "expiries>0/min", "timeout-rate>0/s");
+        server.single(server.waitedFor("other:k", 9));
+        server.happen().expired(1, 5, 30_000, "other:k").timedOut(2, 9_000, "other:k");
+        server.seen(0);
+        assertThat(server.looks(3)).isEmpty();
+    }
+
+    @Test
+    void ofVeryManyKeysABoundedNumberIsListedAndTheRestCounted() {
+        server.watch("waiters>0");
+        server.single(IntStream.range(0, 1_000)
+                .mapToObj(i -> server.waitedFor("k" + i, 1))
+                .toArray(ObservedKey[]::new));
+
+        assertThat(server.look()).hasSize(AlarmBook.MAX_CURRENT);
+        assertThat(server.watchman.snapshot().standing()).isEqualTo(1_000);
+        assertThat(server.look()).isEmpty();
+    }
+
+    @Test
+    void thoseThatEndedAreABoundedNumberNewestFirst() {
+        server.watch("waiters>0");
+        server.single();
+        for (int i = 0; i < AlarmBook.MAX_ENDED + 20; i++) {
+            server.change(server.waitedFor("k" + i, 1));
+            server.look();
+            server.gone("k" + i);
+            server.look();
+            server.pass(11).look();
+        }
+        assertThat(ended()).hasSize(AlarmBook.MAX_ENDED);
+        assertThat(ended().getFirst().about())
+                .isEqualTo(new AlarmSubject.OfKey(Key.of("k" + (AlarmBook.MAX_ENDED + 19))));
+    }
+
+    // ---- events
+
+    @Test
+    void aShareOfRefusalsNeedsTenAnswersAndSlidesOutOfItsMinute() {
+        server.watch("busy-rate>10%");
+        server.single();
+        server.happen().busy(1, "k").busy(2, "k");
+        server.seen(0);
+        assertThat(server.looks(1)).as("two of two").isEmpty();
+
+        IntStream.range(0, 8).forEach(i -> server.happen().granted(i, 100 + i, "k" + i));
+        server.seen(0);
+        assertThat(server.looks(1)).singleElement().satisfies(alarm -> {
+            assertThat(alarm.about()).isEqualTo(new AlarmSubject.OfServer());
+            assertThat(alarm.worst()).isEqualTo(20);
+        });
+        IntStream.range(0, 11).forEach(i -> server.happen().granted(i, 200 + i, "k" + i));
+        server.seen(0);
+        assertThat(server.looks(11)).extracting(Alarm::stands).containsExactly(false);
+    }
+
+    @Test
+    void aRateIsAnAverageOverTenSeconds() {
+        server.watch("timeout-rate>1/s");
+        server.single();
+        IntStream.range(0, 10).forEach(i -> server.happen().timedOut(i, 0, "k"));
+        server.seen(0);
+        assertThat(server.looks(1)).isEmpty();
+
+        server.happen().timedOut(11, 0, "k");
+        server.seen(0);
+        assertThat(server.looks(1)).extracting(Alarm::worst).containsExactly(1.1);
+        assertThat(server.looks(20.5)).extracting(Alarm::stands).containsExactly(false);
+    }
+
+    @Test
+    void expiriesAreCountedWithinTheirWindow() {
+        server.watch("expiries>2/min");
+        server.single();
+        for (int i = 0; i < 3; i++) {
+            server.happen().expired(1, 5 + i, 30_000, "k" + i);
+            server.seen(0);
+            server.looks(15);
+        }
+        assertThat(current()).hasSize(1);
+        server.looks(60);
+        assertThat(current()).isEmpty();
+        assertThat(ended()).extracting(Alarm::worst).containsExactly(3.0);
+    }
+
+    @Test
+    void whatHappenedBeforeTheServerWasChosenDoesNotCount() {
+        server.watch("expiries>0/min");
+        server.happen().expired(1, 5, 30_000, "k");
+        server.pass(5).single();
+        server.seen(0);
+        assertThat(server.looks(1)).isEmpty();
+    }
+
+    @Test
+    void eventsThatWereMissedAreCountedButNotThoseBeforeTheFirst() {
+        server.watch("expiries>0/min");
+        server.single();
+        server.happen().granted(1, 5, "k");
+        server.seen(400);
+        server.happen().granted(1, 6, "k");
+        server.seen(17);
+        assertThat(server.watchman.snapshot().missedEvents()).isEqualTo(17);
+    }
+
+    // ---- time
+
+    @Test
+    void aClockThatJumpsByAnHourEndsWhatSlidesAndIsNoTrouble() {
+        server.watch("expiries>0/min", "waiters>0", "wait>5s");
+        server.single(server.waitedFor("k", 1));
+        server.happen().expired(1, 5, 30_000, "x");
+        server.seen(0);
+        server.looks(1);
+        assertThat(current()).hasSize(2);
+
+        server.pass(3_600);
+        assertThat(server.looks(10.5)).extracting(Alarm::stands).containsExactly(true, false);
+        assertThat(ended()).extracting(alarm -> alarm.threshold().text()).containsExactly("expiries>0/min");
+        assertThat(current())
+                .extracting(alarm -> alarm.threshold().text())
+                .containsExactlyInAnyOrder("waiters>0", "wait>5s");
+    }
+
+    // ---- while nothing is seen
+
+    @Test
+    void whileKeysDoNotComeNothingThatFollowsFromThemStartsOrEnds() {
+        server.watch("waiters>1", "wait>5s");
+        server.single(server.waitedFor("k", 2));
+        server.looks(1);
+        server.lose();
+        assertThat(server.looks(60)).isEmpty();
+        assertThat(current()).hasSize(1);
+
+        server.back();
+        assertThat(server.looks(11)).extracting(Alarm::stands).containsExactly(false);
+    }
+
+    @Test
+    void aServerThatIsNotSeenForThreeSecondsIsDown() {
+        server.watch("node-down");
+        server.single();
+        server.lose();
+        assertThat(server.looks(3)).isEmpty();
+        assertThat(server.looks(0.25))
+                .extracting(Alarm::about)
+                .containsExactly(new AlarmSubject.OfNode(WatchedServer.CLIENT));
+        server.looks(10);
+        server.back();
+        assertThat(server.looks(11)).singleElement().satisfies(alarm -> {
+            assertThat(alarm.stands()).isFalse();
+            assertThat(alarm.worst()).isEqualTo(13.25 * SECOND);
+        });
+    }
+
+    @Test
+    void aServerThatNeverAnsweredIsDownToo() {
+        server.watch("node-down");
+        server.unreachable();
+        assertThat(server.looks(4)).hasSize(1);
+    }
+
+    // ---- clusters
+
+    @Test
+    void ofAClusterTheNodeThatIsDownIsNamed() {
+        server.watch("node-down");
+        server.cluster();
+        server.loseNode(2);
+        assertThat(server.looks(4))
+                .extracting(Alarm::about)
+                .containsExactly(new AlarmSubject.OfNode(new HostPort("10.0.3.3", 5225)));
+    }
+
+    @Test
+    void leaderChangesAreCountedButNotTheFirstLeader() {
+        server.watch("leader-changes>1/10min");
+        server.cluster();
+        assertThat(server.looks(1)).isEmpty();
+        server.leads(1, 6);
+        assertThat(server.looks(1)).isEmpty();
+        server.leads(2, 7);
+        assertThat(server.looks(1)).extracting(Alarm::worst).containsExactly(2.0);
+        assertThat(server.looks(611)).extracting(Alarm::stands).containsExactly(false);
+    }
+
+    // ---- what is watched
+
+    @Test
+    void anotherServerBeginsWithoutAlarms() {
+        server.watch("waiters>0");
+        server.single(server.waitedFor("k", 1));
+        server.look();
+        server.leave();
+        assertThat(server.look()).isEmpty();
+        assertThat(server.watchman.snapshot()).isEqualTo(AlarmsSnapshot.NONE);
+    }
+
+    @Test
+    void anAlarmOfAThresholdThatIsWatchedNoMoreEndsAndTheOthersGoOn() {
+        server.watch("waiters>0", "waiters>1");
+        server.single(server.waitedFor("k", 2));
+        server.look();
+        server.watch("waiters>1", "wait>1h");
+
+        assertThat(current()).extracting(alarm -> alarm.threshold().text()).containsExactly("waiters>1");
+        assertThat(ended()).extracting(alarm -> alarm.threshold().text()).containsExactly("waiters>0");
+        assertThat(server.look()).isEmpty();
+    }
+}

@@ -1,0 +1,264 @@
+package io.ticketing.client;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.util.concurrent.Future;
+import io.netty.util.concurrent.ScheduledFuture;
+import io.ticketing.net.ConnectFailure;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.WireVersion;
+import io.ticketing.tls.TlsSetup;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps one connection up: connects, and connects again when it is lost. All on the client's loop. */
+final class Reconnector implements SessionEvents {
+    private static final String CIRCLE =
+            "Each node names another as the leader. They may agree in a moment; if not, check"
+                    + " that all have the same list of nodes.";
+
+    private final ClientRuntime runtime;
+    private final ClientOptions options;
+    private final TlsSetup tls;
+    private final Targets targets;
+    private final SessionEvents upward;
+    private Backoff backoff = Backoff.NONE;
+    private HostPort target;
+    private int attempt;
+    private int redirectsInARow;
+    private long readyNanos;
+    private long heard;
+    private volatile ConnectionState state;
+    private @Nullable Session session;
+    private @Nullable Channel channel;
+    private @Nullable ScheduledFuture<?> nextTry;
+
+    /** @param addresses those of the options that it connects to */
+    Reconnector(
+            ClientRuntime runtime,
+            ClientOptions options,
+            TlsSetup tls,
+            List<HostPort> addresses,
+            SessionEvents upward) {
+        this.runtime = runtime;
+        this.options = options;
+        this.tls = tls;
+        this.targets = new Targets(addresses);
+        this.upward = upward;
+        this.target = targets.current();
+        this.state = new ConnectionState.Connecting(target, 1);
+    }
+
+    ConnectionState state() {
+        return state;
+    }
+
+    boolean isClosed() {
+        return state instanceof ConnectionState.Closed;
+    }
+
+    @Nullable
+    Session session() {
+        return session;
+    }
+
+    void connect() {
+        if (isClosed()) {
+            return;
+        }
+        target = targets.current();
+        attempt++;
+        become(new ConnectionState.Connecting(target, attempt));
+        if (tls instanceof TlsSetup.Broken(String sentence)) {
+            ended(new SessionEnd.Rejected(new Refusal(Refusal.Reason.TLS, sentence)), List.of());
+        } else {
+            dial();
+        }
+    }
+
+    private void dial() {
+        Duration patience = ConnectTimeout.of(attempt, targets.size(), options.handshakeTimeout());
+        long startNanos = runtime.now();
+        ChannelFuture dialled = runtime.dialer().dial(runtime.loop(), target, patience, new Conversation(patience));
+        channel = dialled.channel();
+        dialled.addListener(result -> dialled(result, startNanos));
+    }
+
+    /**
+     * Another node of the list leads now: the one that is connected is left when it owes no answer, or soon; a pause before the
+     * next attempt ends, since it was for those that did not lead.
+     */
+    void follow(String leader) {
+        if (!targets.prefer(leader)) {
+            return;
+        }
+        if (session != null && !target.isWrittenAs(leader)) {
+            session.leaveFor(leader);
+        } else if (nextTry != null && nextTry.cancel(false)) {
+            connect();
+        }
+    }
+
+    private void dialled(Future<? super Void> result, long startNanos) {
+        Throwable cause = result.cause();
+        if (cause != null) {
+            ended(new SessionEnd.Lost(reason(cause, runtime.now() - startNanos)), List.of());
+        }
+    }
+
+    private String reason(Throwable cause, long elapsedNanos) {
+        return switch (cause) {
+            case UnknownHostException _ -> "The host " + target.host() + " is not known. Check its name.";
+            case Throwable _
+            when ConnectFailure.isRefusal(cause, elapsedNanos) ->
+                "Nothing listens on " + target + ". Check host and port, or start the server.";
+            default -> target + " cannot be reached: " + cause.getMessage();
+        };
+    }
+
+    @Override
+    public void ready(Session ready, WireVersion wire) {
+        session = ready;
+        readyNanos = runtime.now();
+        become(new ConnectionState.Connected(target, wire, readyNanos));
+        upward.ready(ready, wire);
+    }
+
+    @Override
+    public void notServed(Pending pending, Refusal refusal) {
+        upward.notServed(pending, refusal);
+    }
+
+    @Override
+    public void moved(Pending pending, SessionEnd.Redirected redirected) {
+        targets.prefer(redirected.leader());
+        upward.moved(pending, redirected);
+    }
+
+    @Override
+    public void leaderIs(String address) {
+        targets.prefer(address);
+        upward.leaderIs(address);
+    }
+
+    @Override
+    public void ended(SessionEnd end, List<Pending> unanswered) {
+        if (!isClosed()) {
+            planNext(end);
+        }
+        session = null;
+        channel = null;
+        upward.ended(end, unanswered);
+    }
+
+    private void planNext(SessionEnd end) {
+        noteLength();
+        switch (end) {
+            case SessionEnd.Rejected(Refusal refusal) -> become(new ConnectionState.Rejected(target, refusal));
+            case SessionEnd.Redirected redirected
+            when follows(redirected.leader()) -> runtime.loop().execute(this::connect);
+            case SessionEnd.Redirected redirected when options.lists(redirected.leader()) -> waitAndConnect(CIRCLE);
+            default -> waitAndConnect(end.sentence());
+        }
+    }
+
+    /** A session of a second or more ends a row of failures. */
+    private void noteLength() {
+        if (session != null && Backoff.isLong(sessionLength())) {
+            attempt = 0;
+            redirectsInARow = 0;
+        }
+    }
+
+    private Duration sessionLength() {
+        return Duration.ofNanos(runtime.now() - readyNanos);
+    }
+
+    /** Nodes that send each other's clients round in circles are a failure after one round. */
+    private boolean follows(String leader) {
+        return targets.prefer(leader)
+                && ++redirectsInARow <= options.addresses().size();
+    }
+
+    private void waitAndConnect(String why) {
+        backoff = session == null ? backoff.afterFailure() : backoff.afterSession(sessionLength());
+        targets.skip(target);
+        Duration delay = backoff.delay();
+        become(new ConnectionState.Waiting(target, why, runtime.now() + delay.toNanos()));
+        nextTry = runtime.loop().schedule(this::connect, delay.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    void close() {
+        become(new ConnectionState.Closed());
+        if (nextTry != null) {
+            nextTry.cancel(false);
+        }
+        if (session != null) {
+            session.end(new SessionEnd.Lost("The client was closed."));
+        } else if (channel != null) {
+            channel.close();
+        }
+    }
+
+    /** Whether the server has at least taken the connection. */
+    boolean isTaken() {
+        return channel != null && channel.isActive();
+    }
+
+    /** How often something came from the server, on all connections so far. */
+    long heard() {
+        return heard;
+    }
+
+    /**
+     * Ends a connection on which nothing came for so long, and connects again. It ends by a reset: to a server that was only slow
+     * its late grants are then undeliverable, and it gives them back.
+     */
+    void leaveSilent(long silentNanos) {
+        if (session != null && channel != null) {
+            channel.config().setOption(ChannelOption.SO_LINGER, 0);
+            session.end(new SessionEnd.Lost(target + " said nothing for " + TimeUnit.NANOSECONDS.toSeconds(silentNanos)
+                    + " s. Connecting again."));
+        }
+    }
+
+    private void become(ConnectionState next) {
+        state = next;
+        options.onConnection().accept(next);
+    }
+
+    /** A new channel begins with the handshake. */
+    private final class Conversation extends ChannelInitializer<Channel> {
+        private final Duration patience;
+
+        Conversation(Duration patience) {
+            this.patience = patience;
+        }
+
+        @Override
+        protected void initChannel(Channel channel) {
+            if (tls instanceof TlsSetup.Ready ready) {
+                ready.secure(channel, target);
+            }
+            channel.pipeline()
+                    .addFirst(new Hearing())
+                    .addLast(new FirstBytes(), new ClientHandshake(options, patience, Reconnector.this));
+        }
+    }
+
+    /** Below TLS, so that whatever comes counts. */
+    private final class Hearing extends ChannelInboundHandlerAdapter {
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object message) {
+            heard++;
+            context.fireChannelRead(message);
+        }
+    }
+}

@@ -1,0 +1,17 @@
+package io.ticketing.server;
+
+import io.ticketing.observer.proto.Listener;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.WireVersion;
+
+/** Addresses as observers are told them. */
+final class AdvertisedAddresses {
+    private AdvertisedAddresses() {}
+
+    static Listener.Builder of(WireVersion wire, HostPort address, boolean tls) {
+        return Listener.newBuilder()
+                .setWire(wire.label())
+                .setAddress(address.toString())
+                .setTls(tls);
+    }
+}

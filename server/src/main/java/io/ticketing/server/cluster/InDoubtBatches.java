@@ -1,0 +1,60 @@
+package io.ticketing.server.cluster;
+
+import io.ticketing.server.replica.LogEntry;
+import java.util.ArrayDeque;
+import java.util.List;
+
+/**
+ * Batches of a reign that has ended here, whose entries may still be applied. The log tells: an entry of that reign that
+ * is applied has happened, and once another leader's take-over is applied the others never will. Used on the loop only.
+ */
+final class InDoubtBatches {
+    private long reign;
+    private long nextSequence;
+    private ArrayDeque<Batch> batches = new ArrayDeque<>();
+
+    /** What becomes of a batch. */
+    interface Verdict {
+        /** Its entry was applied. */
+        void happened(Batch batch);
+
+        /** Its entry never will be. */
+        void didNotHappen(Batch batch);
+    }
+
+    /** The reign that ended last. */
+    long reign() {
+        return reign;
+    }
+
+    boolean isEmpty() {
+        return batches.isEmpty();
+    }
+
+    /** These batches of this reign, the first with this sequence, are in doubt. Those of before are settled by then. */
+    void add(long endedReign, long firstSequence, List<Batch> inDoubt) {
+        reign = endedReign;
+        nextSequence = firstSequence;
+        batches = new ArrayDeque<>(inDoubt);
+    }
+
+    /** An entry was applied and counted. */
+    void applied(LogEntry entry, Verdict verdict) {
+        switch (entry) {
+            case LogEntry.Decisions decisions -> {
+                if (decisions.reign() == reign && decisions.sequence() == nextSequence && !batches.isEmpty()) {
+                    nextSequence++;
+                    verdict.happened(batches.remove());
+                }
+            }
+            case LogEntry.Takeover _ -> takeAll().forEach(verdict::didNotHappen);
+        }
+    }
+
+    /** Nobody will tell any more. */
+    List<Batch> takeAll() {
+        List<Batch> all = List.copyOf(batches);
+        batches.clear();
+        return all;
+    }
+}

@@ -1,0 +1,176 @@
+package io.ticketing.server.cluster;
+
+import io.ticketing.server.config.LockLimits;
+import io.ticketing.server.lock.Command;
+import io.ticketing.server.lock.Effect;
+import io.ticketing.server.lock.LockTable;
+import io.ticketing.server.replica.Decision;
+import io.ticketing.server.replica.LogEntry;
+import io.ticketing.server.replica.Replica;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * One leader's reign: the lock table runs ahead of the log, its decisions are proposed in order, many in one entry and
+ * one entry at a time, and nothing is let out before its entry was applied. Used on the loop only.
+ */
+final class LeaderTerm {
+    /** With a second one clients fall into two halves, whose entries are half as full and cost the log as much. */
+    private static final int ENTRIES_IN_FLIGHT = 1;
+    /** So much may wait for the log; it bounds what is kept while nothing is committed. */
+    private static final int MOST_WAITING = 16_384;
+
+    private final long number;
+    private final LockTable table;
+    private final DecisionLog log;
+    private final Consumer<DecisionLog.Failure> failed;
+    private final Consumer<Batch> committed;
+    private final ArrayDeque<Batch> inFlight = new ArrayDeque<>();
+    private final BatchingPolicy gathering = new BatchingPolicy();
+    private final UnproposedBatches backlog = new UnproposedBatches();
+    private long proposedSequence;
+    private long appliedSequence;
+    private long nowNanos;
+
+    /**
+     * Begins with the holders of the replica.
+     *
+     * @param failed called on any thread when an entry may not be applied: the reign is over
+     * @param committed takes each batch, in order, once it is certain
+     */
+    LeaderTerm(
+            Replica.Copy replica,
+            LockLimits limits,
+            TokenFloor floor,
+            DecisionLog log,
+            Consumer<DecisionLog.Failure> failed,
+            Consumer<Batch> committed) {
+        this.number = replica.standing().reign();
+        this.table = new LockTable(
+                limits, floor.above(replica.standing().highestToken()), replica.holders(), this::happened);
+        this.log = log;
+        this.failed = failed;
+        this.committed = committed;
+    }
+
+    /**
+     * Proposes what is open, which need not hold any decision. A follower hears with the entry after it that the take-over is
+     * committed, and without one only with the next heartbeat. The leader of before is a follower now, where clients wait for
+     * answers in doubt and go on once they have them.
+     */
+    void spreadTakeover() {
+        propose();
+    }
+
+    /** The log index of its take-over. */
+    long number() {
+        return number;
+    }
+
+    LockTable table() {
+        return table;
+    }
+
+    /** Whether so much waits for the log that no acquire can be taken. */
+    boolean isOverloaded() {
+        return backlog.size() >= MOST_WAITING;
+    }
+
+    /** Whether no release can be taken either: each may free a key for others, so they go on for longer. */
+    boolean isFull() {
+        return backlog.size() >= 2 * MOST_WAITING;
+    }
+
+    /** When time has something to do next; never while it fills half of what may wait, so that requests have the other half. */
+    long nextDeadlineNanos() {
+        return backlog.size() >= MOST_WAITING / 2 ? Long.MAX_VALUE : table.nextDeadlineNanos();
+    }
+
+    void apply(Command command, long atNanos) {
+        nowNanos = atNanos;
+        if (command instanceof Command.Acquire || command instanceof Command.Release) {
+            gathering.asked();
+        }
+        table.apply(command, atNanos);
+    }
+
+    /** Something that happened beside the table. */
+    void add(Effect effect, long atNanos) {
+        nowNanos = atNanos;
+        happened(effect);
+    }
+
+    private void happened(Effect effect) {
+        backlog.add(effect, nowNanos);
+    }
+
+    /** Proposes what was decided as far as the log keeps up, when it is full enough. */
+    void flush(long atNanos) {
+        if (inFlight.isEmpty() && !backlog.needsLog()) {
+            letOut();
+        } else if (mayPropose() && (backlog.isNextFull() || gathering.isDone(atNanos))) {
+            propose();
+        }
+    }
+
+    private boolean mayPropose() {
+        return backlog.needsLog() && inFlight.size() < ENTRIES_IN_FLIGHT;
+    }
+
+    /** When to flush again at the latest, or {@link Long#MAX_VALUE}: what was decided and could go waits for more. */
+    long flushAgainNanos() {
+        return mayPropose() ? gathering.untilNanos() : Long.MAX_VALUE;
+    }
+
+    private void letOut() {
+        if (!backlog.isEmpty()) {
+            committed.accept(backlog.take());
+        }
+    }
+
+    private void propose() {
+        Batch batch = backlog.take();
+        inFlight.add(batch);
+        log.propose(new LogEntry.Decisions(number, ++proposedSequence, batch.decisions()), failed);
+    }
+
+    /** The entry of this reign with this sequence was applied. */
+    void applied(long sequence, long atNanos) {
+        if (sequence != appliedSequence + 1 || inFlight.isEmpty()) {
+            throw new IllegalStateException(
+                    "Entry " + sequence + " was applied after " + appliedSequence + " of " + proposedSequence + ".");
+        }
+        appliedSequence = sequence;
+        Batch batch = inFlight.remove();
+        gathering.answered(batch.answers(), atNanos);
+        batch.decisions().forEach(decision -> beginLease(decision, atNanos));
+        committed.accept(batch);
+    }
+
+    private void beginLease(Decision decision, long atNanos) {
+        if (decision instanceof Decision.Granted granted) {
+            table.beginLease(granted.keys(), granted.fencingToken(), atNanos);
+        }
+    }
+
+    /** Entries that were proposed and not yet applied, in order: whether they will be is for the log to tell. */
+    List<Batch> inDoubt() {
+        return List.copyOf(inFlight);
+    }
+
+    /** The log refused the last entry that was proposed: it is not in doubt, and what it decided has not happened. */
+    Batch takeRefused() {
+        return inFlight.removeLast();
+    }
+
+    /** The sequence of the first entry in doubt. */
+    long nextSequence() {
+        return appliedSequence + 1;
+    }
+
+    /** What was decided and not proposed: it has not happened. */
+    List<Batch> notProposed() {
+        return backlog.batches();
+    }
+}

@@ -1,0 +1,53 @@
+package io.ticketing.server.cluster;
+
+import io.ticketing.server.lock.Effect;
+import java.util.ArrayDeque;
+import java.util.List;
+
+/** What a leader decided and has not proposed yet, each batch as much as one log entry may carry. Used on the loop only. */
+final class UnproposedBatches {
+    private final ArrayDeque<Batch> batches = new ArrayDeque<>(List.of(new Batch()));
+    private int size;
+
+    void add(Effect effect, long atNanos) {
+        if (batches.getLast().isFull()) {
+            batches.add(new Batch());
+        }
+        batches.getLast().add(effect, atNanos);
+        size++;
+    }
+
+    boolean isEmpty() {
+        return batches.getFirst().isEmpty();
+    }
+
+    /** How many effects are in it. */
+    int size() {
+        return size;
+    }
+
+    /** Whether any of it must have its place in the log. */
+    boolean needsLog() {
+        return batches.getFirst().needsLog();
+    }
+
+    /** Whether the next entry has no room for more. */
+    boolean isNextFull() {
+        return batches.getFirst().isFull();
+    }
+
+    /** Takes out the oldest batch, which may be empty. */
+    Batch take() {
+        Batch oldest = batches.remove();
+        size -= oldest.size();
+        if (batches.isEmpty()) {
+            batches.add(new Batch());
+        }
+        return oldest;
+    }
+
+    /** All of it, in order; it stays. */
+    List<Batch> batches() {
+        return List.copyOf(batches);
+    }
+}

@@ -1,0 +1,83 @@
+package io.ticketing.server.metrics;
+
+import io.ticketing.observer.proto.NodeFigures;
+import io.ticketing.observer.proto.Role;
+import io.ticketing.server.expiry.CertificateNotice;
+import io.ticketing.server.raft.Finding;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Judges by samples whether a server lives and whether it is ready. It lives while its lock loop answers. It is ready when it
+ * serves, and as a node of a cluster when it knows a leader and has applied all that was committed a sample ago. Pure.
+ */
+final class HealthCheck {
+    /** A loop that is silent for so long hangs, or the machine does. */
+    static final long HANGING_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private HealthCheck() {}
+
+    /** @param ageNanos of the newest sample, or since the start where there is none yet */
+    static Health live(long ageNanos) {
+        return new Health(
+                ageNanos <= HANGING_NANOS
+                        ? List.of()
+                        : List.of("The lock loop has not answered for " + TimeUnit.NANOSECONDS.toSeconds(ageNanos)
+                                + " s."));
+    }
+
+    static Health ready(ServerPhase phase, Health live, Optional<Sample> before, Optional<Sample> newest) {
+        List<String> reasons = new ArrayList<>(live.reasons());
+        switch (phase) {
+            case STARTING -> reasons.add("The server is starting.");
+            case STOPPING -> reasons.add("The server is stopping.");
+            case SERVING -> {}
+        }
+        newest.ifPresentOrElse(
+                sample -> judge(sample.place(), before.map(Sample::place), reasons),
+                () -> reasons.add("The lock loop has not been read yet."));
+        return new Health(reasons);
+    }
+
+    /** A server that nobody can connect to is not ready; all else about certificates is a warning. */
+    static Health certificates(List<CertificateNotice> notices) {
+        List<String> reasons = new ArrayList<>();
+        List<String> warnings = new ArrayList<>();
+        notices.forEach(notice -> (notice.stopsConnections() ? reasons : warnings).add(notice.sentence()));
+        return new Health(reasons, warnings);
+    }
+
+    static Health node(List<Finding> findings) {
+        return new Health(
+                findings.stream()
+                        .filter(Finding::isUnready)
+                        .map(Finding::sentence)
+                        .toList(),
+                findings.stream()
+                        .filter(finding -> !finding.isUnready())
+                        .map(Finding::sentence)
+                        .toList());
+    }
+
+    private static void judge(NodeFigures now, Optional<NodeFigures> before, List<String> reasons) {
+        switch (now.getRole()) {
+            case ROLE_SINGLE, ROLE_LEADER -> {}
+            case ROLE_STOPPED -> reasons.add("The node's log is not open.");
+            case ROLE_FOLLOWER, ROLE_CANDIDATE, UNRECOGNIZED -> judgeFollower(now, before, reasons);
+        }
+    }
+
+    private static void judgeFollower(NodeFigures now, Optional<NodeFigures> before, List<String> reasons) {
+        if (now.getLeaderSlot() < 0 || now.getRole() == Role.ROLE_CANDIDATE) {
+            reasons.add("No leader is known.");
+            return;
+        }
+        long wanted = before.map(NodeFigures::getCommitIndex).orElse(now.getCommitIndex());
+        long missing = wanted - now.getAppliedIndex();
+        if (missing > 0) {
+            reasons.add("The node has " + missing + " committed entries to catch up on.");
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package io.ticketing.server.raft;
+
+import io.ticketing.server.raft.RaftStatus.Role;
+import io.ticketing.server.raft.rpc.NodeInfo;
+import io.ticketing.server.replica.GrantTimes;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.ratis.proto.RaftProtos.GroupInfoReplyProto;
+import org.apache.ratis.proto.RaftProtos.LogInfoProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
+import org.apache.ratis.proto.RaftProtos.TermIndexProto;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.util.ProtoUtils;
+
+/**
+ * How a node stood when it was asked. Immutable.
+ *
+ * @param lastIndex of its log, -1 if that is empty
+ * @param members as it knows them, by slot; during a change those of before and after
+ * @param isSettled whether it knows of no change of members under way
+ * @param followers at a leader: to whom it sends its log, which includes a node that is being added
+ */
+record SurveyedNode(
+        int slot,
+        Role role,
+        long lastIndex,
+        Map<Integer, RaftPeer> members,
+        boolean isSettled,
+        Set<Integer> followers,
+        NodeReport report) {
+    static SurveyedNode of(NodeInfo info, long nowNanos) {
+        GroupInfoReplyProto group = info.group();
+        LogInfoProto log = group.getLogInfo();
+        TermIndexProto last = log.hasLastEntry() ? log.getLastEntry() : log.getLastSnapshot();
+        return new SurveyedNode(
+                slotOf(group.getRole().getSelf()),
+                StatusReader.roleOf(group.getRole().getRole()),
+                last.getTerm() > 0 ? last.getIndex() : -1,
+                Peers.bySlot(ProtoUtils.toRaftPeers(group.getGroup().getPeersList())),
+                group.getConf().getOldPeersCount() == 0,
+                group.getRole().getLeaderInfo().getFollowerInfoList().stream()
+                        .map(follower -> slotOf(follower.getId()))
+                        .collect(Collectors.toUnmodifiableSet()),
+                info.report().isEmpty()
+                        ? new NodeReport(last.getTerm(), true, Long.MAX_VALUE, GrantTimes.NONE)
+                        : NodeReport.of(info.report(), nowNanos));
+    }
+
+    private static int slotOf(RaftPeerProto peer) {
+        return Peers.slotOf(RaftPeerId.valueOf(peer.getId()));
+    }
+
+    boolean hasHistory() {
+        return lastIndex >= 0;
+    }
+
+    long term() {
+        return report.term();
+    }
+}

@@ -1,0 +1,135 @@
+package io.ticketing.server.raft.rpc;
+
+import io.ticketing.tls.Causes;
+import java.io.BufferedInputStream;
+import java.io.Closeable;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerReplyProto;
+import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerRequestProto;
+
+/** Where the other nodes come to this one. Each connection has a thread, and its requests are answered one after the other. */
+final class PeerListener implements Closeable {
+    /** Of a cluster of five there are some ten; more are strangers, or connections of nodes that were held still. */
+    private static final int MOST_CONNECTIONS = 128;
+
+    private final ServerSocket door = new ServerSocket();
+    private final InetSocketAddress address;
+    private final PeerSecurity security;
+    private final Answers answers;
+    private final TurnedAway turnedAway;
+    private final int longestSilenceMillis;
+    private final Set<Socket> open = ConcurrentHashMap.newKeySet();
+
+    /** @param longestSilenceMillis after which a connection is closed */
+    PeerListener(
+            InetSocketAddress address,
+            PeerSecurity security,
+            Answers answers,
+            TurnedAway turnedAway,
+            int longestSilenceMillis)
+            throws IOException {
+        this.address = address;
+        this.security = security;
+        this.answers = answers;
+        this.turnedAway = turnedAway;
+        this.longestSilenceMillis = longestSilenceMillis;
+    }
+
+    /** @throws java.net.BindException if the address is taken */
+    void open() throws IOException {
+        door.setReuseAddress(true);
+        door.bind(address);
+        thread("ticketing-raft-door", this::accept);
+    }
+
+    private static void thread(String name, Runnable work) {
+        var _ = Thread.ofPlatform().daemon().name(name).start(work);
+    }
+
+    private void accept() {
+        while (!door.isClosed()) {
+            try {
+                admit(door.accept());
+            } catch (IOException noMore) {
+                pauseUnlessClosed();
+            }
+        }
+    }
+
+    /** When the process has no file handles left, accept fails at once and would be tried again without end. */
+    private void pauseUnlessClosed() {
+        try {
+            if (!door.isClosed()) {
+                Thread.sleep(100);
+            }
+        } catch (InterruptedException ending) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void admit(Socket plain) throws IOException {
+        if (open.size() >= MOST_CONNECTIONS) {
+            plain.close();
+            return;
+        }
+        open.add(plain);
+        thread("ticketing-raft-peer-" + plain.getPort(), () -> serve(plain));
+        if (door.isClosed()) {
+            plain.close();
+        }
+    }
+
+    private void serve(Socket plain) {
+        try (plain) {
+            plain.setTcpNoDelay(true);
+            plain.setSoTimeout(longestSilenceMillis);
+            answerAll(security.accepted(plain));
+        } catch (SocketException | SocketTimeoutException ended) {
+            // This node stops, or the peer did, or has nothing to say: a connection that is kept for later ends so.
+        } catch (IOException why) {
+            if (Causes.find(EOFException.class, why).isEmpty()) {
+                turnedAway.tell((InetSocketAddress) plain.getRemoteSocketAddress(), why);
+            }
+        } finally {
+            open.remove(plain);
+        }
+    }
+
+    private void answerAll(Socket socket) throws IOException {
+        InputStream in = new BufferedInputStream(socket.getInputStream());
+        while (true) {
+            RaftNettyServerRequestProto request = RaftNettyServerRequestProto.parseFrom(Envelopes.read(in));
+            var _ = answers.to(request).thenAccept(reply -> send(reply, socket));
+        }
+    }
+
+    /** On whatever thread the answer is ready; the peer asks nothing else on this connection before it has it. */
+    private static void send(RaftNettyServerReplyProto reply, Socket socket) {
+        try {
+            Envelopes.write(reply, socket.getOutputStream());
+        } catch (IOException gone) {
+            try {
+                socket.close();
+            } catch (IOException alreadyClosed) {
+                // It is what was wanted.
+            }
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        door.close();
+        for (Socket socket : open) {
+            socket.close();
+        }
+    }
+}

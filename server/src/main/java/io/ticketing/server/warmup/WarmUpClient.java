@@ -1,0 +1,78 @@
+package io.ticketing.server.warmup;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.util.concurrent.ImmediateEventExecutor;
+import io.ticketing.protocol.ClientToken;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeySet;
+import io.ticketing.server.config.LockLimits;
+import io.ticketing.server.frontend.ClientConnection;
+import io.ticketing.server.frontend.FrontEndContext;
+import io.ticketing.server.frontend.ServerWire;
+import io.ticketing.server.loop.FrontEndFigures;
+import io.ticketing.server.loop.LockService;
+import io.ticketing.server.net.CalmLog;
+import java.security.SecureRandom;
+import org.slf4j.helpers.NOPLogger;
+
+/** A client behind its handshake, whose bytes go to the server without a network. */
+final class WarmUpClient {
+    private static final Key KEY = Key.of("practice");
+    private static final int SECONDS = 10;
+
+    private final ServerWire wire;
+    private final EmbeddedChannel channel = new EmbeddedChannel();
+    private long lastRequest;
+
+    WarmUpClient(LockService loop, ServerWire wire) {
+        this.wire = wire;
+        FrontEndContext context = new FrontEndContext(
+                loop,
+                LockLimits.DEFAULT,
+                ClientToken.NONE,
+                new SecureRandom(),
+                new FrontEndFigures(),
+                new DefaultChannelGroup(ImmediateEventExecutor.INSTANCE),
+                new CalmLog(NOPLogger.NOP_LOGGER, System::nanoTime));
+        channel.pipeline().addLast(wire.requestDecoder(), ClientConnection.open(context, wire, channel));
+    }
+
+    void acquire() {
+        ByteBuf out = channel.alloc().buffer();
+        lastRequest++;
+        switch (wire.version()) {
+            case V0_3 ->
+                io.ticketing.wire.v03.RequestEncoder.encode(
+                        new io.ticketing.wire.v03.request.Acquire(SECONDS, SECONDS, lastRequest, KEY), out);
+            case V0_4 ->
+                io.ticketing.wire.v04.RequestEncoder.encode(
+                        new io.ticketing.wire.v04.request.Acquire(lastRequest, SECONDS, SECONDS, KeySet.of(KEY)), out);
+        }
+        send(out);
+    }
+
+    void release(long fencingToken) {
+        ByteBuf out = channel.alloc().buffer();
+        lastRequest++;
+        switch (wire.version()) {
+            case V0_3 ->
+                io.ticketing.wire.v03.RequestEncoder.encode(
+                        new io.ticketing.wire.v03.request.Release(fencingToken, KEY), out);
+            case V0_4 ->
+                io.ticketing.wire.v04.RequestEncoder.encode(
+                        new io.ticketing.wire.v04.request.Release(lastRequest, fencingToken, KeySet.of(KEY)), out);
+        }
+        send(out);
+    }
+
+    private void send(ByteBuf request) {
+        channel.writeInbound(request);
+        channel.releaseOutbound();
+    }
+
+    void leave() {
+        channel.finishAndReleaseAll();
+    }
+}

@@ -1,0 +1,63 @@
+package io.ticketing.server.raft.rpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ticketing.server.clustering.FreePorts;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.apache.ratis.server.RaftServer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Connections that never come to a request, so that nothing is asked of the log. */
+class PeerListenerTest {
+
+    private final List<IOException> turnedAway = new CopyOnWriteArrayList<>();
+    private InetSocketAddress address;
+    private PeerListener door;
+
+    @BeforeEach
+    void open() throws IOException {
+        address = new InetSocketAddress("127.0.0.1", FreePorts.next().port());
+        door = new PeerListener(
+                address,
+                new PeerSecurity.None(),
+                new Answers(unused(RaftServer.class), unused(PeerRules.class)),
+                (_, why) -> turnedAway.add(why),
+                100);
+        door.open();
+    }
+
+    private static <T> T unused(Class<T> type) {
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (_, _, _) -> null));
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        door.close();
+    }
+
+    private Socket connected() throws IOException {
+        return new Socket(address.getAddress(), address.getPort());
+    }
+
+    @Test
+    void whoSpeaksSomethingElseIsTurnedAwayAndWhoIsSilentOrLeavesIsNot() throws IOException {
+        try (Socket silent = connected()) {
+            assertThat(silent.getInputStream().read()).isEqualTo(-1);
+        }
+        connected().close();
+        try (Socket browser = connected()) {
+            browser.getOutputStream().write("GET / HTTP/1.1".getBytes(StandardCharsets.US_ASCII));
+            await().until(() -> !turnedAway.isEmpty());
+        }
+        assertThat(turnedAway).singleElement().isInstanceOf(OtherProtocol.class);
+    }
+}
