@@ -11,7 +11,7 @@
   </parent>
 
   <artifactId>ticketing-operations</artifactId>
-  <name>Ticketing: what the console and the commands know and do</name>
+  <name>Ticketing: operations</name>
 
   <dependencies>
     <dependency>
