@@ -22,16 +22,14 @@ import org.junit.jupiter.params.provider.MethodSource;
  * strings with the same places for values; no sentence is put together from pieces. Bundles are UTF-8, or reading them fails.
  */
 class StringsTest {
-    private static final Path SOURCES = Path.of("src", "main", "java");
+
     private static final Pattern PLACE = Pattern.compile("\\{\\d+}");
     private static final Pattern WORD = Pattern.compile("\\p{L}{2,}");
     private static final int WORDS_OF_A_SENTENCE = 3;
     private static final Pattern LITERAL = Pattern.compile("\"([a-z][A-Za-z0-9.]*)\"");
 
-    static List<Path> bundles() throws IOException {
-        try (Stream<Path> files = Files.walk(SOURCES)) {
-            return files.filter(file -> file.endsWith("strings.properties")).toList();
-        }
+    static List<Path> bundles() {
+        return Bundles.files("strings.properties");
     }
 
     @ParameterizedTest

@@ -2,9 +2,9 @@ package io.ticketing.app.cli;
 
 import io.ticketing.app.threshold.Alarm;
 import io.ticketing.app.threshold.AlarmSubject;
+import io.ticketing.app.threshold.AlarmWords;
 import io.ticketing.app.threshold.Moment;
-import io.ticketing.app.ui.alarms.AlarmWords;
-import io.ticketing.app.ui.kit.Formats;
+import io.ticketing.app.words.Formats;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import java.time.Instant;

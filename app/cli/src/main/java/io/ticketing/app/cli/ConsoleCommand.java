@@ -94,6 +94,12 @@ final class ConsoleCommand extends BaseCommand {
         if (readOnly) {
             arguments.add("--read-only=true");
         }
+        if (!ConsoleLauncher.hasToolkit()) {
+            return fail(
+                    ExitCode.USAGE,
+                    "The console needs JavaFX, which is not on the class path. Add its jars, or use"
+                            + " \"ticketing watch\" for a live table in the terminal.");
+        }
         LogFile.folder().ifPresent(folder -> LogFile.open(folder, logLevel.level()));
         ConsoleSecrets secrets = tokens.consoleSecrets();
         if (!ConsoleLauncher.hasDisplay() || !ConsoleLauncher.launch(arguments, secrets)) {

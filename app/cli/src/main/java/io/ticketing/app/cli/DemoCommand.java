@@ -30,11 +30,12 @@ final class DemoCommand extends BaseCommand {
 
     @Override
     ExitCode run() throws InterruptedException {
-        if (!terminal && ConsoleLauncher.hasDisplay() && isShownInConsole()) {
+        if (!terminal && ConsoleLauncher.hasToolkit() && ConsoleLauncher.hasDisplay() && isShownInConsole()) {
             return ExitCode.OK;
         }
         if (!terminal) {
-            errors().line("ticketing: There is no display here, so the demo is shown in the terminal.");
+            String missing = ConsoleLauncher.hasToolkit() ? "display" : "JavaFX";
+            errors().line("ticketing: There is no " + missing + " here, so the demo is shown in the terminal.");
         }
         try (Sandbox sandbox = new EmbeddedSandbox(DemoLoad::start)) {
             return switch (sandbox.start(true)) {

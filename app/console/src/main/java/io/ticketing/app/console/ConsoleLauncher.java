@@ -20,6 +20,11 @@ public final class ConsoleLauncher {
 
     private ConsoleLauncher() {}
 
+    /** Whether JavaFX is there, which no other command needs. */
+    public static boolean hasToolkit() {
+        return ClassLoader.getSystemResource("javafx/application/Application.class") != null;
+    }
+
     /** Whether a window can be opened. On Linux and BSD that is a matter of the environment; elsewhere there is one. */
     public static boolean hasDisplay() {
         String system = System.getProperty("os.name").toLowerCase(Locale.ROOT);

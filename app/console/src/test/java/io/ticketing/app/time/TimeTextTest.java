@@ -2,7 +2,7 @@ package io.ticketing.app.time;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.ui.kit.Formats;
+import io.ticketing.app.words.Formats;
 import io.ticketing.protocol.DurationText;
 import java.time.Duration;
 import java.time.Instant;

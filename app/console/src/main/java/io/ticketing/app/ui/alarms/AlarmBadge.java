@@ -1,8 +1,8 @@
 package io.ticketing.app.ui.alarms;
 
-import io.ticketing.app.ui.kit.Formats;
 import io.ticketing.app.ui.kit.Icons;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Formats;
+import io.ticketing.app.words.Texts;
 import javafx.scene.control.Button;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.Region;

@@ -1,6 +1,7 @@
 package io.ticketing.app.ui.alarms;
 
 import io.ticketing.app.threshold.Alarm;
+import io.ticketing.app.threshold.AlarmWords;
 import io.ticketing.app.threshold.Alarms;
 import io.ticketing.app.threshold.AlarmsSnapshot;
 import java.util.List;

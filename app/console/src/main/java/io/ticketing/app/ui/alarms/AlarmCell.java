@@ -1,10 +1,11 @@
 package io.ticketing.app.ui.alarms;
 
 import io.ticketing.app.threshold.Alarm;
+import io.ticketing.app.threshold.AlarmWords;
 import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.ui.kit.LiveCell;
 import io.ticketing.app.ui.kit.LiveCells;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Texts;
 import javafx.scene.Node;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignB;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;

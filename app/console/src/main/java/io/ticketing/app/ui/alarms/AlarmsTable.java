@@ -1,8 +1,9 @@
 package io.ticketing.app.ui.alarms;
 
 import io.ticketing.app.threshold.Alarm;
+import io.ticketing.app.threshold.AlarmWords;
 import io.ticketing.app.ui.kit.LiveCells;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Texts;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import javafx.scene.control.TableColumn;

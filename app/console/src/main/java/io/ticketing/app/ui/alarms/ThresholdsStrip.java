@@ -1,12 +1,13 @@
 package io.ticketing.app.ui.alarms;
 
 import io.ticketing.app.state.Target;
+import io.ticketing.app.threshold.AlarmWords;
 import io.ticketing.app.threshold.ThresholdReader;
 import io.ticketing.app.threshold.ThresholdReader.Reading;
 import io.ticketing.app.ui.kit.Choice;
 import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.ui.kit.Retranslation;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Texts;
 import java.util.List;
 import java.util.Optional;
 import javafx.collections.ListChangeListener;

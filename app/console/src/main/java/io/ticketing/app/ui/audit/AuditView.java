@@ -2,13 +2,13 @@ package io.ticketing.app.ui.audit;
 
 import io.ticketing.app.export.Exportable;
 import io.ticketing.app.ui.kit.EmptyView;
-import io.ticketing.app.ui.kit.Formats;
 import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.ui.kit.Languages;
 import io.ticketing.app.ui.kit.Retranslation;
-import io.ticketing.app.ui.kit.Sentences;
-import io.ticketing.app.ui.kit.Texts;
 import io.ticketing.app.ui.kit.WholeNumbers;
+import io.ticketing.app.words.Formats;
+import io.ticketing.app.words.Sentences;
+import io.ticketing.app.words.Texts;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.connect;
 
-import io.ticketing.app.ui.kit.Sentences;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Sentences;
+import io.ticketing.app.words.Texts;
 import java.io.File;
 import java.util.concurrent.Executor;
 import javafx.scene.control.Button;

@@ -4,7 +4,7 @@ import io.ticketing.app.settings.Marks;
 import io.ticketing.app.settings.Profile;
 import io.ticketing.app.ui.kit.Ems;
 import io.ticketing.app.ui.kit.Icons;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Texts;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package io.ticketing.app.ui.connect;
 
 import io.ticketing.app.ui.connect.ConnectViewModel.Standing;
 import io.ticketing.app.ui.kit.Retranslation;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Texts;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.PasswordField;

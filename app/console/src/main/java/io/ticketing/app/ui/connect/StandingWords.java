@@ -3,7 +3,7 @@ package io.ticketing.app.ui.connect;
 import io.ticketing.app.keyring.KeyRingFailure;
 import io.ticketing.app.settings.Profile;
 import io.ticketing.app.ui.connect.ConnectViewModel.Standing;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Texts;
 import java.util.Locale;
 
 /** What a standing is called, with the next move. */

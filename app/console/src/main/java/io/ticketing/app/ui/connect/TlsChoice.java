@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.connect;
 
-import io.ticketing.app.ui.kit.Texts;
 import io.ticketing.app.ui.kit.WordBox;
+import io.ticketing.app.words.Texts;
 import io.ticketing.file.PathText;
 import io.ticketing.tls.ClientTls;
 import java.nio.file.InvalidPathException;

@@ -2,7 +2,7 @@ package io.ticketing.app.ui.connect;
 
 import io.ticketing.app.intent.Intent;
 import io.ticketing.app.ui.kit.Icons;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Texts;
 import java.util.function.Consumer;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;

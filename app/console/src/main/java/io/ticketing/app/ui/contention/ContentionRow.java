@@ -2,7 +2,7 @@ package io.ticketing.app.ui.contention;
 
 import io.ticketing.app.insight.Figures;
 import io.ticketing.app.insight.Subject;
-import io.ticketing.app.ui.kit.Subjects;
+import io.ticketing.app.insight.Subjects;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.value.ObservableValue;
 

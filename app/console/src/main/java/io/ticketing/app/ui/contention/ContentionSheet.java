@@ -6,7 +6,7 @@ import io.ticketing.app.export.Instants;
 import io.ticketing.app.export.Sheet;
 import io.ticketing.app.insight.Figures;
 import io.ticketing.app.insight.Subject;
-import io.ticketing.app.ui.kit.Subjects;
+import io.ticketing.app.insight.Subjects;
 import java.util.List;
 import java.util.function.ToLongFunction;
 

@@ -2,9 +2,9 @@ package io.ticketing.app.ui.contention;
 
 import io.ticketing.app.insight.Subject;
 import io.ticketing.app.ui.kit.LiveCells;
-import io.ticketing.app.ui.kit.Texts;
 import io.ticketing.app.ui.kit.ThemeColours;
 import io.ticketing.app.ui.kit.WindowClocks;
+import io.ticketing.app.words.Texts;
 import java.util.List;
 import java.util.function.Consumer;
 import javafx.scene.control.Label;

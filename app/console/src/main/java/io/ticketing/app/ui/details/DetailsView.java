@@ -3,7 +3,7 @@ package io.ticketing.app.ui.details;
 import io.ticketing.app.ui.kit.CopyLabel;
 import io.ticketing.app.ui.kit.EmptyView;
 import io.ticketing.app.ui.kit.Retranslation;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Texts;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.protocol.KeyText;

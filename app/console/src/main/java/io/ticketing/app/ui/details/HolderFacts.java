@@ -2,9 +2,9 @@ package io.ticketing.app.ui.details;
 
 import io.ticketing.app.ui.keys.KeyStatus;
 import io.ticketing.app.ui.kit.CopyLabel;
-import io.ticketing.app.ui.kit.Formats;
 import io.ticketing.app.ui.kit.LeaseBar;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Formats;
+import io.ticketing.app.words.Texts;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.protocol.KeyText;

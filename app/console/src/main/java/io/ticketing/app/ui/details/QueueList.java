@@ -1,8 +1,8 @@
 package io.ticketing.app.ui.details;
 
-import io.ticketing.app.ui.kit.Formats;
 import io.ticketing.app.ui.kit.Retranslation;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Formats;
+import io.ticketing.app.words.Texts;
 import io.ticketing.observer.ObservedWaiter;
 import java.util.ArrayList;
 import java.util.Iterator;

@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.details;
 
-import io.ticketing.app.ui.kit.Formats;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Formats;
+import io.ticketing.app.words.Texts;
 import io.ticketing.observer.ObservedWaiter;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;

@@ -5,7 +5,7 @@ import io.ticketing.app.ui.kit.Ems;
 import io.ticketing.app.ui.kit.FieldChecks;
 import io.ticketing.app.ui.kit.ListWords;
 import io.ticketing.app.ui.kit.Retranslation;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Texts;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -5,7 +5,7 @@ import io.ticketing.app.export.Instants;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.ui.kit.EmptyView;
 import io.ticketing.app.ui.kit.Retranslation;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Texts;
 import java.io.File;
 import java.time.Instant;
 import java.util.List;

@@ -9,7 +9,7 @@ import io.ticketing.app.drill.Drills;
 import io.ticketing.app.drill.ReportHtml;
 import io.ticketing.app.drill.ReportJson;
 import io.ticketing.app.fx.Frame;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.IdentityFingerprint;
 import java.io.IOException;
 import java.nio.file.Files;

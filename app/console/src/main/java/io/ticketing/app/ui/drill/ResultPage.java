@@ -5,7 +5,7 @@ import io.ticketing.app.drill.ReportText;
 import io.ticketing.app.drill.Soundness;
 import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.ui.kit.Retranslation;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Texts;
 import io.ticketing.history.OperationText;
 import io.ticketing.history.Violation;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package io.ticketing.app.ui.drill;
 
 import io.ticketing.app.drawing.Ink;
 import io.ticketing.app.drawing.Sketch;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Texts;
 import java.util.OptionalInt;
 
 /** Draws grants over time, one bar for each tenth of a second, and lines where something happened. */

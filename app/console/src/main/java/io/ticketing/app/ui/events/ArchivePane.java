@@ -2,11 +2,11 @@ package io.ticketing.app.ui.events;
 
 import io.ticketing.app.archive.Archive;
 import io.ticketing.app.ui.kit.EmptyView;
-import io.ticketing.app.ui.kit.Formats;
 import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.ui.kit.Retranslation;
-import io.ticketing.app.ui.kit.Sentences;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Formats;
+import io.ticketing.app.words.Sentences;
+import io.ticketing.app.words.Texts;
 import java.util.stream.Collectors;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;

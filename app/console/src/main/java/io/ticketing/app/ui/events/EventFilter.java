@@ -1,8 +1,9 @@
 package io.ticketing.app.ui.events;
 
 import io.ticketing.app.archive.EventLine;
+import io.ticketing.app.archive.EventWords;
 import io.ticketing.app.insight.Subject;
-import io.ticketing.app.ui.kit.Subjects;
+import io.ticketing.app.insight.Subjects;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.protocol.KeyText;
 import io.ticketing.protocol.MatrixRow;

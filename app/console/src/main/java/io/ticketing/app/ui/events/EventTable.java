@@ -1,11 +1,12 @@
 package io.ticketing.app.ui.events;
 
 import io.ticketing.app.archive.EventLine;
+import io.ticketing.app.archive.EventWords;
+import io.ticketing.app.insight.Subjects;
 import io.ticketing.app.ui.kit.Clipboards;
-import io.ticketing.app.ui.kit.Formats;
-import io.ticketing.app.ui.kit.Subjects;
-import io.ticketing.app.ui.kit.Texts;
 import io.ticketing.app.ui.kit.WholeNumbers;
+import io.ticketing.app.words.Formats;
+import io.ticketing.app.words.Texts;
 import io.ticketing.observer.ObservedEvent;
 import java.util.function.Function;
 import java.util.function.LongFunction;

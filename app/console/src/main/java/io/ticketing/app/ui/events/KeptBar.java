@@ -1,10 +1,10 @@
 package io.ticketing.app.ui.events;
 
 import io.ticketing.app.settings.Settings.EventLimits;
-import io.ticketing.app.ui.kit.Formats;
 import io.ticketing.app.ui.kit.Languages;
 import io.ticketing.app.ui.kit.ListWords;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Formats;
+import io.ticketing.app.words.Texts;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.events;
 
 import io.ticketing.app.export.Exportable;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Texts;
 import java.util.List;
 import javafx.scene.layout.BorderPane;
 

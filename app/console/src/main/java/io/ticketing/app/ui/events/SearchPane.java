@@ -1,11 +1,12 @@
 package io.ticketing.app.ui.events;
 
+import io.ticketing.app.archive.EventWords;
 import io.ticketing.app.ui.events.EventFilterForm.Field;
 import io.ticketing.app.ui.kit.Ems;
 import io.ticketing.app.ui.kit.FieldChecks;
 import io.ticketing.app.ui.kit.ListWords;
-import io.ticketing.app.ui.kit.Texts;
 import io.ticketing.app.ui.kit.WholeNumbers;
+import io.ticketing.app.words.Texts;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.protocol.MatrixRow;
 import java.util.ArrayList;

@@ -1,14 +1,14 @@
 package io.ticketing.app.ui.keys;
 
+import io.ticketing.app.insight.Subjects;
 import io.ticketing.app.ui.kit.Clipboards;
 import io.ticketing.app.ui.kit.Ems;
-import io.ticketing.app.ui.kit.Formats;
 import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.ui.kit.LeaseBar;
 import io.ticketing.app.ui.kit.LiveCell;
 import io.ticketing.app.ui.kit.LiveCells;
-import io.ticketing.app.ui.kit.Subjects;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Formats;
+import io.ticketing.app.words.Texts;
 import io.ticketing.observer.ObservedHolder;
 import java.util.EnumMap;
 import java.util.Locale;

@@ -1,8 +1,8 @@
 package io.ticketing.app.ui.keys;
 
 import io.ticketing.app.ui.kit.LiveCells;
-import io.ticketing.app.ui.kit.Texts;
 import io.ticketing.app.ui.kit.WholeNumbers;
+import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.function.LongSupplier;

@@ -41,9 +41,4 @@ public final class Languages {
     private static boolean speaks(Locale locale, Locale language) {
         return locale.getLanguage().equals(language.getLanguage());
     }
-
-    /** Whether German is spoken now; otherwise it is English. */
-    public static boolean isGerman() {
-        return speaks(Locale.getDefault(), Locale.GERMAN);
-    }
 }

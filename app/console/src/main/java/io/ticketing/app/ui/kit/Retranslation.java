@@ -1,5 +1,6 @@
 package io.ticketing.app.ui.kit;
 
+import io.ticketing.app.words.Strings;
 import java.util.Collection;
 import javafx.beans.property.Property;
 import javafx.collections.ObservableList;

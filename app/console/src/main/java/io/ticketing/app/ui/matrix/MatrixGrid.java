@@ -1,9 +1,9 @@
 package io.ticketing.app.ui.matrix;
 
 import io.ticketing.app.ui.kit.Ems;
-import io.ticketing.app.ui.kit.Formats;
 import io.ticketing.app.ui.kit.Languages;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Formats;
+import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.MatrixRow;
 import java.util.Collection;
 import java.util.EnumMap;

@@ -2,7 +2,7 @@ package io.ticketing.app.ui.matrix;
 
 import io.ticketing.app.scenario.Scenario;
 import io.ticketing.app.ui.kit.Retranslation;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.MatrixRow;
 import java.util.stream.Collectors;
 import javafx.scene.control.ComboBox;

@@ -2,7 +2,7 @@ package io.ticketing.app.ui.matrix;
 
 import io.ticketing.app.ui.kit.Dialogs;
 import io.ticketing.app.ui.kit.Icons;
-import io.ticketing.app.ui.kit.Sentences;
+import io.ticketing.app.words.Sentences;
 import io.ticketing.protocol.MatrixRow;
 import java.io.File;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.matrix;
 
 import io.ticketing.app.scenario.ScenarioFiles;
-import io.ticketing.app.ui.kit.Languages;
+import io.ticketing.app.words.Texts;
 import java.util.Map;
 
 /** What the scenarios tell, in the language of the screen where somebody has put it into that. */
@@ -11,6 +11,6 @@ final class ScenarioTexts {
     private ScenarioTexts() {}
 
     static String said(String written) {
-        return Languages.isGerman() ? GERMAN.getOrDefault(written, written) : written;
+        return Texts.isGerman() ? GERMAN.getOrDefault(written, written) : written;
     }
 }

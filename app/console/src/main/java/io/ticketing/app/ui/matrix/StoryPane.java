@@ -2,7 +2,7 @@ package io.ticketing.app.ui.matrix;
 
 import io.ticketing.app.ui.kit.Dialogs;
 import io.ticketing.app.ui.kit.Icons;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.MatrixRow;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;

@@ -2,9 +2,9 @@ package io.ticketing.app.ui.nodes;
 
 import io.ticketing.app.state.LeaderChange;
 import io.ticketing.app.state.NodeState;
-import io.ticketing.app.ui.kit.Formats;
 import io.ticketing.app.ui.kit.Icons;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Formats;
+import io.ticketing.app.words.Texts;
 import javafx.geometry.Pos;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListCell;

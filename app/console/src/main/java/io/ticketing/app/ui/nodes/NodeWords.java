@@ -2,9 +2,9 @@ package io.ticketing.app.ui.nodes;
 
 import io.ticketing.app.state.Link;
 import io.ticketing.app.state.NodeState;
-import io.ticketing.app.ui.kit.Formats;
-import io.ticketing.app.ui.kit.Sentences;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Formats;
+import io.ticketing.app.words.Sentences;
+import io.ticketing.app.words.Texts;
 import io.ticketing.observer.proto.FollowerLag;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Role;

@@ -5,7 +5,7 @@ import io.ticketing.app.export.Instants;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.state.ReplicaState;
 import io.ticketing.app.ui.kit.EmptyView;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Texts;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;

@@ -2,8 +2,8 @@ package io.ticketing.app.ui.nodes;
 
 import io.ticketing.app.state.ReplicaRow;
 import io.ticketing.app.state.ReplicaState;
-import io.ticketing.app.ui.kit.Formats;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Formats;
+import io.ticketing.app.words.Texts;
 import java.util.Optional;
 
 /** A follower's replica beside the leader's keys, in words. */

@@ -2,7 +2,7 @@ package io.ticketing.app.ui.palette;
 
 import io.ticketing.app.ui.kit.Dialogs;
 import io.ticketing.app.ui.kit.Ems;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Texts;
 import java.util.List;
 import java.util.function.Function;
 import javafx.event.EventTarget;

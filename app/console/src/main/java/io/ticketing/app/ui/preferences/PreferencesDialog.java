@@ -9,7 +9,7 @@ import io.ticketing.app.ui.kit.Choice;
 import io.ticketing.app.ui.kit.Dialogs;
 import io.ticketing.app.ui.kit.Languages;
 import io.ticketing.app.ui.kit.ListWords;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Texts;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;

@@ -2,8 +2,8 @@ package io.ticketing.app.ui.recordings;
 
 import io.ticketing.app.compare.RecordingTotals;
 import io.ticketing.app.ui.kit.EmptyView;
-import io.ticketing.app.ui.kit.Formats;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Formats;
+import io.ticketing.app.words.Texts;
 import java.util.List;
 import javafx.geometry.Orientation;
 import javafx.scene.Node;

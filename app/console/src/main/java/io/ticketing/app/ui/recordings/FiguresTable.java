@@ -1,8 +1,8 @@
 package io.ticketing.app.ui.recordings;
 
 import io.ticketing.app.compare.Totals;
-import io.ticketing.app.ui.kit.Formats;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Formats;
+import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.KeyText;
 import java.util.function.Function;
 import java.util.function.LongFunction;

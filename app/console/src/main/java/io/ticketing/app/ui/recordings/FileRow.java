@@ -1,6 +1,6 @@
 package io.ticketing.app.ui.recordings;
 
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Texts;
 import io.ticketing.file.PathText;
 import java.io.File;
 import java.nio.file.InvalidPathException;

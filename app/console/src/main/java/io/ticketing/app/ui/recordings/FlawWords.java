@@ -1,8 +1,8 @@
 package io.ticketing.app.ui.recordings;
 
 import io.ticketing.app.recording.Flaw;
-import io.ticketing.app.ui.kit.Formats;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Formats;
+import io.ticketing.app.words.Texts;
 
 /** What is wrong with a recording that is shown all the same, in words. */
 record FlawWords(Texts texts) {

@@ -1,9 +1,9 @@
 package io.ticketing.app.ui.recordings;
 
 import io.ticketing.app.compare.KeyPair;
-import io.ticketing.app.ui.kit.Formats;
-import io.ticketing.app.ui.kit.Texts;
 import io.ticketing.app.ui.kit.WholeNumbers;
+import io.ticketing.app.words.Formats;
+import io.ticketing.app.words.Texts;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.protocol.KeyText;
 import java.util.Optional;

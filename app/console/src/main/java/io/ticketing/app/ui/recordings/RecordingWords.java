@@ -3,8 +3,8 @@ package io.ticketing.app.ui.recordings;
 import io.ticketing.app.recording.NoRecording;
 import io.ticketing.app.recording.RecordingStatus;
 import io.ticketing.app.recording.RecordingStatus.Reason;
-import io.ticketing.app.ui.kit.Formats;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Formats;
+import io.ticketing.app.words.Texts;
 
 /** How recording and opening stand, in words. */
 record RecordingWords(Texts texts) {

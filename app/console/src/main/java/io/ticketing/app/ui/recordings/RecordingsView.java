@@ -2,10 +2,10 @@ package io.ticketing.app.ui.recordings;
 
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.recording.RecordingStatus;
-import io.ticketing.app.ui.kit.Formats;
 import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.ui.kit.ListWords;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Formats;
+import io.ticketing.app.words.Texts;
 import io.ticketing.file.UserFolders;
 import java.time.LocalDateTime;
 import java.time.ZoneId;

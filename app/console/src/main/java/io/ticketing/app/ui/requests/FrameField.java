@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.requests;
 
 import io.ticketing.app.state.RequestEntry.Frame;
-import io.ticketing.app.ui.kit.Formats;
+import io.ticketing.app.words.Formats;
 import io.ticketing.protocol.KeyText;
 import io.ticketing.protocol.WireVersion;
 import java.nio.charset.StandardCharsets;

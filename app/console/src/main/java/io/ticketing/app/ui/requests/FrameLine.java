@@ -2,7 +2,7 @@ package io.ticketing.app.ui.requests;
 
 import io.ticketing.app.state.RequestEntry.Frame;
 import io.ticketing.app.ui.kit.Ems;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Texts;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;

@@ -3,7 +3,7 @@ package io.ticketing.app.ui.requests;
 import io.ticketing.app.ui.kit.Ems;
 import io.ticketing.app.ui.kit.FieldChecks;
 import io.ticketing.app.ui.kit.Retranslation;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.KeyProblem;
 import io.ticketing.protocol.KeyText;
 import java.nio.charset.StandardCharsets;

@@ -2,8 +2,8 @@ package io.ticketing.app.ui.requests;
 
 import io.ticketing.app.state.RequestStatus;
 import io.ticketing.app.state.RequestStatus.After;
-import io.ticketing.app.ui.kit.Formats;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Formats;
+import io.ticketing.app.words.Texts;
 
 /** What became of a request, in words. */
 public final class RequestStatusWords {

@@ -7,7 +7,7 @@ import io.ticketing.app.intent.Intent;
 import io.ticketing.app.state.RequestEntry;
 import io.ticketing.app.ui.kit.EmptyView;
 import io.ticketing.app.ui.kit.Ems;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.Key;
 import java.util.HashMap;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.ticketing.app.ui.shell;
 
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.ui.kit.Icons;
-import io.ticketing.app.ui.kit.Texts;
 import io.ticketing.app.ui.status.ConsoleStatusBar;
 import io.ticketing.app.ui.tour.TourPane;
+import io.ticketing.app.words.Texts;
 import javafx.scene.control.Button;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.VBox;

@@ -1,8 +1,8 @@
 package io.ticketing.app.ui.shell;
 
 import io.ticketing.app.ui.keys.KeysViewModel;
-import io.ticketing.app.ui.kit.Texts;
 import io.ticketing.app.ui.palette.PaletteCommand;
+import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Safeguards;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.ui.kit.Icons;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Texts;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;

@@ -1,6 +1,6 @@
 package io.ticketing.app.ui.shell;
 
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Texts;
 import java.util.Optional;
 import java.util.Set;
 import javafx.scene.input.KeyCode;

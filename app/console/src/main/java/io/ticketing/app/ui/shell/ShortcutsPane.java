@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.shell;
 
 import io.ticketing.app.ui.kit.Dialogs;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Texts;
 import java.util.List;
 import javafx.scene.control.ButtonType;
 import javafx.scene.control.Dialog;

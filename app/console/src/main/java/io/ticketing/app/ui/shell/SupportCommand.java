@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.shell;
 
 import io.ticketing.app.support.SupportBundle;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Texts;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

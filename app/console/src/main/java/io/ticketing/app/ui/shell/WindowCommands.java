@@ -2,8 +2,8 @@ package io.ticketing.app.ui.shell;
 
 import io.ticketing.app.intent.Intent;
 import io.ticketing.app.settings.Settings.Language;
-import io.ticketing.app.ui.kit.Texts;
 import io.ticketing.app.ui.palette.PaletteCommand;
+import io.ticketing.app.words.Texts;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;

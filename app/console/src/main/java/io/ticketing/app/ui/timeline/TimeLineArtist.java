@@ -4,7 +4,7 @@ import io.ticketing.app.drawing.Ink;
 import io.ticketing.app.drawing.Sketch;
 import io.ticketing.app.insight.Bar;
 import io.ticketing.app.insight.Gap;
-import io.ticketing.app.ui.kit.Formats;
+import io.ticketing.app.words.Formats;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

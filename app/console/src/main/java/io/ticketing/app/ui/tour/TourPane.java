@@ -1,9 +1,9 @@
 package io.ticketing.app.ui.tour;
 
 import io.ticketing.app.ui.kit.Dialogs;
-import io.ticketing.app.ui.kit.Formats;
 import io.ticketing.app.ui.kit.Languages;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Formats;
+import io.ticketing.app.words.Texts;
 import java.util.List;
 import java.util.concurrent.Callable;
 import javafx.beans.binding.Bindings;

@@ -1,10 +1,10 @@
 package io.ticketing.app.ui.waitgraph;
 
 import io.ticketing.app.insight.WaitLink;
-import io.ticketing.app.ui.kit.Formats;
 import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.ui.kit.LiveCell;
 import io.ticketing.app.ui.kit.LiveCells;
+import io.ticketing.app.words.Formats;
 import javafx.scene.Node;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 

@@ -6,8 +6,8 @@ import io.ticketing.app.insight.Party;
 import io.ticketing.app.insight.WaitCycle;
 import io.ticketing.app.insight.WaitGraph;
 import io.ticketing.app.insight.WaitLink;
-import io.ticketing.app.ui.kit.Formats;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Formats;
+import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.KeyText;
 
 /** Links, cycles and violations in words. */

@@ -14,7 +14,7 @@ import io.ticketing.app.insight.InsightSnapshot;
 import io.ticketing.app.insight.Subject;
 import io.ticketing.app.insight.Window;
 import io.ticketing.app.ui.FakeInsights;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.Locale;

@@ -3,6 +3,8 @@ package io.ticketing.app.ui.kit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.settings.Settings.Language;
+import io.ticketing.app.words.Formats;
+import io.ticketing.app.words.Texts;
 import java.util.Locale;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -36,7 +38,7 @@ class LanguagesTest {
     @Test
     void aSystemOfAThirdLanguageIsSpokenToInEnglish() {
         Locale.setDefault(Locale.FRANCE);
-        assertThat(Languages.isGerman()).isFalse();
+        assertThat(Texts.isGerman()).isFalse();
         assertThat(Texts.beside(LanguagesTest.class).text("hello")).isEqualTo("Hello");
     }
 

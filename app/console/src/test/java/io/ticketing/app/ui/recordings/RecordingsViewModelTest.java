@@ -9,7 +9,7 @@ import io.ticketing.app.recording.Recorder;
 import io.ticketing.app.recording.Recorders;
 import io.ticketing.app.recording.RecordingStatus;
 import io.ticketing.app.replay.Replay;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Texts;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.protocol.HostPort;
 import java.io.IOException;

@@ -7,6 +7,7 @@ import static io.ticketing.app.Observed.waiter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ticketing.app.Bundles;
 import io.ticketing.app.settings.Settings;
 import io.ticketing.app.settings.Settings.Language;
 import io.ticketing.protocol.Key;

@@ -12,7 +12,7 @@ import io.ticketing.app.insight.Bar;
 import io.ticketing.app.insight.Scene;
 import io.ticketing.app.insight.Subject;
 import io.ticketing.app.ui.FakeInsights;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import java.util.List;

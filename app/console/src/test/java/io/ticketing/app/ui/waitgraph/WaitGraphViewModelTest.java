@@ -11,7 +11,7 @@ import io.ticketing.app.insight.InsightQuery;
 import io.ticketing.app.insight.Scene;
 import io.ticketing.app.insight.WaitLink;
 import io.ticketing.app.ui.FakeInsights;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Texts;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.protocol.Key;

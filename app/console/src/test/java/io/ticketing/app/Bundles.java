@@ -1,4 +1,4 @@
-package io.ticketing.app.ui.shell;
+package io.ticketing.app;
 
 import java.io.IOException;
 import java.io.Reader;
@@ -12,25 +12,35 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** What the bundles say in one language and not in the other. */
-final class Bundles {
+public final class Bundles {
     private static final Pattern PLACE = Pattern.compile("\\{\\d+}");
     private static final Pattern WORDS = Pattern.compile("\\p{L}{3,}");
 
     private final List<Pattern> ofLanguage = new ArrayList<>();
 
     private Bundles(String file) {
-        try (Stream<Path> files = Files.walk(Path.of("src", "main", "java"))) {
-            files.filter(path -> path.endsWith(file)).forEach(this::read);
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
-        }
+        files(file).forEach(this::read);
     }
 
-    static Bundles english() {
+    /** The bundles of this name in the main sources of every module. */
+    static List<Path> files(String name) {
+        List<Path> found = new ArrayList<>();
+        for (String module :
+                List.of("protocol-client", "server", "app/operations", "app/lab", "app/console", "app/cli")) {
+            try (Stream<Path> files = Files.walk(Path.of("../..", module, "src/main/java"))) {
+                files.filter(path -> path.endsWith(name)).forEach(found::add);
+            } catch (IOException unreadable) {
+                throw new UncheckedIOException(unreadable);
+            }
+        }
+        return found;
+    }
+
+    public static Bundles english() {
         return new Bundles("strings.properties");
     }
 
-    static Bundles german() {
+    public static Bundles german() {
         return new Bundles("strings_de.properties");
     }
 
@@ -65,7 +75,7 @@ final class Bundles {
     }
 
     /** Whether this language may say it. */
-    boolean say(String shown) {
+    public boolean say(String shown) {
         return ofLanguage.stream().anyMatch(text -> text.matcher(shown).matches());
     }
 }

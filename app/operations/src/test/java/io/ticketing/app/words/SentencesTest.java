@@ -1,4 +1,4 @@
-package io.ticketing.app.ui.kit;
+package io.ticketing.app.words;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -15,14 +15,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SentencesTest {
-    private static final Path KIT = Path.of("src/main/java/io/ticketing/app/ui/kit");
+    private static final Path KIT = Path.of("src/main/java/io/ticketing/app/words");
     private static final Pattern PLACE = Pattern.compile("\\{\\d}");
     private static final Pattern JOINT = Pattern.compile("\"\\s*\\+\\s*\"");
     private static final Pattern LITERAL = Pattern.compile("\"((?:[^\"\\\\\n]|\\\\.)*)\"");
@@ -31,12 +30,6 @@ class SentencesTest {
     private static final Pattern WORD = Pattern.compile("\\p{L}{2,}");
 
     private final Locale before = Locale.getDefault();
-
-    /** What the system speaks is what was the default when it was first asked. */
-    @BeforeAll
-    static void askBeforeItChanges() {
-        assertThat(Languages.spoken()).isNotNull();
-    }
 
     @AfterEach
     void speakAsBefore() {

@@ -1,4 +1,4 @@
-package io.ticketing.app.ui.kit;
+package io.ticketing.app.words;
 
 import java.util.Collections;
 import java.util.Comparator;
@@ -55,7 +55,7 @@ public final class Sentences {
 
     /** This sentence, or these words, as they are said now. */
     public static String said(String english) {
-        if (!Languages.isGerman()) {
+        if (!Texts.isGerman()) {
             return english;
         }
         String known = GERMAN.get(english);

@@ -1,4 +1,4 @@
-package io.ticketing.app.ui.kit;
+package io.ticketing.app.words;
 
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  * One feature's strings in every language, read once, so that each is the same object for ever: what stands on the screen
  * can be found again by it. Any thread.
  */
-final class Strings {
+public final class Strings {
     private static final Map<String, Strings> READ = new ConcurrentHashMap<>();
     private static final Map<String, Origin> ORIGINS = Collections.synchronizedMap(new IdentityHashMap<>());
 
@@ -47,11 +47,11 @@ final class Strings {
 
     /** In the language of the moment. */
     String now(String name) {
-        return (Languages.isGerman() ? german : english).getString(name);
+        return (Texts.isGerman() ? german : english).getString(name);
     }
 
     /** The same string in the language of the moment; empty for text that is not one of ours, or has values in it. */
-    static Optional<String> again(String shown) {
+    public static Optional<String> again(String shown) {
         return Optional.ofNullable(ORIGINS.get(shown))
                 .map(origin -> origin.strings().now(origin.name()));
     }

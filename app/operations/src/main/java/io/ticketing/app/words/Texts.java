@@ -1,4 +1,4 @@
-package io.ticketing.app.ui.kit;
+package io.ticketing.app.words;
 
 import java.text.MessageFormat;
 import java.util.Arrays;
@@ -18,6 +18,11 @@ public final class Texts {
     /** The strings beside this class: {@code strings.properties} and {@code strings_de.properties} in its package. */
     public static Texts beside(Class<?> feature) {
         return new Texts(Strings.of(feature.getPackageName() + ".strings"));
+    }
+
+    /** Whether German is spoken now, which the default locale decides; otherwise it is English. */
+    public static boolean isGerman() {
+        return Locale.getDefault().getLanguage().equals(Locale.GERMAN.getLanguage());
     }
 
     /** The string of this name, with values in its places {0}, {1} and so on; {@link Sentences} among them in its language. */

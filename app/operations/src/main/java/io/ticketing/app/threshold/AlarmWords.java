@@ -1,12 +1,7 @@
-package io.ticketing.app.ui.alarms;
+package io.ticketing.app.threshold;
 
-import io.ticketing.app.threshold.Alarm;
-import io.ticketing.app.threshold.AlarmSubject;
-import io.ticketing.app.threshold.Moment;
-import io.ticketing.app.threshold.Threshold;
-import io.ticketing.app.threshold.ThresholdReader;
-import io.ticketing.app.ui.kit.Formats;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Formats;
+import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
@@ -76,12 +71,12 @@ public final class AlarmWords {
     }
 
     /** Where a text is no threshold, and what could stand there. */
-    String problem(ThresholdReader.Reading.Unreadable unreadable) {
+    public String problem(ThresholdReader.Reading.Unreadable unreadable) {
         return texts.text("expected." + unreadable.expected(), unreadable.character());
     }
 
     /** Alarms that started, in a line; at least one. */
-    String notice(List<Alarm> started) {
+    public String notice(List<Alarm> started) {
         Alarm first = started.getFirst();
         return started.size() == 1
                 ? texts.text(
@@ -98,7 +93,7 @@ public final class AlarmWords {
     }
 
     /** A time of day in the machine's zone, with the date unless it is today's. */
-    String when(Moment moment, long nowNanos) {
+    public String when(Moment moment, long nowNanos) {
         LocalDate date = dateOf(moment.wallMillis());
         // By the clock that nobody sets, so that a wall clock that was set changes no date.
         long nowMillis = moment.wallMillis() + (nowNanos - moment.nanos()) / NANOS_PER_MILLI;

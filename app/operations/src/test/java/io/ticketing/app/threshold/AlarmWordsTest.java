@@ -1,9 +1,8 @@
-package io.ticketing.app.ui.alarms;
+package io.ticketing.app.threshold;
 
 import static io.ticketing.app.Observed.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.threshold.Moment;
 import org.junit.jupiter.api.Test;
 
 class AlarmWordsTest {

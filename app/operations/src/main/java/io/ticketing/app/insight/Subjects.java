@@ -1,6 +1,6 @@
-package io.ticketing.app.ui.kit;
+package io.ticketing.app.insight;
 
-import io.ticketing.app.insight.Subject;
+import io.ticketing.app.words.Formats;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
 import java.util.HexFormat;

@@ -1,4 +1,4 @@
-package io.ticketing.app.ui.kit;
+package io.ticketing.app.words;
 
 import java.text.DecimalFormatSymbols;
 import java.time.Instant;

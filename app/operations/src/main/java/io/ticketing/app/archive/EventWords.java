@@ -1,8 +1,7 @@
-package io.ticketing.app.ui.events;
+package io.ticketing.app.archive;
 
-import io.ticketing.app.archive.EventLine;
-import io.ticketing.app.ui.kit.Formats;
-import io.ticketing.app.ui.kit.Texts;
+import io.ticketing.app.words.Formats;
+import io.ticketing.app.words.Texts;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.protocol.KeyText;
 import java.util.stream.Collectors;
@@ -63,12 +62,12 @@ public final class EventWords {
     }
 
     /** How it went, in a word or two. */
-    String outcome(ObservedEvent.Kind kind) {
+    public String outcome(ObservedEvent.Kind kind) {
         return texts.text("outcome." + kind);
     }
 
     /** A whole line for the clipboard. */
-    String line(EventLine line) {
+    public String line(EventLine line) {
         return switch (line) {
             case EventLine.Happened(ObservedEvent event, var _) -> line(event);
             case EventLine.Gap gap -> texts.text("missed", Formats.count(gap.missed()));

@@ -1,0 +1,90 @@
+package io.ticketing.app.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.boot.Main;
+import io.ticketing.app.demo.DemoLoad;
+import io.ticketing.app.intent.Sandbox;
+import io.ticketing.app.sandbox.EmbeddedSandbox;
+import io.ticketing.app.state.Target;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The program on a machine that has no jar of JavaFX. */
+class WithoutJavaFxTest {
+    @TempDir
+    private Path folder;
+
+    /** Runs each argument as a command line: one process, since starting it is what takes time. */
+    public static void main(String[] lines) {
+        for (String line : lines) {
+            String[] words = line.split(" ");
+            System.out.println(words[0] + " ended with " + Main.run(words));
+        }
+        System.exit(0);
+    }
+
+    @Test
+    void commandsRunAndTheConsoleSaysWhatIsMissing() throws Exception {
+        try (Sandbox sandbox = new EmbeddedSandbox(DemoLoad::start)) {
+            Target target = ((Sandbox.Start.Running) sandbox.start(true)).target();
+            String server = " --server " + target.client();
+            String observer = server + " --observer " + target.observer();
+
+            String said = run(
+                    "--help",
+                    "serve --check --listen 0.3=127.0.0.1:0 --observer 127.0.0.1:0",
+                    "keys" + observer,
+                    "watch --seconds 1" + observer,
+                    "record a.rec --seconds 1" + observer,
+                    "replay a.rec",
+                    "doctor " + target.client() + " --observer " + target.observer(),
+                    "demo --seconds 1",
+                    "console");
+
+            assertThat(said.lines().filter(line -> line.contains(" ended with ")))
+                    .hasSize(9)
+                    .filteredOn(line -> !line.endsWith(" 0"))
+                    .containsExactly("console ended with " + ExitCode.USAGE.number());
+            assertThat(said)
+                    .contains("The console needs JavaFX", "There is no JavaFX here")
+                    .doesNotContain("NoClassDefFound");
+        }
+    }
+
+    private String run(String... lines) throws IOException, InterruptedException {
+        String classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .filter(entry -> !new File(entry).getName().contains("javafx"))
+                .collect(Collectors.joining(File.pathSeparator));
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-Duser.home=" + folder,
+                "-cp",
+                classPath,
+                getClass().getName()));
+        command.addAll(List.of(lines));
+        Path output = folder.resolve("output");
+        Process process = new ProcessBuilder(command)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+        try {
+            assertThat(process.waitFor(2, TimeUnit.MINUTES)).isTrue();
+        } finally {
+            process.destroyForcibly();
+        }
+        return Files.readString(output, StandardCharsets.ISO_8859_1);
+    }
+}
