@@ -1,5 +1,6 @@
 package io.ticketing.server.raft;
 
+import io.ticketing.file.WholeFile;
 import io.ticketing.server.config.ClusterConfig;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -112,7 +113,7 @@ public final class DataDirectory implements AutoCloseable {
     private static void claim(Path directory, String owner) throws IOException {
         Path file = directory.resolve(OWNER);
         if (isUnclaimed(file)) {
-            WholeWrite.write(file, owner);
+            WholeFile.write(file, owner);
         }
         checkOwner(directory, owner);
     }

@@ -1,5 +1,6 @@
 package io.ticketing.server.raft;
 
+import io.ticketing.file.WholeFile;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -72,7 +73,7 @@ final class Disk {
             // Zeros would take no room on a disk that compresses.
             byte[] filling = new byte[RESERVE_BYTES];
             new SplittableRandom(0).nextBytes(filling);
-            WholeWrite.write(files.reserve(), out -> out.write(filling));
+            WholeFile.write(files.reserve(), out -> out.write(filling));
         }
     }
 

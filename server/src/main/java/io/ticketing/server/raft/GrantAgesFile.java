@@ -1,5 +1,6 @@
 package io.ticketing.server.raft;
 
+import io.ticketing.file.WholeFile;
 import io.ticketing.server.replica.GrantTimes;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -24,7 +25,7 @@ record GrantAgesFile(Path path, LongSupplier nanoTime, Supplier<Uptime> uptime) 
     void write(GrantTimes times) throws IOException {
         byte[] ages = times.toAges(nanoTime.getAsLong());
         Uptime then = uptime.get();
-        WholeWrite.write(path, file -> {
+        WholeFile.write(path, file -> {
             CheckedOutputStream checked = new CheckedOutputStream(new BufferedOutputStream(file), new CRC32C());
             DataOutputStream out = new DataOutputStream(checked);
             out.writeByte(VERSION);

@@ -1,5 +1,6 @@
 package io.ticketing.server.raft;
 
+import io.ticketing.file.WholeFile;
 import io.ticketing.protocol.HostPort;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,7 +38,7 @@ final class MemberAddresses {
         members.forEach(member -> lines.add(member.getId().toStringUtf8() + " " + member.getAddress()));
         try {
             if (lines.size() > written) {
-                WholeWrite.write(file, String.join("\n", new TreeSet<>(lines)) + "\n");
+                WholeFile.write(file, String.join("\n", new TreeSet<>(lines)) + "\n");
                 written = lines.size();
             }
         } catch (IOException failed) {

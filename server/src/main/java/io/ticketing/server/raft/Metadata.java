@@ -1,5 +1,6 @@
 package io.ticketing.server.raft;
 
+import io.ticketing.file.WholeFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -57,12 +58,12 @@ final class Metadata {
 
     /** From now on the node is in this term, and has no vote left in it. */
     void writeTerm(long term) throws IOException {
-        WholeWrite.write(votes, "term=" + term + "\nvotedFor=nobody\n");
+        WholeFile.write(votes, "term=" + term + "\nvotedFor=nobody\n");
     }
 
     /** Sees to it that the file of the members has this entry of the log. */
     void writeMembers(LogEntryProto configuration) throws IOException {
-        WholeWrite.write(members, configuration::writeTo);
+        WholeFile.write(members, configuration::writeTo);
     }
 
     /** For when the log tells them; Ratis writes the file again as it applies that. */

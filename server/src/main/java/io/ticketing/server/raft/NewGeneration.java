@@ -1,5 +1,6 @@
 package io.ticketing.server.raft;
 
+import io.ticketing.file.WholeFile;
 import io.ticketing.server.config.ClusterConfig;
 import io.ticketing.server.lock.Held;
 import io.ticketing.server.loop.Clocks;
@@ -141,7 +142,7 @@ public final class NewGeneration implements AutoCloseable {
             kept = Optional.of(aside);
         }
         Files.move(staged.directory(), current);
-        WholeWrite.flushDirectory(RaftSettings.directoryOf(cluster));
+        WholeFile.flushDirectory(RaftSettings.directoryOf(cluster));
         giveToOwnerOf(cluster.dataDirectory());
         return kept;
     }
@@ -151,7 +152,7 @@ public final class NewGeneration implements AutoCloseable {
         long index = state.standing().appliedIndex();
         Path snapshot = Files.createDirectory(files.snapshots())
                 .resolve(SimpleStateMachineStorage.getSnapshotFileName(firstTerm, index));
-        WholeWrite.write(snapshot, out -> SnapshotCodec.write(state, out));
+        WholeFile.write(snapshot, out -> SnapshotCodec.write(state, out));
         Metadata metadata = new Metadata(Files.createDirectory(files.log()));
         metadata.writeTerm(firstTerm);
         RaftPeer self = Peers.peer(cluster.slot(), cluster.self().raft());

@@ -1,5 +1,6 @@
 package io.ticketing.server.raft;
 
+import io.ticketing.file.WholeFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.function.Consumer;
@@ -46,7 +47,7 @@ final class NodeEnd {
     synchronized void removed(String sentence) {
         try {
             if (Files.notExists(files.removed())) {
-                WholeWrite.write(files.removed(), sentence);
+                WholeFile.write(files.removed(), sentence);
             }
         } catch (IOException failed) {
             LOG.warn("Cannot write {}: {}", files.removed(), failed.getMessage());

@@ -1,5 +1,6 @@
 package io.ticketing.server.raft;
 
+import io.ticketing.file.WholeFile;
 import io.ticketing.server.raft.rpc.PeerRules;
 import io.ticketing.server.replica.Replica;
 import java.io.IOException;
@@ -60,7 +61,7 @@ final class Participation implements PeerRules {
     /** From now on it votes, also after a restart. */
     void admit() throws IOException {
         Files.deleteIfExists(files.notAdmitted());
-        WholeWrite.flushDirectory(files.directory());
+        WholeFile.flushDirectory(files.directory());
         lowestTermToFollow = 0;
         votes = true;
     }

@@ -1,5 +1,6 @@
 package io.ticketing.server.raft;
 
+import io.ticketing.file.WholeFile;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.server.config.ClusterConfig;
 import io.ticketing.server.raft.rpc.PeerRules;
@@ -91,7 +92,7 @@ public final class RaftStart {
         stored.check();
         if (!stored.isThere()) {
             Files.deleteIfExists(files.grantAges());
-            WholeWrite.write(files.notAdmitted(), "");
+            WholeFile.write(files.notAdmitted(), "");
         }
     }
 

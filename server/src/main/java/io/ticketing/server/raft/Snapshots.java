@@ -1,5 +1,6 @@
 package io.ticketing.server.raft;
 
+import io.ticketing.file.WholeFile;
 import io.ticketing.server.replica.Replica;
 import io.ticketing.server.replica.SnapshotCodec;
 import java.io.IOException;
@@ -43,7 +44,7 @@ final class Snapshots {
     void open(RaftStorage raftStorage) throws IOException {
         storage.init(raftStorage);
         metadata = new Metadata(raftStorage.getStorageDir().getCurrentDir().toPath());
-        WholeWrite.tidy(storage.getSnapshotFile(0, 0).toPath().resolveSibling("."));
+        WholeFile.tidy(storage.getSnapshotFile(0, 0).toPath().resolveSibling("."));
     }
 
     /** This entry, which tells the members, was applied. */
@@ -100,7 +101,7 @@ final class Snapshots {
             // Ratis passes over a failure to write this, and after the snapshot the log may not tell it any more.
             metadata.writeMembers(configuration);
         }
-        WholeWrite.write(file, out -> SnapshotCodec.write(copy, out));
+        WholeFile.write(file, out -> SnapshotCodec.write(copy, out));
         MD5Hash digest = MD5FileUtil.computeMd5ForFile(file.toFile());
         MD5FileUtil.saveMD5File(file.toFile(), digest);
         storage.updateLatestSnapshot(new SingleFileSnapshotInfo(new FileInfo(file, digest), at));

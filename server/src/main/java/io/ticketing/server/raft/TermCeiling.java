@@ -1,5 +1,6 @@
 package io.ticketing.server.raft;
 
+import io.ticketing.file.WholeFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -37,7 +38,7 @@ final class TermCeiling {
 
     private synchronized void raise(long term) throws IOException {
         if (term > ceiling) {
-            WholeWrite.write(file, (term + AHEAD) + "\n");
+            WholeFile.write(file, (term + AHEAD) + "\n");
             ceiling = term + AHEAD;
         }
     }

@@ -20,12 +20,12 @@ import io.ticketing.app.recording.DiskTrouble;
 import io.ticketing.app.state.Safeguards;
 import io.ticketing.app.state.Target;
 import io.ticketing.client.ClientOptions;
+import io.ticketing.file.WholeFile;
 import io.ticketing.history.History;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -260,10 +260,10 @@ final class DrillCommand extends BaseCommand {
 
     private void write(List<DrillResult> results) throws IOException {
         if (html != null) {
-            Files.writeString(html, ReportHtml.of(results, Instant.now()));
+            WholeFile.writeDocument(html, WholeFile.Contents.of(ReportHtml.of(results, Instant.now())));
         }
         if (json != null) {
-            Files.writeString(json, ReportJson.of(results));
+            WholeFile.writeDocument(json, WholeFile.Contents.of(ReportJson.of(results)));
         }
         if (history != null) {
             try (HistoryFile file = HistoryFile.create(history)) {

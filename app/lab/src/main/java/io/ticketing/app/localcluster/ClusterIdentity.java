@@ -1,8 +1,8 @@
 package io.ticketing.app.localcluster;
 
-import io.ticketing.app.settings.KeptFile;
 import io.ticketing.file.TextFile;
 import io.ticketing.file.UnreadableText;
+import io.ticketing.file.WholeFile;
 import io.ticketing.protocol.IdentityFingerprint;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -38,7 +38,7 @@ public final class ClusterIdentity {
             return kept.get();
         }
         IdentityFingerprint fresh = random();
-        KeptFile.write(file, (fresh + "\n").getBytes(StandardCharsets.UTF_8), KeptFile.Readers.AS_USUAL);
+        WholeFile.writeWithBackup(file, (fresh + "\n").getBytes(StandardCharsets.UTF_8), WholeFile.Readers.AS_USUAL);
         return fresh;
     }
 

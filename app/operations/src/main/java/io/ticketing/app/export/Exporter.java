@@ -1,8 +1,8 @@
 package io.ticketing.app.export;
 
 import io.ticketing.app.recording.DiskTrouble;
+import io.ticketing.file.WholeFile;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
@@ -14,23 +14,17 @@ import java.util.function.Supplier;
 /** Writes tables and pictures into files. Takes as long as the disk does; on any thread. */
 public final class Exporter {
     private final ZoneId zone;
-    private final WholeFile files;
 
     /** @param zone of all times */
     public Exporter(ZoneId zone) {
-        this(zone, WholeFile::onDisk);
-    }
-
-    Exporter(ZoneId zone, WholeFile.Opener opener) {
         this.zone = zone;
-        this.files = new WholeFile(opener);
     }
 
     /** Writes a table. */
     public ExportOutcome write(Sheet<?> sheet, Format format, Path file, Progress progress) {
         RowCount count = new RowCount(progress);
         Sheet<?> counted = sheet.countedBy(count);
-        WholeFile.Body body =
+        WholeFile.Contents body =
                 switch (format) {
                     case CSV -> text(to -> new Csv(zone).write(counted, to));
                     case JSON_LINES -> text(to -> new JsonRows(zone).write(counted, to));
@@ -49,21 +43,17 @@ public final class Exporter {
         void writeTo(Writer to) throws IOException;
     }
 
-    private static WholeFile.Body text(TextBody body) {
+    private static WholeFile.Contents text(TextBody body) {
         return out -> {
-            Writer writer = writer(out);
+            Writer writer = new OutputStreamWriter(out, StandardCharsets.UTF_8);
             body.writeTo(writer);
             writer.flush();
         };
     }
 
-    private static Writer writer(OutputStream out) {
-        return new OutputStreamWriter(out, StandardCharsets.UTF_8);
-    }
-
-    private ExportOutcome write(Path file, WholeFile.Body body, Supplier<ExportOutcome> written) {
+    private ExportOutcome write(Path file, WholeFile.Contents body, Supplier<ExportOutcome> written) {
         try {
-            files.write(file, body);
+            WholeFile.writeDocument(file, body);
             return written.get();
         } catch (RowCount.Stopped stopped) {
             return new ExportOutcome.Stopped(file);

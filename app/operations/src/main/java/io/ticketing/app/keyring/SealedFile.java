@@ -1,6 +1,7 @@
 package io.ticketing.app.keyring;
 
-import io.ticketing.app.settings.KeptFile;
+import io.ticketing.app.settings.UpdateLock;
+import io.ticketing.file.WholeFile;
 import io.ticketing.secret.SecretText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -61,7 +62,7 @@ public final class SealedFile implements KeyRing {
     /** Opens the file, or makes one; empty, or why it stays closed. The passphrase is wiped. */
     public synchronized Optional<KeyRingFailure> open(char[] passphrase) {
         try {
-            return exists() ? openExisting(passphrase) : KeptFile.locked(path, () -> begin(passphrase));
+            return exists() ? openExisting(passphrase) : UpdateLock.locked(path, () -> begin(passphrase));
         } catch (IOException unreadable) {
             return Optional.of(disk(unreadable));
         } finally {
@@ -120,7 +121,7 @@ public final class SealedFile implements KeyRing {
 
     private Optional<KeyRingFailure> change(Consumer<Map<String, String>> change) {
         try {
-            return KeptFile.locked(path, () -> readAndWrite(change));
+            return UpdateLock.locked(path, () -> readAndWrite(change));
         } catch (IOException failed) {
             return Optional.of(disk(failed));
         }
@@ -167,7 +168,7 @@ public final class SealedFile implements KeyRing {
         byte[] plain = text(tokens).getBytes(StandardCharsets.UTF_8);
         SealedBytes file = SealedBytes.of(now.sealing(), now.key(), fresh(Sealing.NONCE_BYTES), plain);
         try {
-            KeptFile.write(path, file.written(), KeptFile.Readers.OWNER);
+            WholeFile.writeWithBackup(path, file.written(), WholeFile.Readers.OWNER);
             return Optional.empty();
         } catch (IOException failed) {
             return Optional.of(disk(failed));

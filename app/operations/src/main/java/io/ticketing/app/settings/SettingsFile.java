@@ -2,6 +2,7 @@ package io.ticketing.app.settings;
 
 import io.ticketing.file.TextFile;
 import io.ticketing.file.UserFolders;
+import io.ticketing.file.WholeFile;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -13,7 +14,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The settings as one readable file, written as {@link KeptFile} does. Several consoles may share it. A damaged one is set
+ * The settings as one readable file, written as {@link WholeFile} does. Several consoles may share it. A damaged one is set
  * aside, one of a newer version is only read, and neither is overwritten. On any thread.
  */
 public final class SettingsFile {
@@ -164,7 +165,7 @@ public final class SettingsFile {
                     Settings.FIRST, "The settings file " + path + " is damaged, and cannot be moved: " + stuck);
         }
         String what = "The settings file is damaged. " + why + " It stands aside as " + aside;
-        Optional<Settings> backup = new SettingsFile(KeptFile.backupOf(path)).look();
+        Optional<Settings> backup = new SettingsFile(WholeFile.backupOf(path)).look();
         // At once, so that the command line knows the marks. A failure is told at the next change.
         backup.ifPresent(this::save);
         return backup.map(settings -> new Loaded.Unreadable(settings, what + "; those of the last backup are used."))
@@ -181,10 +182,10 @@ public final class SettingsFile {
         return write(() -> Files.exists(path) ? Merge.of(before, after, read(path), Settings.class) : after);
     }
 
-    private Optional<String> write(KeptFile.Update<Settings> next) {
+    private Optional<String> write(UpdateLock.Update<Settings> next) {
         try {
-            return KeptFile.locked(path, () -> {
-                KeptFile.write(path, SettingsJson.write(next.run()), KeptFile.Readers.AS_USUAL);
+            return UpdateLock.locked(path, () -> {
+                WholeFile.writeWithBackup(path, SettingsJson.write(next.run()), WholeFile.Readers.AS_USUAL);
                 return Optional.empty();
             });
         } catch (IOException failed) {

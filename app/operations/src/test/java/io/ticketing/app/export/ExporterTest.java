@@ -2,9 +2,7 @@ package io.ticketing.app.export;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.FilterOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,22 +28,6 @@ class ExporterTest {
         try (Stream<Path> files = Files.list(folder)) {
             return files.map(file -> file.getFileName().toString()).toList();
         }
-    }
-
-    /** A disk with room for so many bytes. */
-    private static OutputStream small(Path fresh, int room) throws IOException {
-        return new FilterOutputStream(WholeFile.onDisk(fresh)) {
-            private int left = room;
-
-            @Override
-            public void write(byte[] bytes, int from, int length) throws IOException {
-                left -= length;
-                if (left < 0) {
-                    throw new IOException("No space left on device");
-                }
-                out.write(bytes, from, length);
-            }
-        };
     }
 
     @Test
@@ -137,9 +119,12 @@ class ExporterTest {
     void onAFullDiskWhatWasThereStaysAndNothingElseIsLeft() throws IOException {
         Path file = folder.resolve("keys.csv");
         Files.writeString(file, "before");
-        Exporter onSmallDisk = new Exporter(ZoneOffset.UTC, fresh -> small(fresh, 20_000));
+        Sheet<String> tooMuch = sheet(taker -> {
+            MANY.rows().forEach(taker);
+            throw new IOException("No space left on device");
+        });
 
-        assertThat(onSmallDisk.write(MANY, Format.CSV, file, Progress.SILENT))
+        assertThat(exporter.write(tooMuch, Format.CSV, file, Progress.SILENT))
                 .isEqualTo(new ExportOutcome.Failed(file, "No space left on device"));
         assertThat(file).hasContent("before");
         assertThat(filesThere()).containsExactly("keys.csv");
@@ -148,11 +133,11 @@ class ExporterTest {
     @Test
     void onAReadOnlyDiskTheReasonIsTold() throws IOException {
         Path file = folder.resolve("keys.jsonl");
-        Exporter readOnly = new Exporter(ZoneOffset.UTC, fresh -> {
-            throw new FileSystemException(fresh.toString(), null, "Read-only file system");
+        Sheet<String> refused = sheet(_ -> {
+            throw new FileSystemException(file.toString(), null, "Read-only file system");
         });
 
-        assertThat(readOnly.write(MANY, Format.JSON_LINES, file, Progress.SILENT))
+        assertThat(exporter.write(refused, Format.JSON_LINES, file, Progress.SILENT))
                 .isEqualTo(new ExportOutcome.Failed(file, "Read-only file system"));
         assertThat(filesThere()).isEmpty();
     }

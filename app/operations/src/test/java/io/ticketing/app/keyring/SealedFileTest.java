@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.ticketing.app.keyring.KeyRingFailure.Kind;
-import io.ticketing.app.settings.KeptFile;
+import io.ticketing.file.WholeFile;
 import io.ticketing.secret.SecretName;
 import io.ticketing.secret.SecretText;
 import java.io.IOException;
@@ -125,7 +125,7 @@ class SealedFileTest {
 
     @Test
     void neitherTheFileNorItsBackupShowsATokenOrWhoseItIs() throws IOException {
-        for (Path file : new Path[] {path, KeptFile.backupOf(path)}) {
+        for (Path file : new Path[] {path, WholeFile.backupOf(path)}) {
             assertThat(new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1))
                     .doesNotContain("s3cret", "db7", "right");
         }
@@ -135,7 +135,7 @@ class SealedFileTest {
     void nobodyElseMayReadTheFile() throws IOException {
         assumeTrue(
                 FileSystems.getDefault().supportedFileAttributeViews().contains("posix"), "no such permissions here");
-        for (Path file : new Path[] {path, KeptFile.backupOf(path)}) {
+        for (Path file : new Path[] {path, WholeFile.backupOf(path)}) {
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                     .isEqualTo("rw-------");
         }

@@ -164,7 +164,7 @@ class SettingsFileTest {
     void aFullDiskLeavesTheOldFileWholeAndSaysWhy() throws IOException {
         assumeTrue(Files.isWritable(Path.of("/dev/full")), "this system has no /dev/full to stand for a full disk");
         assertThat(file().save(SOME)).isEmpty();
-        Files.createSymbolicLink(path().resolveSibling("console.json.new"), Path.of("/dev/full"));
+        Files.createSymbolicLink(path().resolveSibling("console.json.partial"), Path.of("/dev/full"));
         assertThat(file().save(SOME.withTheme(Theme.LIGHT)))
                 .hasValueSatisfying(sentence ->
                         assertThat(sentence).contains("could not be written").contains(path().toString()));

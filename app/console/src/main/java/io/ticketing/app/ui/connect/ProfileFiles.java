@@ -4,8 +4,8 @@ import io.ticketing.app.settings.Profile;
 import io.ticketing.app.settings.ProfileExchange;
 import io.ticketing.file.TextFile;
 import io.ticketing.file.UnreadableText;
+import io.ticketing.file.WholeFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -39,7 +39,7 @@ final class ProfileFiles {
 
     void export(List<Profile> profiles, Path to, Consumer<Done> told) {
         run(told, () -> {
-            Files.write(to, ProfileExchange.write(profiles));
+            WholeFile.writeDocument(to, out -> out.write(ProfileExchange.write(profiles)));
             return new Done.Exported(to);
         });
     }

@@ -10,9 +10,9 @@ import io.ticketing.app.drill.ReportHtml;
 import io.ticketing.app.drill.ReportJson;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.words.Texts;
+import io.ticketing.file.WholeFile;
 import io.ticketing.protocol.IdentityFingerprint;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -120,7 +120,8 @@ public final class DrillViewModel {
         List<DrillResult> results = List.of(result);
         boolean isJson = file.toString().endsWith(".json");
         try {
-            Files.writeString(file, isJson ? ReportJson.of(results) : ReportHtml.of(results, now));
+            WholeFile.writeDocument(
+                    file, WholeFile.Contents.of(isJson ? ReportJson.of(results) : ReportHtml.of(results, now)));
             return texts.text("saved", file);
         } catch (IOException failed) {
             return texts.text("saved.not", file, String.valueOf(failed.getMessage()));

@@ -1,0 +1,52 @@
+package io.ticketing.app.settings;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/** Lets several consoles update one file, one after the other. */
+public final class UpdateLock {
+    private static final int LOCK_TRIES = 500;
+    private static final long LOCK_PAUSE_MILLIS = 20;
+
+    private UpdateLock() {}
+
+    /** Reads a file and writes it again. */
+    @FunctionalInterface
+    public interface Update<T> {
+        T run() throws IOException;
+    }
+
+    /**
+     * Runs an update while no other program or thread runs one of this file. Not to be nested. Synchronized, because the system's
+     * lock belongs to the whole process.
+     *
+     * @throws IOException that of the update, or if another program does not finish its own within some 10 s
+     */
+    public static synchronized <T> T locked(Path path, Update<T> update) throws IOException {
+        Files.createDirectories(path.toAbsolutePath().getParent());
+        Path lock = path.resolveSibling(path.getFileName() + ".lock");
+        try (FileChannel channel = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            for (int tries = 0; !tryLock(channel); tries++) {
+                if (tries == LOCK_TRIES) {
+                    throw new IOException("another console keeps it locked");
+                }
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(LOCK_PAUSE_MILLIS));
+            }
+            return update.run();
+        }
+    }
+
+    private static boolean tryLock(FileChannel channel) {
+        try {
+            return channel.tryLock() != null;
+        } catch (IOException _) {
+            // Some network folders have no locks; never to save there would be worse than to collide once.
+            return true;
+        }
+    }
+}
