@@ -12,6 +12,12 @@
   <artifactId>ticketing-protocol-client</artifactId>
   <name>Ticketing: protocol and client</name>
 
+  <properties>
+    <!-- Other people's programs use this module. -->
+    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.testRelease>25</maven.compiler.testRelease>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.netty</groupId>

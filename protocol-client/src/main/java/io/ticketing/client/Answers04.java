@@ -2,17 +2,10 @@ package io.ticketing.client;
 
 import io.ticketing.wire.v04.WireLimits;
 import io.ticketing.wire.v04.reply.Answer;
-import io.ticketing.wire.v04.reply.Busy;
 import io.ticketing.wire.v04.reply.ErrorCode;
 import io.ticketing.wire.v04.reply.ErrorReply;
-import io.ticketing.wire.v04.reply.Granted;
-import io.ticketing.wire.v04.reply.Indeterminate;
 import io.ticketing.wire.v04.reply.Moved;
-import io.ticketing.wire.v04.reply.NotCurrent;
-import io.ticketing.wire.v04.reply.Released;
-import io.ticketing.wire.v04.reply.SetGranted;
-import io.ticketing.wire.v04.reply.SetReleased;
-import io.ticketing.wire.v04.reply.TimedOut;
+import io.ticketing.wire.v04.reply.ReplyType;
 import java.util.Optional;
 
 /** Which answer is for which request on wire 0.4, and what it means. Source: {@code docs/wire.md}, wire 0.4, replies. */
@@ -22,16 +15,17 @@ final class Answers04 {
     /** Whether a request of this kind may get this answer. */
     static boolean isFor(Pending pending, Answer answer) {
         boolean isAcquire = pending instanceof PendingAcquire;
-        boolean isSingle = isSingle(pending);
-        return switch (answer) {
-            case Granted _ -> isAcquire && isSingle;
-            case SetGranted _ -> isAcquire && !isSingle;
-            case Released _ -> !isAcquire && isSingle;
-            case SetReleased _ -> !isAcquire && !isSingle;
-            case NotCurrent _ -> !isAcquire;
-            case TimedOut _, Busy _ -> isAcquire;
-            case Indeterminate _, Moved _ -> true;
-            case ErrorReply error -> isFor(isAcquire, isSingle, error.code());
+        boolean isSingle = pending.keys().isSingle();
+        return switch (answer.type()) {
+            case GRANTED -> isAcquire && isSingle;
+            case SET_GRANTED -> isAcquire && !isSingle;
+            case RELEASED -> !isAcquire && isSingle;
+            case SET_RELEASED -> !isAcquire && !isSingle;
+            case NOT_CURRENT -> !isAcquire;
+            case TIMED_OUT, BUSY -> isAcquire;
+            case INDETERMINATE, MOVED -> true;
+            case ERROR -> isFor(isAcquire, isSingle, ((ErrorReply) answer).code());
+            case LEADER_CHANGED -> false;
         };
     }
 
@@ -44,31 +38,39 @@ final class Answers04 {
         };
     }
 
-    private static boolean isSingle(Pending pending) {
-        return switch (pending) {
-            case PendingAcquire acquire -> acquire.request.keys().isSingle();
-            case PendingRelease release -> release.request.keys().isSingle();
-        };
-    }
-
     /** The token of a grant. */
     static Optional<Long> tokenOf(Answer answer) {
-        return switch (answer) {
-            case Granted granted -> Optional.of(granted.fencingToken());
-            case SetGranted granted -> Optional.of(granted.fencingToken());
-            default -> Optional.empty();
+        return switch (answer.type()) {
+            case GRANTED, SET_GRANTED -> Optional.of(ReplyType.valueIn(answer));
+            case RELEASED, SET_RELEASED, NOT_CURRENT, TIMED_OUT, BUSY, INDETERMINATE, MOVED, ERROR, LEADER_CHANGED ->
+                Optional.empty();
         };
     }
 
     /** Why the node did nothing that another try may do; empty for every other answer. */
     static Optional<Refusal> notServed(Answer answer) {
-        return switch (answer) {
-            case Moved moved when moved.leaderSlot() == WireLimits.NO_SLOT -> Optional.of(noLeader());
-            case ErrorReply error when error.code() == ErrorCode.NO_LEADER -> Optional.of(noLeader());
-            case ErrorReply error
-            when error.code() == ErrorCode.NOT_ACTIVE ->
+        return switch (answer.type()) {
+            case MOVED ->
+                ((Moved) answer).leaderSlot() == WireLimits.NO_SLOT ? Optional.of(noLeader()) : Optional.empty();
+            case ERROR -> notServed(((ErrorReply) answer).code());
+            case GRANTED,
+                    SET_GRANTED,
+                    RELEASED,
+                    SET_RELEASED,
+                    NOT_CURRENT,
+                    TIMED_OUT,
+                    BUSY,
+                    INDETERMINATE,
+                    LEADER_CHANGED -> Optional.empty();
+        };
+    }
+
+    private static Optional<Refusal> notServed(ErrorCode code) {
+        return switch (code) {
+            case NO_LEADER -> Optional.of(noLeader());
+            case NOT_ACTIVE ->
                 Optional.of(new Refusal(Refusal.Reason.NOT_ACTIVE, "The node does not serve. Try again later."));
-            default -> Optional.empty();
+            case BAD_KEY, BAD_LEASE, BAD_KEY_SET, GROUP_MISMATCH, BAD_TOKEN -> Optional.empty();
         };
     }
 
@@ -76,51 +78,34 @@ final class Answers04 {
         return new Refusal(Refusal.Reason.NO_LEADER, "The cluster has no leader. Try again later.");
     }
 
-    /** Ends a request with an answer that is for it, and that is not {@link #notServed}. */
-    static void complete(Pending pending, Answer answer) {
-        switch (answer) {
-            case Indeterminate _ ->
-                pending.loseTrack("The server lost its leadership after it took the request, and cannot tell.");
-            case Moved moved ->
-                pending.decline(new Refusal(
+    /** What ends a request with an answer that is for it, and that is not {@link #notServed}. */
+    static Runnable completion(Pending pending, Answer answer) {
+        return switch (answer.type()) {
+            case GRANTED, SET_GRANTED -> () -> ((PendingAcquire) pending).grant(ReplyType.valueIn(answer));
+            case TIMED_OUT -> ((PendingAcquire) pending)::timeOut;
+            case BUSY -> ((PendingAcquire) pending)::beBusy;
+            case RELEASED, SET_RELEASED -> ((PendingRelease) pending)::released;
+            case NOT_CURRENT -> ((PendingRelease) pending)::notCurrent;
+            case INDETERMINATE ->
+                () -> pending.loseTrack("The server lost its leadership after it took the request, and cannot tell.");
+            case MOVED ->
+                () -> pending.decline(new Refusal(
                         Refusal.Reason.NO_LEADER,
-                        "The leader is the node at place " + moved.leaderSlot()
+                        "The leader is the node at place " + ((Moved) answer).leaderSlot()
                                 + " of the cluster, whose address this client was not given. Name the addresses of all"
                                 + " nodes."));
-            case ErrorReply error -> complete(pending, error.code());
-            default -> {
-                switch (pending) {
-                    case PendingAcquire acquire -> complete(acquire, answer);
-                    case PendingRelease release -> complete(release, answer);
-                }
-            }
-        }
+            case ERROR -> completion(pending, ((ErrorReply) answer).code());
+            case LEADER_CHANGED -> throw new IllegalArgumentException(answer + " answers no request.");
+        };
     }
 
-    private static void complete(PendingAcquire acquire, Answer answer) {
-        tokenOf(answer).ifPresent(acquire::grant);
-        if (answer instanceof TimedOut) {
-            acquire.timeOut();
-        } else if (answer instanceof Busy) {
-            acquire.beBusy();
-        }
-    }
-
-    private static void complete(PendingRelease release, Answer answer) {
-        if (answer instanceof NotCurrent) {
-            release.notCurrent();
-        } else {
-            release.complete(new ReleaseOutcome.Released());
-        }
-    }
-
-    private static void complete(Pending pending, ErrorCode code) {
-        switch (code) {
-            case GROUP_MISMATCH -> ((PendingRelease) pending).complete(new ReleaseOutcome.OtherKeySet());
+    private static Runnable completion(Pending pending, ErrorCode code) {
+        return switch (code) {
+            case GROUP_MISMATCH -> () -> ((PendingRelease) pending).complete(new ReleaseOutcome.OtherKeySet());
             case BAD_KEY, BAD_LEASE, BAD_KEY_SET, BAD_TOKEN, NOT_ACTIVE, NO_LEADER ->
-                pending.decline(new Refusal(
+                () -> pending.decline(new Refusal(
                         Refusal.Reason.BAD_REQUEST,
                         "The server declined the request with code " + code.code() + ", " + code + "."));
-        }
+        };
     }
 }

@@ -33,30 +33,30 @@ final class ClientHandshake extends ChannelInboundHandlerAdapter {
     private static final int MIN_TOKEN_BYTES_04 = 16;
 
     private final ClientOptions options;
-    private final Duration patience;
+    private final Duration timeout;
     private final SessionEvents events;
     private boolean isAnswered;
     private boolean isSecured;
-    private @Nullable ScheduledFuture<?> timeout;
+    private @Nullable ScheduledFuture<?> timer;
     private String heard = "";
     private Object peer = "The server";
     private @Nullable SessionEnd end;
 
-    /** @param patience for all of it */
-    ClientHandshake(ClientOptions options, Duration patience, SessionEvents events) {
+    /** @param timeout for all of it */
+    ClientHandshake(ClientOptions options, Duration timeout, SessionEvents events) {
         this.options = options;
-        this.patience = patience;
+        this.timeout = timeout;
         this.events = events;
     }
 
     @Override
     public void channelActive(ChannelHandlerContext context) {
         peer = context.channel().remoteAddress();
-        timeout = context.executor().schedule(() -> giveUp(context), patience.toMillis(), TimeUnit.MILLISECONDS);
+        timer = context.executor().schedule(() -> giveUp(context), timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private void giveUp(ChannelHandlerContext context) {
-        String seconds = ConnectTimeout.text(patience);
+        String seconds = ConnectTimeout.text(timeout);
         if (isAnswered) {
             endWith(
                     context,
@@ -91,8 +91,8 @@ final class ClientHandshake extends ChannelInboundHandlerAdapter {
 
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
-        if (event instanceof FirstBytes.Heard(String start)) {
-            heard = start;
+        if (event instanceof FirstBytes.Heard first) {
+            heard = first.start();
         } else {
             isSecured |= TlsFailure.isSuccess(event);
             TlsFailure.sentence(peer, event)
@@ -104,13 +104,15 @@ final class ClientHandshake extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
-        switch (message) {
-            case HandshakeLine _ when isOther(WireVersion.V0_3) -> refuseWire(context, WireVersion.V0_3);
-            case HandshakeBytes _ when isOther(WireVersion.V0_4) -> refuseWire(context, WireVersion.V0_4);
-            case HandshakeLine line -> answer03(context, line);
-            case HandshakeBytes(byte[] result) when isAnswered -> accepted04(context, result[0]);
-            case HandshakeBytes(byte[] hello) -> answer04(context, ServerHello.read(hello));
-            default -> throw new IllegalStateException("Nothing else comes before a session: " + message);
+        WireVersion spoken = message instanceof HandshakeLine ? WireVersion.V0_3 : WireVersion.V0_4;
+        if (isOther(spoken)) {
+            refuseWire(context, spoken);
+        } else if (message instanceof HandshakeLine line) {
+            answer03(context, line);
+        } else if (isAnswered) {
+            accepted04(context, ((HandshakeBytes) message).bytes()[0]);
+        } else {
+            answer04(context, ServerHello.read(((HandshakeBytes) message).bytes()));
         }
     }
 
@@ -199,7 +201,7 @@ final class ClientHandshake extends ChannelInboundHandlerAdapter {
     }
 
     private static void send(ChannelHandlerContext context, byte[] bytes) {
-        context.writeAndFlush(context.alloc().buffer(64).writeBytes(bytes));
+        var unused = context.writeAndFlush(context.alloc().buffer(64).writeBytes(bytes));
     }
 
     /** The step decoder goes last: what it still holds are replies, and by then the next handlers are there. */
@@ -208,7 +210,7 @@ final class ClientHandshake extends ChannelInboundHandlerAdapter {
             Class<? extends ByteToMessageDecoder> steps,
             ChannelHandler replies,
             ChannelHandler session) {
-        stopTimeout();
+        stopTimer();
         context.pipeline().addLast(replies, session);
         context.pipeline().remove(this);
         context.pipeline().remove(steps);
@@ -222,18 +224,18 @@ final class ClientHandshake extends ChannelInboundHandlerAdapter {
         if (end == null) {
             end = reason;
         }
-        context.close();
+        var unused = context.close();
     }
 
-    private void stopTimeout() {
-        if (timeout != null) {
-            timeout.cancel(false);
+    private void stopTimer() {
+        if (timer != null) {
+            timer.cancel(false);
         }
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        stopTimeout();
+        stopTimer();
         SessionEnd reason = end == null
                 ? new SessionEnd.Lost(peer
                         + " closed the connection before its handshake. It may have as many connections as it admits,"
@@ -250,14 +252,12 @@ final class ClientHandshake extends ChannelInboundHandlerAdapter {
             endWith(
                     context,
                     isSecured ? new SessionEnd.Lost(peer + ": " + what) : rejected(Refusal.Reason.TLS, tls.get()));
-            return;
+        } else if (cause instanceof FirstBytes.NotTicketing) {
+            endWith(context, rejected(Refusal.Reason.NOT_TICKETING, peer + " is " + what));
+        } else if (cause instanceof ProtocolException) {
+            endWith(context, notTicketing(". " + what));
+        } else {
+            endWith(context, new SessionEnd.Lost(peer + ": " + what));
         }
-        endWith(
-                context,
-                switch (cause) {
-                    case FirstBytes.NotTicketing _ -> rejected(Refusal.Reason.NOT_TICKETING, peer + " is " + what);
-                    case ProtocolException _ -> notTicketing(". " + what);
-                    default -> new SessionEnd.Lost(peer + ": " + what);
-                });
     }
 }

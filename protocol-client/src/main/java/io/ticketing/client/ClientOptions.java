@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * How a client reaches its service, and how patient it is.
+ * How a client reaches its service, and how long it waits.
  *
  * @param addresses the server, or all nodes of the cluster; at least one
  * @param identity the cluster's fingerprint on wire 0.4; empty for a server in single mode, which has one of its own
@@ -68,7 +68,7 @@ public record ClientOptions(
                 Duration.ofSeconds(5),
                 Duration.ofSeconds(10),
                 1_024,
-                _ -> {});
+                ignored -> {});
     }
 
     /** Whether this text is, letter for letter, one of the addresses. Source: {@code docs/wire.md}, wire 0.3. */
@@ -101,7 +101,7 @@ public record ClientOptions(
         return changed(draft -> draft.wire = only);
     }
 
-    /** The same, with this patience for replies that are due. */
+    /** The same, with this grace period for replies that are due. */
     public ClientOptions withReplyGrace(Duration grace) {
         return changed(draft -> draft.replyGrace = grace);
     }
@@ -130,11 +130,11 @@ public record ClientOptions(
         private ClientTls tls;
         private Optional<WireVersion> wire;
         private boolean retry;
-        private Duration connectPatience;
-        private Duration releasePatience;
+        private final Duration connectPatience;
+        private final Duration releasePatience;
         private Duration replyGrace;
-        private Duration handshakeTimeout;
-        private int maxInFlight;
+        private final Duration handshakeTimeout;
+        private final int maxInFlight;
         private Consumer<ConnectionState> onConnection;
 
         Draft(ClientOptions of) {

@@ -25,12 +25,12 @@ final class ConnectTimeout {
         if (nodes == 1) {
             return most;
         }
-        Duration patience = FIRST.multipliedBy(1L << Math.min(DOUBLINGS, (attempt - 1) / nodes));
-        return patience.compareTo(most) < 0 ? patience : most;
+        Duration timeout = FIRST.multipliedBy(1L << Math.min(DOUBLINGS, (attempt - 1) / nodes));
+        return timeout.compareTo(most) < 0 ? timeout : most;
     }
 
     /** In seconds, for people. */
-    static String text(Duration patience) {
-        return BigDecimal.valueOf(patience.toMillis(), 3).stripTrailingZeros().toPlainString() + " s";
+    static String text(Duration timeout) {
+        return BigDecimal.valueOf(timeout.toMillis(), 3).stripTrailingZeros().toPlainString() + " s";
     }
 }

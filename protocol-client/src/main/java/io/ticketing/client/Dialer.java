@@ -14,7 +14,7 @@ import java.time.Duration;
 @FunctionalInterface
 interface Dialer {
     /** Starts connecting, and gives up after this time; the conversation is in the pipeline before the first byte. */
-    ChannelFuture dial(EventLoop loop, HostPort address, Duration patience, ChannelHandler conversation);
+    ChannelFuture dial(EventLoop loop, HostPort address, Duration timeout, ChannelHandler conversation);
 
     /** Over TCP. */
     static Dialer tcp() {
@@ -23,8 +23,8 @@ interface Dialer {
                 .option(ChannelOption.TCP_NODELAY, true)
                 .option(ChannelOption.SO_KEEPALIVE, true);
         PeerProbes.times().forEach(any::option);
-        return (loop, address, patience, conversation) -> any.clone(loop)
-                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) patience.toMillis())
+        return (loop, address, timeout, conversation) -> any.clone(loop)
+                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) timeout.toMillis())
                 .handler(conversation)
                 .connect(address.host(), address.port());
     }

@@ -5,7 +5,6 @@ import io.ticketing.tls.ClientTls;
 import io.ticketing.tls.TlsSetup;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -17,8 +16,8 @@ final class Dispatcher implements SessionEvents {
 
     private final ClientRuntime runtime;
     private final ClientOptions options;
-    private final Reconnector link;
-    private final StandbyConnections ears;
+    private final Reconnector reconnector;
+    private final StandbyConnections standbys;
     private final Set<Pending> parked = new LinkedHashSet<>();
     private @Nullable Refusal rejection;
     private @Nullable Refusal lastEnd;
@@ -27,37 +26,37 @@ final class Dispatcher implements SessionEvents {
         this.runtime = runtime;
         this.options = options;
         TlsSetup tls = TlsSetup.of(options.tls());
-        this.link = new Reconnector(runtime, options, tls, options.addresses(), this);
-        this.ears = new StandbyConnections(runtime, options, tls, link::follow);
+        this.reconnector = new Reconnector(runtime, options, tls, options.addresses(), this);
+        this.standbys = new StandbyConnections(runtime, options, tls, reconnector::follow);
     }
 
     void connect() {
-        link.connect();
+        reconnector.connect();
     }
 
     /** Hears from the other nodes too who leads. */
-    void openEars() {
+    void openStandbyConnections() {
         if (options.addresses().size() > 1) {
-            ears.open();
+            standbys.open();
         }
     }
 
     ConnectionState connection() {
-        return link.state();
+        return reconnector.state();
     }
 
     void close() {
-        ears.close();
-        link.close();
+        standbys.close();
+        reconnector.close();
         declineParked(closed());
     }
 
     /** Sends the request, or keeps it until there is a connection. */
     void dispatch(Pending pending) {
-        Session session = link.session();
+        Session session = reconnector.session();
         if (rejection != null) {
             pending.decline(rejection);
-        } else if (link.isClosed()) {
+        } else if (reconnector.isClosed()) {
             pending.decline(closed());
         } else if (session == null || session.isLeaving()) {
             park(pending);
@@ -68,7 +67,7 @@ final class Dispatcher implements SessionEvents {
 
     private void park(Pending pending) {
         parked.add(pending);
-        endAfter(pending.patienceEndNanos - runtime.now(), pending, () -> giveUpOn(pending));
+        endAfter(pending.deadlineNanos - runtime.now(), pending, () -> giveUpOn(pending));
     }
 
     private void giveUpOn(Pending pending) {
@@ -87,7 +86,7 @@ final class Dispatcher implements SessionEvents {
     }
 
     private String whileConnecting() {
-        if (!link.isTaken()) {
+        if (!reconnector.isTaken()) {
             return "Nobody has taken the connection yet: check host and port, and a firewall between, or wait longer.";
         }
         return options.tls() instanceof ClientTls.Off
@@ -97,27 +96,22 @@ final class Dispatcher implements SessionEvents {
 
     private void send(Session session, Pending pending) {
         long now = runtime.now();
-        Optional<Refusal> problem =
-                switch (pending) {
-                    case PendingAcquire acquire -> session.send(acquire, now);
-                    case PendingRelease release -> session.send(release);
-                };
-        problem.ifPresentOrElse(pending::decline, () -> expectReply(session, pending, now));
+        pending.sendOn(session, now).ifPresentOrElse(pending::decline, () -> expectReply(session, pending, now));
     }
 
     private void expectReply(Session session, Pending pending, long now) {
         long nanos = pending.replyWaitNanos(now) + options.replyGrace().toNanos();
-        long heard = link.heard();
-        endAfter(nanos, pending, () -> noReply(session, pending, nanos, heard));
+        long reads = reconnector.reads();
+        endAfter(nanos, pending, () -> noReply(session, pending, nanos, reads));
     }
 
     /** A server that has said nothing at all since the request was sent may be out of reach, which TCP tells only much later. */
-    private void noReply(Session session, Pending pending, long waitedNanos, long heardBefore) {
-        if (link.session() != session || parked.contains(pending)) {
+    private void noReply(Session session, Pending pending, long waitedNanos, long readsBefore) {
+        if (reconnector.session() != session || parked.contains(pending)) {
             return;
         }
-        if (link.heard() == heardBefore) {
-            link.leaveSilent(waitedNanos);
+        if (reconnector.reads() == readsBefore) {
+            reconnector.leaveSilent(waitedNanos);
         } else {
             pending.loseTrack("The server took the request and sent no reply in time.");
             session.forget(pending);
@@ -127,7 +121,7 @@ final class Dispatcher implements SessionEvents {
     /** The timer goes with the request, so that a long wait leaves none behind. */
     private void endAfter(long nanos, Pending pending, Runnable ending) {
         var timer = runtime.loop().schedule(ending, Math.max(0, nanos), TimeUnit.NANOSECONDS);
-        var _ = pending.future().whenComplete((_, _) -> timer.cancel(false));
+        var unused = pending.future().whenComplete((outcome, failure) -> timer.cancel(false));
     }
 
     @Override
@@ -140,8 +134,8 @@ final class Dispatcher implements SessionEvents {
     /** It is certain to have done nothing, so it is tried for as long as a connection would be waited for. */
     @Override
     public void notServed(Pending pending, Refusal refusal) {
-        if (options.retry() && !link.isClosed() && pending.patienceEndNanos - runtime.now() > 0) {
-            var _ = runtime.loop().schedule(() -> dispatch(pending), PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+        if (options.retry() && !reconnector.isClosed() && pending.deadlineNanos - runtime.now() > 0) {
+            var unused = runtime.loop().schedule(() -> dispatch(pending), PAUSE_MILLIS, TimeUnit.MILLISECONDS);
         } else {
             pending.decline(refusal);
         }
@@ -154,15 +148,15 @@ final class Dispatcher implements SessionEvents {
 
     @Override
     public void leaderIs(String address) {
-        // Only the link has a use for it.
+        // Only the reconnector has a use for it.
     }
 
     @Override
     public void ended(SessionEnd end, List<Pending> unanswered) {
         lastEnd = end.refusal();
-        if (end instanceof SessionEnd.Rejected(Refusal refusal)) {
-            rejection = refusal;
-            declineParked(refusal);
+        if (end instanceof SessionEnd.Rejected) {
+            rejection = end.refusal();
+            declineParked(end.refusal());
         }
         unanswered.forEach(pending -> unanswered(pending, end));
     }
@@ -171,15 +165,17 @@ final class Dispatcher implements SessionEvents {
         if (end.mayHaveActed()) {
             pending.loseReply();
         }
-        switch (end) {
-            case SessionEnd.Rejected(Refusal refusal) -> pending.decline(refusal);
-            case SessionEnd.Redirected redirected -> redirect(pending, redirected);
-            case SessionEnd.Lost _, SessionEnd.Declined _ -> retry(pending, end);
+        if (end instanceof SessionEnd.Rejected) {
+            pending.decline(end.refusal());
+        } else if (end instanceof SessionEnd.Redirected redirected) {
+            redirect(pending, redirected);
+        } else {
+            retry(pending, end);
         }
     }
 
     private void redirect(Pending pending, SessionEnd.Redirected redirected) {
-        if (options.retry() && !link.isClosed() && options.lists(redirected.leader())) {
+        if (options.retry() && !reconnector.isClosed() && options.lists(redirected.leader())) {
             park(pending);
         } else {
             redirected.address().ifPresentOrElse(pending::decline, () -> pending.decline(redirected.refusal()));
@@ -187,7 +183,7 @@ final class Dispatcher implements SessionEvents {
     }
 
     private void retry(Pending pending, SessionEnd end) {
-        if (options.retry() && !link.isClosed() && pending.isWorthAnotherTry(runtime.now())) {
+        if (options.retry() && !reconnector.isClosed() && pending.isWorthAnotherTry(runtime.now())) {
             park(pending);
         } else {
             pending.decline(end.refusal());

@@ -23,17 +23,17 @@ final class FirstBytes extends ByteToMessageDecoder {
     private static final int SHOWN_BYTES = 32;
     private static final String OTHER_PORT = "Check host and port.";
     /** Those who speak first, or who speak to somebody who stays silent. */
-    private static final List<Stranger> STRANGERS = List.of(
-            new Stranger("HTTP/", "a web server. " + OTHER_PORT),
-            new Stranger("SSH-", "an SSH server. " + OTHER_PORT),
-            new Stranger("220 ", "a mail or FTP server. " + OTHER_PORT),
-            new Stranger("220-", "a mail or FTP server. " + OTHER_PORT),
-            new Stranger("+OK", "a mail server. " + OTHER_PORT),
-            new Stranger("* OK", "a mail server. " + OTHER_PORT));
+    private static final List<OtherService> OTHER_SERVICES = List.of(
+            new OtherService("HTTP/", "a web server. " + OTHER_PORT),
+            new OtherService("SSH-", "an SSH server. " + OTHER_PORT),
+            new OtherService("220 ", "a mail or FTP server. " + OTHER_PORT),
+            new OtherService("220-", "a mail or FTP server. " + OTHER_PORT),
+            new OtherService("+OK", "a mail server. " + OTHER_PORT),
+            new OtherService("* OK", "a mail server. " + OTHER_PORT));
 
     private boolean decided;
 
-    private record Stranger(String firstWord, String name) {}
+    private record OtherService(String firstWord, String name) {}
 
     /**
      * What the server said first.
@@ -71,7 +71,7 @@ final class FirstBytes extends ByteToMessageDecoder {
     }
 
     private static ChannelHandler decoderFor(byte[] start) {
-        strangerName(start).ifPresent(name -> {
+        otherServiceName(start).ifPresent(name -> {
             throw new NotTicketing(name);
         });
         return start.length == ENOUGH_BYTES && ServerHello.startsAsHello(start)
@@ -79,14 +79,14 @@ final class FirstBytes extends ByteToMessageDecoder {
                 : new HandshakeLineDecoder();
     }
 
-    private static Optional<String> strangerName(byte[] start) {
+    private static Optional<String> otherServiceName(byte[] start) {
         if (isTls(start)) {
             return Optional.of("a TLS server. Connect with TLS, or use a port without it.");
         }
         String text = text(start);
-        return STRANGERS.stream()
-                .filter(stranger -> text.startsWith(stranger.firstWord()))
-                .map(Stranger::name)
+        return OTHER_SERVICES.stream()
+                .filter(otherService -> text.startsWith(otherService.firstWord()))
+                .map(OtherService::name)
                 .findFirst();
     }
 
@@ -103,7 +103,7 @@ final class FirstBytes extends ByteToMessageDecoder {
             super(seen);
         }
 
-        /** Expected from any stranger, so it carries no stack trace. */
+        /** Expected from any other service, so it carries no stack trace. */
         @Override
         public synchronized Throwable fillInStackTrace() {
             return this;

@@ -3,6 +3,7 @@ package io.ticketing.client;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
+import java.util.function.Consumer;
 
 /** Writes the frames of a session, with one flush for all that is sent in a turn of the loop. On the client's loop. */
 final class FrameWriter {
@@ -16,15 +17,13 @@ final class FrameWriter {
         this.channel = channel;
     }
 
-    ByteBuf newFrame() {
-        return channel.alloc().buffer(FRAME_BYTES);
-    }
-
-    void write(ByteBuf frame, WireTap tap) {
-        if (tap != WireTap.NONE) {
+    void write(WireTap tap, Consumer<ByteBuf> encoder) {
+        ByteBuf frame = channel.alloc().buffer(FRAME_BYTES);
+        encoder.accept(frame);
+        if (!tap.equals(WireTap.NONE)) {
             tap.sent(ByteBufUtil.getBytes(frame));
         }
-        channel.write(frame, channel.voidPromise());
+        var unused = channel.write(frame, channel.voidPromise());
         if (!flushPending) {
             flushPending = true;
             channel.eventLoop().execute(this::flush);

@@ -20,7 +20,7 @@ final class InFlight03 {
     }
 
     void add(PendingRelease release) {
-        releases.computeIfAbsent(new Tag(release.request.fencingToken(), release.key()), _ -> new ArrayDeque<>(1))
+        releases.computeIfAbsent(new Tag(release.request.fencingToken(), release.key()), ignored -> new ArrayDeque<>(1))
                 .add(release);
     }
 
@@ -45,9 +45,10 @@ final class InFlight03 {
     }
 
     void remove(Pending pending) {
-        switch (pending) {
-            case PendingAcquire acquire -> takeAcquire(acquire.request.owner(), acquire.key());
-            case PendingRelease release -> removeRelease(release);
+        if (pending instanceof PendingAcquire acquire) {
+            takeAcquire(acquire.request.owner(), acquire.key());
+        } else {
+            removeRelease((PendingRelease) pending);
         }
     }
 

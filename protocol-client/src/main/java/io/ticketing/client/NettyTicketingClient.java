@@ -24,15 +24,15 @@ import java.util.concurrent.atomic.AtomicInteger;
  * <caption>Transitions</caption>
  * <tr><th>request</th><th>situation</th><th>then</th></tr>
  * <tr><td>any</td><td>breaks a rule of the wire, too many in flight, or the owner is in use</td><td>refused</td></tr>
- * <tr><td>any</td><td>no connection, patience left</td><td>waits for one</td></tr>
- * <tr><td>any</td><td>no connection, patience over</td><td>refused*: no connection, not active or no leader</td></tr>
+ * <tr><td>any</td><td>no connection, time left</td><td>waits for one</td></tr>
+ * <tr><td>any</td><td>no connection, time over</td><td>refused*: no connection, not active or no leader</td></tr>
  * <tr><td>acquire</td><td>A</td><td>granted</td></tr>
  * <tr><td>acquire</td><td>T or B</td><td>timed out* or busy*: an earlier try may hold the key</td></tr>
  * <tr><td>release</td><td>R</td><td>released</td></tr>
  * <tr><td>release</td><td>N</td><td>not current*: an earlier try may have released it</td></tr>
  * <tr><td>acquire</td><td>connection lost, wait left, retry on</td><td>may have acted; sent again with the same owner and
  *     what is left of the wait</td></tr>
- * <tr><td>release</td><td>connection lost, patience left, retry on</td><td>may have acted; sent again</td></tr>
+ * <tr><td>release</td><td>connection lost, time left, retry on</td><td>may have acted; sent again</td></tr>
  * <tr><td>any</td><td>connection lost, otherwise</td><td>unknown</td></tr>
  * <tr><td>any</td><td>0.3: E not_active or no_leader</td><td>as with a lost connection, but has not acted if the node answered
  *     nothing on this connection before; without another try refused* with that reason</td></tr>
@@ -47,7 +47,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * <tr><td>any</td><td>0.4: I</td><td>unknown</td></tr>
  * <tr><td>any</td><td>0.4: M to an address of the list</td><td>has not acted; sent again there. The connection ends when
  *     the others on it have their answers, or 200 ms later</td></tr>
- * <tr><td>any</td><td>0.4: E not_active or no_leader, or M without a slot; patience left, retry on</td><td>has not acted;
+ * <tr><td>any</td><td>0.4: E not_active or no_leader, or M without a slot; time left, retry on</td><td>has not acted;
  *     sent again 50 ms later. After a second without any other answer, to the next node</td></tr>
  * <tr><td>any</td><td>0.4: E, or M to a slot that is none of the list</td><td>refused* with that reason, not sent again;
  *     a release with a token of another set: other key set</td></tr>
@@ -80,13 +80,13 @@ public final class NettyTicketingClient implements TicketingClient {
                 1, new DefaultThreadFactory("ticketing-client", true), NioIoHandler.newFactory());
         ClientRuntime runtime = new ClientRuntime(group.next(), Dialer.tcp(), System::nanoTime);
         NettyTicketingClient client = open(options, runtime, () -> shutDown(group, runtime));
-        client.hearAllNodes();
+        client.openStandbyConnections();
         return client;
     }
 
     /** From now on a leader that falls silent is left when the other nodes name the next. */
-    void hearAllNodes() {
-        runtime.loop().execute(dispatcher::openEars);
+    void openStandbyConnections() {
+        runtime.loop().execute(dispatcher::openStandbyConnections);
     }
 
     /** On what is given, which {@code shutdown} ends when the client is closed. */
@@ -108,8 +108,8 @@ public final class NettyTicketingClient implements TicketingClient {
     public CompletableFuture<AcquireOutcome> acquire(AcquireRequest request, WireTap tap) {
         long now = runtime.now();
         long waitNanos = request.waitSeconds() * NANOS_PER_SECOND;
-        long patienceNanos = Math.max(waitNanos, options.connectPatience().toNanos());
-        PendingAcquire acquire = new PendingAcquire(request, tap, now + waitNanos, now + patienceNanos);
+        long timeoutNanos = Math.max(waitNanos, options.connectPatience().toNanos());
+        PendingAcquire acquire = new PendingAcquire(request, tap, now + waitNanos, now + timeoutNanos);
         submit(acquire, RequestRules.problemOf(request));
         return acquire.future.copy();
     }
@@ -131,7 +131,7 @@ public final class NettyTicketingClient implements TicketingClient {
                     Refusal.Reason.TOO_MANY_IN_FLIGHT,
                     options.maxInFlight() + " requests of this client wait for their outcome. Wait for one to end."));
         } else {
-            var _ = pending.future().whenComplete((_, _) -> withoutOutcome.decrementAndGet());
+            var unused = pending.future().whenComplete((outcome, failure) -> withoutOutcome.decrementAndGet());
             runOnLoop(() -> dispatcher.dispatch(pending), pending);
         }
     }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** Whether and when a session leaves its node for another one. On the client's loop. */
 final class NodeSwitch {
     /** How long a node may refuse everything before another one is asked. */
-    static final long STUBBORN_MILLIS = 1_000;
+    static final long MAX_REFUSING_MILLIS = 1_000;
     /** How long a node that is to be left has for the answers that it owes. */
     static final long LAST_ANSWERS_MILLIS = 200;
 
@@ -29,9 +29,9 @@ final class NodeSwitch {
     }
 
     /** The node refused: unless it serves soon it is left. It may be cut off from nodes that know better. */
-    void becomeRestless(SessionEnd reason) {
+    void leaveUnlessServed(SessionEnd reason) {
         if (end == null) {
-            plan(reason, () -> leaveSoon(reason), STUBBORN_MILLIS);
+            plan(reason, () -> leaveSoon(reason), MAX_REFUSING_MILLIS);
         }
     }
 

@@ -1,19 +1,22 @@
 package io.ticketing.client;
 
 import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeySet;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** A request without an outcome yet. Touched on the client's loop only. The first ending counts, later ones do nothing. */
 abstract sealed class Pending permits PendingAcquire, PendingRelease {
     final WireTap tap;
     /** Until when a connection is worth waiting for. */
-    final long patienceEndNanos;
+    final long deadlineNanos;
 
     private boolean replyLost;
 
-    Pending(WireTap tap, long patienceEndNanos) {
+    Pending(WireTap tap, long deadlineNanos) {
         this.tap = tap;
-        this.patienceEndNanos = patienceEndNanos;
+        this.deadlineNanos = deadlineNanos;
     }
 
     /** A try ended without its reply and may have been carried out: from now on only a success is certain. */
@@ -42,6 +45,16 @@ abstract sealed class Pending permits PendingAcquire, PendingRelease {
             move(leader);
         }
     }
+
+    abstract KeySet keys();
+
+    /** The first key; the only one on wire 0.3. */
+    Key key() {
+        return keys().first();
+    }
+
+    /** Sends it, or tells why the session's wire cannot carry it. */
+    abstract Optional<Refusal> sendOn(Session session, long nowNanos);
 
     /** Whether a lost try is followed by another. */
     abstract boolean isWorthAnotherTry(long nowNanos);

@@ -1,7 +1,8 @@
 package io.ticketing.client;
 
 import io.ticketing.protocol.HostPort;
-import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeySet;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** An acquire without an outcome yet. */
@@ -12,14 +13,20 @@ final class PendingAcquire extends Pending {
     final CompletableFuture<AcquireOutcome> future = new CompletableFuture<>();
     private final long waitEndNanos;
 
-    PendingAcquire(AcquireRequest request, WireTap tap, long waitEndNanos, long patienceEndNanos) {
-        super(tap, patienceEndNanos);
+    PendingAcquire(AcquireRequest request, WireTap tap, long waitEndNanos, long deadlineNanos) {
+        super(tap, deadlineNanos);
         this.request = request;
         this.waitEndNanos = waitEndNanos;
     }
 
-    Key key() {
-        return request.keys().first();
+    @Override
+    KeySet keys() {
+        return request.keys();
+    }
+
+    @Override
+    Optional<Refusal> sendOn(Session session, long nowNanos) {
+        return session.send(this, nowNanos);
     }
 
     /** What is left of the wait, in whole seconds rounded up. */

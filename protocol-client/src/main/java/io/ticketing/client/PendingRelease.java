@@ -1,7 +1,8 @@
 package io.ticketing.client;
 
 import io.ticketing.protocol.HostPort;
-import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeySet;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** A release without an outcome yet. */
@@ -9,23 +10,33 @@ final class PendingRelease extends Pending {
     final ReleaseRequest request;
     final CompletableFuture<ReleaseOutcome> future = new CompletableFuture<>();
 
-    PendingRelease(ReleaseRequest request, WireTap tap, long patienceEndNanos) {
-        super(tap, patienceEndNanos);
+    PendingRelease(ReleaseRequest request, WireTap tap, long deadlineNanos) {
+        super(tap, deadlineNanos);
         this.request = request;
     }
 
-    Key key() {
-        return request.keys().first();
+    @Override
+    KeySet keys() {
+        return request.keys();
+    }
+
+    @Override
+    Optional<Refusal> sendOn(Session session, long nowNanos) {
+        return session.send(this);
     }
 
     @Override
     boolean isWorthAnotherTry(long nowNanos) {
-        return patienceEndNanos - nowNanos > 0;
+        return deadlineNanos - nowNanos > 0;
     }
 
     @Override
     long replyWaitNanos(long nowNanos) {
         return 0;
+    }
+
+    void released() {
+        complete(new ReleaseOutcome.Released());
     }
 
     /** After a lost reply "not current" may well mean that the first try released it. */

@@ -28,13 +28,13 @@ final class Reconnector implements SessionEvents {
     private final ClientOptions options;
     private final TlsSetup tls;
     private final Targets targets;
-    private final SessionEvents upward;
+    private final SessionEvents listener;
     private Backoff backoff = Backoff.NONE;
     private HostPort target;
     private int attempt;
     private int redirectsInARow;
     private long readyNanos;
-    private long heard;
+    private long reads;
     private volatile ConnectionState state;
     private @Nullable Session session;
     private @Nullable Channel channel;
@@ -46,12 +46,12 @@ final class Reconnector implements SessionEvents {
             ClientOptions options,
             TlsSetup tls,
             List<HostPort> addresses,
-            SessionEvents upward) {
+            SessionEvents listener) {
         this.runtime = runtime;
         this.options = options;
         this.tls = tls;
         this.targets = new Targets(addresses);
-        this.upward = upward;
+        this.listener = listener;
         this.target = targets.current();
         this.state = new ConnectionState.Connecting(target, 1);
     }
@@ -76,17 +76,17 @@ final class Reconnector implements SessionEvents {
         target = targets.current();
         attempt++;
         become(new ConnectionState.Connecting(target, attempt));
-        if (tls instanceof TlsSetup.Broken(String sentence)) {
-            ended(new SessionEnd.Rejected(new Refusal(Refusal.Reason.TLS, sentence)), List.of());
+        if (tls instanceof TlsSetup.Broken broken) {
+            ended(new SessionEnd.Rejected(new Refusal(Refusal.Reason.TLS, broken.sentence())), List.of());
         } else {
             dial();
         }
     }
 
     private void dial() {
-        Duration patience = ConnectTimeout.of(attempt, targets.size(), options.handshakeTimeout());
+        Duration timeout = ConnectTimeout.of(attempt, targets.size(), options.handshakeTimeout());
         long startNanos = runtime.now();
-        ChannelFuture dialled = runtime.dialer().dial(runtime.loop(), target, patience, new Conversation(patience));
+        ChannelFuture dialled = runtime.dialer().dial(runtime.loop(), target, timeout, new Initializer(timeout));
         channel = dialled.channel();
         dialled.addListener(result -> dialled(result, startNanos));
     }
@@ -114,13 +114,13 @@ final class Reconnector implements SessionEvents {
     }
 
     private String reason(Throwable cause, long elapsedNanos) {
-        return switch (cause) {
-            case UnknownHostException _ -> "The host " + target.host() + " is not known. Check its name.";
-            case Throwable _
-            when ConnectFailure.isRefusal(cause, elapsedNanos) ->
-                "Nothing listens on " + target + ". Check host and port, or start the server.";
-            default -> target + " cannot be reached: " + cause.getMessage();
-        };
+        if (cause instanceof UnknownHostException) {
+            return "The host " + target.host() + " is not known. Check its name.";
+        }
+        if (ConnectFailure.isRefusal(cause, elapsedNanos)) {
+            return "Nothing listens on " + target + ". Check host and port, or start the server.";
+        }
+        return target + " cannot be reached: " + cause.getMessage();
     }
 
     @Override
@@ -128,24 +128,24 @@ final class Reconnector implements SessionEvents {
         session = ready;
         readyNanos = runtime.now();
         become(new ConnectionState.Connected(target, wire, readyNanos));
-        upward.ready(ready, wire);
+        listener.ready(ready, wire);
     }
 
     @Override
     public void notServed(Pending pending, Refusal refusal) {
-        upward.notServed(pending, refusal);
+        listener.notServed(pending, refusal);
     }
 
     @Override
     public void moved(Pending pending, SessionEnd.Redirected redirected) {
         targets.prefer(redirected.leader());
-        upward.moved(pending, redirected);
+        listener.moved(pending, redirected);
     }
 
     @Override
     public void leaderIs(String address) {
         targets.prefer(address);
-        upward.leaderIs(address);
+        listener.leaderIs(address);
     }
 
     @Override
@@ -155,17 +155,19 @@ final class Reconnector implements SessionEvents {
         }
         session = null;
         channel = null;
-        upward.ended(end, unanswered);
+        listener.ended(end, unanswered);
     }
 
     private void planNext(SessionEnd end) {
         noteLength();
-        switch (end) {
-            case SessionEnd.Rejected(Refusal refusal) -> become(new ConnectionState.Rejected(target, refusal));
-            case SessionEnd.Redirected redirected
-            when follows(redirected.leader()) -> runtime.loop().execute(this::connect);
-            case SessionEnd.Redirected redirected when options.lists(redirected.leader()) -> waitAndConnect(CIRCLE);
-            default -> waitAndConnect(end.sentence());
+        if (end instanceof SessionEnd.Rejected) {
+            become(new ConnectionState.Rejected(target, end.refusal()));
+        } else if (!(end instanceof SessionEnd.Redirected redirected) || !options.lists(redirected.leader())) {
+            waitAndConnect(end.sentence());
+        } else if (follows(redirected.leader())) {
+            runtime.loop().execute(this::connect);
+        } else {
+            waitAndConnect(CIRCLE);
         }
     }
 
@@ -201,9 +203,9 @@ final class Reconnector implements SessionEvents {
             nextTry.cancel(false);
         }
         if (session != null) {
-            session.end(new SessionEnd.Lost("The client was closed."));
+            session.endWith(new SessionEnd.Lost("The client was closed."));
         } else if (channel != null) {
-            channel.close();
+            var unused = channel.close();
         }
     }
 
@@ -213,8 +215,8 @@ final class Reconnector implements SessionEvents {
     }
 
     /** How often something came from the server, on all connections so far. */
-    long heard() {
-        return heard;
+    long reads() {
+        return reads;
     }
 
     /**
@@ -224,8 +226,8 @@ final class Reconnector implements SessionEvents {
     void leaveSilent(long silentNanos) {
         if (session != null && channel != null) {
             channel.config().setOption(ChannelOption.SO_LINGER, 0);
-            session.end(new SessionEnd.Lost(target + " said nothing for " + TimeUnit.NANOSECONDS.toSeconds(silentNanos)
-                    + " s. Connecting again."));
+            session.endWith(new SessionEnd.Lost(target + " said nothing for "
+                    + TimeUnit.NANOSECONDS.toSeconds(silentNanos) + " s. Connecting again."));
         }
     }
 
@@ -235,11 +237,11 @@ final class Reconnector implements SessionEvents {
     }
 
     /** A new channel begins with the handshake. */
-    private final class Conversation extends ChannelInitializer<Channel> {
-        private final Duration patience;
+    private final class Initializer extends ChannelInitializer<Channel> {
+        private final Duration timeout;
 
-        Conversation(Duration patience) {
-            this.patience = patience;
+        Initializer(Duration timeout) {
+            this.timeout = timeout;
         }
 
         @Override
@@ -248,16 +250,16 @@ final class Reconnector implements SessionEvents {
                 ready.secure(channel, target);
             }
             channel.pipeline()
-                    .addFirst(new Hearing())
-                    .addLast(new FirstBytes(), new ClientHandshake(options, patience, Reconnector.this));
+                    .addFirst(new ReadCounter())
+                    .addLast(new FirstBytes(), new ClientHandshake(options, timeout, Reconnector.this));
         }
     }
 
     /** Below TLS, so that whatever comes counts. */
-    private final class Hearing extends ChannelInboundHandlerAdapter {
+    private final class ReadCounter extends ChannelInboundHandlerAdapter {
         @Override
         public void channelRead(ChannelHandlerContext context, Object message) {
-            heard++;
+            reads++;
             context.fireChannelRead(message);
         }
     }

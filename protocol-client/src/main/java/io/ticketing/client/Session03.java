@@ -1,11 +1,7 @@
 package io.ticketing.client;
 
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.SimpleChannelInboundHandler;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
 import io.ticketing.protocol.WireVersion;
@@ -14,7 +10,6 @@ import io.ticketing.wire.v03.RequestEncoder;
 import io.ticketing.wire.v03.reply.Busy;
 import io.ticketing.wire.v03.reply.ErrorReply;
 import io.ticketing.wire.v03.reply.Granted;
-import io.ticketing.wire.v03.reply.KeepAlive;
 import io.ticketing.wire.v03.reply.LeaderChanged;
 import io.ticketing.wire.v03.reply.Moved;
 import io.ticketing.wire.v03.reply.NotCurrent;
@@ -24,38 +19,26 @@ import io.ticketing.wire.v03.reply.Skipped;
 import io.ticketing.wire.v03.reply.TimedOut;
 import io.ticketing.wire.v03.request.Acquire;
 import io.ticketing.wire.v03.request.Release;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The conversation of one wire 0.3 connection after its handshake. Source: {@code docs/wire.md}, wire 0.3. */
-final class Session03 extends SimpleChannelInboundHandler<Reply> implements Session {
+final class Session03 extends Session {
     private static final Logger LOG = LoggerFactory.getLogger(Session03.class);
 
-    private final Channel channel;
-    private final FrameWriter outlet;
-    private final SessionEvents events;
     private final InFlight03 inFlight = new InFlight03();
-    private @Nullable SessionEnd end;
-    private final NodeSwitch departure;
     private boolean hasServed;
     private boolean hasSkipped;
 
     Session03(Channel channel, SessionEvents events) {
-        this.channel = channel;
-        this.outlet = new FrameWriter(channel);
-        this.events = events;
-        this.departure = new NodeSwitch(channel.eventLoop(), this::endWith);
+        super(WireVersion.V0_3, channel, events);
     }
 
     @Override
-    public void handlerAdded(ChannelHandlerContext context) {
-        events.ready(this, WireVersion.V0_3);
-    }
-
-    @Override
-    public Optional<Refusal> send(PendingAcquire acquire, long nowNanos) {
+    Optional<Refusal> send(PendingAcquire acquire, long nowNanos) {
         Optional<Refusal> problem = RequestRules.problemOn03(acquire.request.keys());
         if (problem.isEmpty()) {
             return inFlight.add(acquire) ? write(acquire, nowNanos) : RequestRules.ownerInUse(acquire);
@@ -65,76 +48,52 @@ final class Session03 extends SimpleChannelInboundHandler<Reply> implements Sess
 
     private Optional<Refusal> write(PendingAcquire acquire, long nowNanos) {
         AcquireRequest request = acquire.request;
-        ByteBuf frame = outlet.newFrame();
-        RequestEncoder.encode(
-                new Acquire(
-                        acquire.remainingWaitSeconds(nowNanos), request.leaseSeconds(), request.owner(), acquire.key()),
-                frame);
-        outlet.write(frame, acquire.tap);
+        Acquire message = new Acquire(
+                acquire.remainingWaitSeconds(nowNanos), request.leaseSeconds(), request.owner(), acquire.key());
+        writer.write(acquire.tap, frame -> RequestEncoder.encode(message, frame));
         return Optional.empty();
     }
 
     @Override
-    public Optional<Refusal> send(PendingRelease release) {
+    Optional<Refusal> send(PendingRelease release) {
         Optional<Refusal> problem = RequestRules.problemOn03(release.request.keys());
         if (problem.isEmpty()) {
             inFlight.add(release);
-            ByteBuf frame = outlet.newFrame();
-            RequestEncoder.encode(new Release(release.request.fencingToken(), release.key()), frame);
-            outlet.write(frame, release.tap);
+            writer.write(
+                    release.tap,
+                    frame -> RequestEncoder.encode(new Release(release.request.fencingToken(), release.key()), frame));
         }
         return problem;
     }
 
     @Override
-    public boolean isLeaving() {
-        return departure.isLeaving();
+    boolean awaitsReply() {
+        return !inFlight.isEmpty();
     }
 
     @Override
-    public void leaveFor(String leader) {
-        departure.leaveSoon(new SessionEnd.Redirected(leader, true));
-        leaveIfNothingIsOwed();
-    }
-
-    private void leaveIfNothingIsOwed() {
-        if (departure.isLeaving() && inFlight.isEmpty()) {
-            departure.nothingOwed();
-        }
-    }
-
-    @Override
-    public void forget(Pending pending) {
+    void forget(Pending pending) {
         inFlight.remove(pending);
     }
 
     @Override
-    public void end(SessionEnd.Lost reason) {
-        endWith(reason);
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        handling((Reply) message).run();
     }
 
-    /** The first reason counts: closing fails what is still unwritten, which looks like another one. */
-    private void endWith(SessionEnd reason) {
-        if (end == null) {
-            end = reason;
-        }
-        channel.close();
-    }
-
-    @Override
-    protected void channelRead0(ChannelHandlerContext context, Reply reply) {
-        switch (reply) {
-            case Granted granted -> granted(granted);
-            case TimedOut timedOut -> timedOut(timedOut);
-            case Busy busy -> busy(busy);
-            case Released released -> released(released);
-            case NotCurrent notCurrent -> notCurrent(notCurrent);
-            case Moved moved -> endWith(new SessionEnd.Redirected(moved.leader(), hasServed));
-            case LeaderChanged changed -> events.leaderIs(changed.leader());
-            case ErrorReply error -> error(error);
-            case Skipped skipped -> skipped(skipped);
-            case KeepAlive _ -> {}
-        }
+    private Runnable handling(Reply reply) {
+        return switch (reply.type()) {
+            case GRANTED -> () -> granted((Granted) reply);
+            case TIMED_OUT -> () -> timedOut((TimedOut) reply);
+            case BUSY -> () -> busy((Busy) reply);
+            case RELEASED -> () -> released((Released) reply);
+            case NOT_CURRENT -> () -> notCurrent((NotCurrent) reply);
+            case SKIPPED -> () -> skipped((Skipped) reply);
+            case MOVED -> () -> endWith(new SessionEnd.Redirected(((Moved) reply).leader(), hasServed));
+            case LEADER_CHANGED -> () -> events.leaderIs(((LeaderChanged) reply).leader());
+            case ERROR -> () -> error((ErrorReply) reply);
+            case KEEP_ALIVE -> () -> {};
+        };
     }
 
     /** Told once: a newer server may send such replies all the time. */
@@ -159,9 +118,7 @@ final class Session03 extends SimpleChannelInboundHandler<Reply> implements Sess
 
     /** A grant that nobody waits for any more would be held by nobody until its lease ends. */
     private void giveBack(long fencingToken, Key key) {
-        ByteBuf frame = outlet.newFrame();
-        RequestEncoder.encode(new Release(fencingToken, key), frame);
-        outlet.write(frame, WireTap.NONE);
+        writer.write(WireTap.NONE, frame -> RequestEncoder.encode(new Release(fencingToken, key), frame));
     }
 
     private void timedOut(TimedOut timedOut) {
@@ -181,7 +138,7 @@ final class Session03 extends SimpleChannelInboundHandler<Reply> implements Sess
     private void released(Released released) {
         PendingRelease release = takeRelease(released.fencingToken(), released.key(), released);
         if (release != null) {
-            release.complete(new ReleaseOutcome.Released());
+            release.released();
         }
     }
 
@@ -203,19 +160,10 @@ final class Session03 extends SimpleChannelInboundHandler<Reply> implements Sess
     private <P extends Pending> @Nullable P answered(@Nullable P pending, Reply reply) {
         hasServed = true;
         if (pending != null) {
-            show(pending, reply);
+            showReply(pending, frame -> ReplyEncoder.encode(reply, frame));
         }
         leaveIfNothingIsOwed();
         return pending;
-    }
-
-    /** A frame that decoded is the frame that its message encodes to, so the bytes need not be kept on the way. */
-    private static void show(Pending pending, Reply reply) {
-        if (pending.tap != WireTap.NONE) {
-            ByteBuf frame = Unpooled.buffer(160);
-            ReplyEncoder.encode(reply, frame);
-            pending.tap.received(ByteBufUtil.getBytes(frame));
-        }
     }
 
     private void error(ErrorReply error) {
@@ -224,7 +172,9 @@ final class Session03 extends SimpleChannelInboundHandler<Reply> implements Sess
             case ErrorReply.AUTH_FAILED -> endWith(new SessionEnd.Rejected(tokenRefused()));
             case ErrorReply.NOT_ACTIVE -> endWith(declined(Refusal.Reason.NOT_ACTIVE, " is up but does not serve."));
             case ErrorReply.NO_LEADER -> endWith(declined(Refusal.Reason.NO_LEADER, " knows of no leader."));
-            default -> {}
+            default -> {
+                // Any other text names no request, so none can be ended with it.
+            }
         }
     }
 
@@ -241,14 +191,7 @@ final class Session03 extends SimpleChannelInboundHandler<Reply> implements Sess
     }
 
     @Override
-    public void channelInactive(ChannelHandlerContext context) {
-        departure.cancel();
-        SessionEnd reason = end == null ? new SessionEnd.Lost("The server closed the connection.") : end;
-        events.ended(reason, inFlight.drain());
-    }
-
-    @Override
-    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        endWith(new SessionEnd.Lost(String.valueOf(cause.getMessage())));
+    List<Pending> drain() {
+        return inFlight.drain();
     }
 }

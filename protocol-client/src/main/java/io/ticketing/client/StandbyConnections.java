@@ -12,30 +12,30 @@ import java.util.function.Consumer;
  * paused or cut off cannot tell that it leads no more, the others can. All on the client's loop.
  */
 final class StandbyConnections {
-    private final List<Reconnector> links = new ArrayList<>();
+    private final List<Reconnector> reconnectors = new ArrayList<>();
 
     /** @param changed told the address of each new leader */
     StandbyConnections(ClientRuntime runtime, ClientOptions options, TlsSetup tls, Consumer<String> changed) {
-        ClientOptions quiet = options.withOnConnection(_ -> {});
+        ClientOptions quiet = options.withOnConnection(ignored -> {});
         for (HostPort node : options.addresses()) {
-            links.add(new Reconnector(runtime, quiet, tls, List.of(node), new Ear(changed)));
+            reconnectors.add(new Reconnector(runtime, quiet, tls, List.of(node), new LeaderListener(changed)));
         }
     }
 
     void open() {
-        links.forEach(Reconnector::connect);
+        reconnectors.forEach(Reconnector::connect);
     }
 
     void close() {
-        links.forEach(Reconnector::close);
+        reconnectors.forEach(Reconnector::close);
     }
 
     /** What a node says first is what it has known for long, and may be out of date; what it says next is news. */
-    private static final class Ear implements SessionEvents {
+    private static final class LeaderListener implements SessionEvents {
         private final Consumer<String> changed;
         private boolean hasSpoken;
 
-        Ear(Consumer<String> changed) {
+        LeaderListener(Consumer<String> changed) {
             this.changed = changed;
         }
 
@@ -64,7 +64,7 @@ final class StandbyConnections {
 
         @Override
         public void ended(SessionEnd end, List<Pending> unanswered) {
-            // The link tries again by itself.
+            // The reconnector tries again by itself.
         }
     }
 }

@@ -30,7 +30,10 @@ public final class TextFile {
 
     /** UTF-32 first: its first bytes would pass for UTF-16. */
     private static final List<Charset> WIDE = List.of(
-            StandardCharsets.UTF_32LE, StandardCharsets.UTF_32BE, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE);
+            Charset.forName("UTF-32LE"),
+            Charset.forName("UTF-32BE"),
+            StandardCharsets.UTF_16LE,
+            StandardCharsets.UTF_16BE);
 
     private TextFile() {}
 
@@ -63,9 +66,9 @@ public final class TextFile {
         }
         try (InputStream in = Files.newInputStream(file)) {
             return in.readNBytes(count);
-        } catch (NoSuchFileException _) {
+        } catch (NoSuchFileException expected) {
             throw new UnreadableText("does not exist; check the path.");
-        } catch (AccessDeniedException _) {
+        } catch (AccessDeniedException expected) {
             throw new UnreadableText("may not be read by this user; change its owner or its permissions.");
         } catch (IOException failure) {
             throw new UnreadableText("cannot be read (" + failure.getMessage() + "); check the path and the disk.");

@@ -88,7 +88,7 @@ public final class UserFolders {
     private static Optional<Path> path(String text) {
         try {
             return text.isBlank() ? Optional.empty() : Optional.of(Path.of(text));
-        } catch (InvalidPathException _) {
+        } catch (InvalidPathException expected) {
             return Optional.empty();
         }
     }

@@ -21,13 +21,13 @@ final class Components {
         Map<Key, List<Operation>> parts = new LinkedHashMap<>();
         for (Operation operation : operations) {
             Key root = components.root(operation.request().keys().first());
-            parts.computeIfAbsent(root, _ -> new ArrayList<>()).add(operation);
+            parts.computeIfAbsent(root, ignored -> new ArrayList<>()).add(operation);
         }
         return parts.values();
     }
 
     private void join(List<Key> keys) {
-        Key root = root(keys.getFirst());
+        Key root = root(keys.get(0));
         keys.forEach(key -> parents.put(root(key), root));
     }
 

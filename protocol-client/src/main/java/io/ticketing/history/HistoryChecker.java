@@ -64,7 +64,7 @@ public record HistoryChecker(long slackNanos, long maxSteps) {
         switch (OrderSearch.search(part, slackNanos, maxSteps)) {
             case ORDER -> {}
             case GAVE_UP ->
-                unsearched.add(OperationText.words(part.getFirst().request().keys()));
+                unsearched.add(OperationText.words(part.get(0).request().keys()));
             case NONE -> violations.add(noOrder(part));
         }
     }

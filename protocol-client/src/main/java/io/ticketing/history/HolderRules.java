@@ -49,7 +49,7 @@ final class HolderRules {
         Map<Key, List<RecordedGrant>> grants = new HashMap<>();
         for (RecordedGrant grant : index.grants()) {
             for (Key key : grant.keys().keys()) {
-                grants.computeIfAbsent(key, _ -> new ArrayList<>()).add(grant);
+                grants.computeIfAbsent(key, ignored -> new ArrayList<>()).add(grant);
             }
         }
         return grants;

@@ -24,20 +24,19 @@ final class Index {
     }
 
     private void sort(Operation operation) {
-        switch (operation.request()) {
-            case Request.Release release ->
-                at(releasesByToken, release.fencingToken()).add(operation);
-            case Request.Acquire acquire -> {
-                acquire.keys().keys().forEach(key -> at(acquiresByKey, key).add(operation));
-                if (operation.outcome() instanceof Outcome.TimedOut) {
-                    timedOut.add(operation);
-                }
+        if (operation.request() instanceof Request.Release release) {
+            at(releasesByToken, release.fencingToken()).add(operation);
+        } else {
+            Request.Acquire acquire = (Request.Acquire) operation.request();
+            acquire.keys().keys().forEach(key -> at(acquiresByKey, key).add(operation));
+            if (operation.outcome() instanceof Outcome.TimedOut) {
+                timedOut.add(operation);
             }
         }
     }
 
     private static <K> List<Operation> at(Map<K, List<Operation>> lists, K key) {
-        return lists.computeIfAbsent(key, _ -> new ArrayList<>());
+        return lists.computeIfAbsent(key, ignored -> new ArrayList<>());
     }
 
     private RecordedGrant grantOf(Operation acquire) {

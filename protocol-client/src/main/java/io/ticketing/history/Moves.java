@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The operations that an order must be found for, by their calls. Left out is what fits into any order: refusals (T, B),
@@ -26,19 +27,20 @@ final class Moves {
         }
         for (Operation operation : operations) {
             if (operation.request() instanceof Request.Release release && ranks.containsKey(release.fencingToken())) {
-                add(operation, release.fencingToken(), moves);
+                kindOfRelease(operation.outcome())
+                        .ifPresent(kind -> moves.add(new Move(kind, operation, release.fencingToken(), 0, 0)));
             }
         }
         moves.sort(Comparator.comparingLong(Move::callNanos));
         return moves;
     }
 
-    private static void add(Operation release, long token, List<Move> moves) {
-        switch (release.outcome()) {
-            case Outcome.Released _ -> moves.add(new Move(Kind.END, release, token, 0, 0));
-            case Outcome.NotCurrent _ -> moves.add(new Move(Kind.REFUSED, release, token, 0, 0));
-            default -> {}
-        }
+    private static Optional<Kind> kindOfRelease(Outcome outcome) {
+        return switch (outcome.type()) {
+            case RELEASED -> Optional.of(Kind.END);
+            case NOT_CURRENT -> Optional.of(Kind.REFUSED);
+            case GRANTED, TIMED_OUT, BUSY, NOTHING_DONE, UNKNOWN -> Optional.empty();
+        };
     }
 
     private static Map<Long, Integer> ranks(Index index) {

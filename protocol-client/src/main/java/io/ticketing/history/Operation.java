@@ -34,10 +34,10 @@ public record Operation(long id, String client, Request request, long callNanos,
     }
 
     private static boolean answers(Request request, Outcome outcome) {
-        return switch (outcome) {
-            case Outcome.Granted _, Outcome.TimedOut _, Outcome.Busy _ -> request instanceof Request.Acquire;
-            case Outcome.Released _, Outcome.NotCurrent _ -> request instanceof Request.Release;
-            case Outcome.NothingDone _, Outcome.Unknown _ -> true;
+        return switch (outcome.type()) {
+            case GRANTED, TIMED_OUT, BUSY -> request instanceof Request.Acquire;
+            case RELEASED, NOT_CURRENT -> request instanceof Request.Release;
+            case NOTHING_DONE, UNKNOWN -> true;
         };
     }
 

@@ -23,24 +23,23 @@ public final class OperationText {
     }
 
     private static String words(Request request) {
-        return switch (request) {
-            case Request.Acquire acquire ->
-                "acquire " + words(acquire.keys()) + " (owner " + Long.toUnsignedString(acquire.owner()) + ", wait "
-                        + seconds(acquire.waitNanos()) + ", lease " + seconds(acquire.leaseNanos()) + ")";
-            case Request.Release release ->
-                "release " + words(release.keys()) + " with token " + token(release.fencingToken());
-        };
+        if (request instanceof Request.Acquire acquire) {
+            return "acquire " + words(acquire.keys()) + " (owner " + Long.toUnsignedString(acquire.owner()) + ", wait "
+                    + seconds(acquire.waitNanos()) + ", lease " + seconds(acquire.leaseNanos()) + ")";
+        }
+        Request.Release release = (Request.Release) request;
+        return "release " + words(release.keys()) + " with token " + token(release.fencingToken());
     }
 
     private static String words(Outcome outcome) {
-        return switch (outcome) {
-            case Outcome.Granted granted -> "granted, token " + token(granted.fencingToken());
-            case Outcome.TimedOut _ -> "timed out";
-            case Outcome.Busy _ -> "busy";
-            case Outcome.Released _ -> "released";
-            case Outcome.NotCurrent _ -> "not current";
-            case Outcome.NothingDone _ -> "not carried out";
-            case Outcome.Unknown _ -> "unknown";
+        return switch (outcome.type()) {
+            case GRANTED -> "granted, token " + token(((Outcome.Granted) outcome).fencingToken());
+            case TIMED_OUT -> "timed out";
+            case BUSY -> "busy";
+            case RELEASED -> "released";
+            case NOT_CURRENT -> "not current";
+            case NOTHING_DONE -> "not carried out";
+            case UNKNOWN -> "unknown";
         };
     }
 

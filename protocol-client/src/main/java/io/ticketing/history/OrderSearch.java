@@ -49,7 +49,10 @@ final class OrderSearch {
                 return Found.GAVE_UP;
             }
             if (seen.add(point)) {
-                next(point).reversed().forEach(open::push);
+                List<Point> next = next(point);
+                for (int i = next.size() - 1; i >= 0; i--) {
+                    open.push(next.get(i));
+                }
             }
         }
         return Found.NONE;

@@ -37,7 +37,7 @@ final class Presence {
         return index.acquiresOf(key).stream()
                 .anyMatch(other -> other.id() != refused.id()
                         && other.callNanos() <= refused.returnNanos()
-                        && goneFrom.computeIfAbsent(other.id(), _ -> goneFrom(other)) >= refused.callNanos());
+                        && goneFrom.computeIfAbsent(other.id(), ignored -> goneFrom(other)) >= refused.callNanos());
     }
 
     private long goneFrom(Operation acquire) {

@@ -30,8 +30,8 @@ final class Shrinker {
 
     private static Collection<List<Operation>> units(Collection<Operation> operations) {
         Map<Object, List<Operation>> units = new LinkedHashMap<>();
-        operations.forEach(operation ->
-                units.computeIfAbsent(unitOf(operation), _ -> new ArrayList<>()).add(operation));
+        operations.forEach(operation -> units.computeIfAbsent(unitOf(operation), ignored -> new ArrayList<>())
+                .add(operation));
         return units.values();
     }
 

@@ -26,9 +26,6 @@ record FrameReader(Clock clock, long arrivedNanos) {
     /** A century: whatever a server says, no instant overflows. */
     private static final long MAX_MILLIS = 100L * 365 * 24 * 3_600 * 1_000;
 
-    private static final MatrixRow[] ROWS = MatrixRow.values();
-    private static final ObservedEvent.Kind[] KINDS = ObservedEvent.Kind.values();
-
     ObservedKey key(KeyState state) {
         return new ObservedKey(
                 key(state.getKey()),
@@ -84,7 +81,7 @@ record FrameReader(Clock clock, long arrivedNanos) {
         long ageNanos = Math.max(0, clock.getMonotonicNanos() - event.getMonotonicNanos());
         return new ObservedEvent(
                 event.getSequence(),
-                KINDS[event.getKind().getNumber() - 1],
+                kind(event.getKind()),
                 rowOrNull(event.getRow()),
                 rowOrNull(event.getCause()),
                 arrivedNanos - ageNanos,
@@ -105,6 +102,23 @@ record FrameReader(Clock clock, long arrivedNanos) {
                 wire(event.getWire()));
     }
 
+    private static ObservedEvent.Kind kind(EventKind kind) {
+        return switch (kind) {
+            case EVENT_KIND_ACQUIRE_REQUESTED -> ObservedEvent.Kind.ACQUIRE_REQUESTED;
+            case EVENT_KIND_RELEASE_REQUESTED -> ObservedEvent.Kind.RELEASE_REQUESTED;
+            case EVENT_KIND_QUEUED -> ObservedEvent.Kind.QUEUED;
+            case EVENT_KIND_GRANTED -> ObservedEvent.Kind.GRANTED;
+            case EVENT_KIND_TIMED_OUT -> ObservedEvent.Kind.TIMED_OUT;
+            case EVENT_KIND_BUSY -> ObservedEvent.Kind.BUSY;
+            case EVENT_KIND_RELEASED -> ObservedEvent.Kind.RELEASED;
+            case EVENT_KIND_NOT_CURRENT -> ObservedEvent.Kind.NOT_CURRENT;
+            case EVENT_KIND_EXPIRED -> ObservedEvent.Kind.EXPIRED;
+            case EVENT_KIND_WAITER_DROPPED -> ObservedEvent.Kind.WAITER_DROPPED;
+            case EVENT_KIND_GRANT_RETURNED -> ObservedEvent.Kind.GRANT_RETURNED;
+            case EVENT_KIND_UNSPECIFIED, UNRECOGNIZED -> throw new IllegalArgumentException(kind.name());
+        };
+    }
+
     static Key key(ByteString bytes) {
         return Key.ofBytes(bytes.toByteArray());
     }
@@ -113,14 +127,27 @@ record FrameReader(Clock clock, long arrivedNanos) {
         return list.stream().map(FrameReader::key).toList();
     }
 
-    /** Known rows by their number; what a newer server may add is shown as the nearest thing, an expiry. */
+    /** What a newer server may add is shown as the nearest thing, an expiry. */
     private static MatrixRow row(Row row) {
-        int index = row == Row.UNRECOGNIZED ? 0 : row.getNumber();
-        return index == 0 ? MatrixRow.EXPIRY : ROWS[index - 1];
+        MatrixRow known = rowOrNull(row);
+        return known == null ? MatrixRow.EXPIRY : known;
     }
 
     private static @Nullable MatrixRow rowOrNull(Row row) {
-        return row == Row.ROW_UNSPECIFIED || row == Row.UNRECOGNIZED ? null : ROWS[row.getNumber() - 1];
+        return switch (row) {
+            case ROW_A1 -> MatrixRow.A1;
+            case ROW_A2 -> MatrixRow.A2;
+            case ROW_A3 -> MatrixRow.A3;
+            case ROW_A4 -> MatrixRow.A4;
+            case ROW_A5 -> MatrixRow.A5;
+            case ROW_R1 -> MatrixRow.R1;
+            case ROW_R2 -> MatrixRow.R2;
+            case ROW_R3 -> MatrixRow.R3;
+            case ROW_R4 -> MatrixRow.R4;
+            case ROW_EXPIRY -> MatrixRow.EXPIRY;
+            case ROW_DISCONNECT -> MatrixRow.DISCONNECT;
+            case ROW_UNSPECIFIED, UNRECOGNIZED -> null;
+        };
     }
 
     private static WireVersion wire(String label) {

@@ -68,8 +68,8 @@ public final class ObserverClient implements ObserverSession {
         }
         attempt++;
         events.signal(new ObserverSignal.Connecting(options.address(), attempt));
-        if (tls instanceof TlsSetup.Broken(String sentence)) {
-            events.refused(sentence);
+        if (tls instanceof TlsSetup.Broken broken) {
+            events.refused(broken.sentence());
         } else {
             dial();
         }
@@ -99,7 +99,7 @@ public final class ObserverClient implements ObserverSession {
                 })
                 .connect(options.address().host(), options.address().port());
         channel = connecting.channel();
-        var _ = connecting.addListener(done -> {
+        var unused = connecting.addListener(done -> {
             if (!done.isSuccess()) {
                 events.lost(reason(done.cause(), options.nanoTime().getAsLong() - startNanos), false);
             }
@@ -148,13 +148,13 @@ public final class ObserverClient implements ObserverSession {
         if (!closed) {
             closed = true;
             loop.execute(this::closeChannel);
-            var _ = group.shutdownGracefully(0, 2, TimeUnit.SECONDS);
+            var unused = group.shutdownGracefully(0, 2, TimeUnit.SECONDS);
         }
     }
 
     private void closeChannel() {
         if (channel != null) {
-            var _ = channel.close();
+            var unused = channel.close();
         }
     }
 
@@ -188,7 +188,7 @@ public final class ObserverClient implements ObserverSession {
             attempt = hadWelcome ? 0 : attempt;
             Duration delay = backoff.delay();
             signal(new ObserverSignal.Lost(options.address(), reason, now + delay.toNanos()));
-            var _ = loop.schedule(ObserverClient.this::connect, delay.toMillis(), TimeUnit.MILLISECONDS);
+            var unused = loop.schedule(ObserverClient.this::connect, delay.toMillis(), TimeUnit.MILLISECONDS);
         }
     }
 }

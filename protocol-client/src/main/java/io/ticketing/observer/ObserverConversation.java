@@ -64,7 +64,7 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
     private void giveUpWithoutWelcome(ChannelHandlerContext active) {
         if (welcome == null && active.channel().isActive()) {
             end = options.address() + silence(options.handshakeTimeout().toSeconds());
-            var _ = active.close();
+            var unused = active.close();
         }
     }
 
@@ -130,7 +130,7 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
     }
 
     private static void cancelAtEnd(ChannelHandlerContext active, Future<?> timer) {
-        var _ = active.channel().closeFuture().addListener(_ -> timer.cancel(false));
+        var unused = active.channel().closeFuture().addListener(ignored -> timer.cancel(false));
     }
 
     private long heartbeatMillis() {
@@ -150,7 +150,7 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
         if (quietNanos > giveUpNanos()) {
             end = options.address() + " said nothing for " + TimeUnit.NANOSECONDS.toSeconds(quietNanos)
                     + " s. Connecting again.";
-            var _ = active.close();
+            var unused = active.close();
         }
     }
 
@@ -166,7 +166,7 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
         } else {
             refusal = message.getText();
         }
-        var _ = active.close();
+        var unused = active.close();
     }
 
     private static boolean isForNow(RefusalReason reason) {
@@ -199,7 +199,7 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
 
     private void write(ObserverRequest request) {
         if (context != null) {
-            var _ = context.writeAndFlush(request);
+            var unused = context.writeAndFlush(request);
         }
     }
 
@@ -218,7 +218,7 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
         } else {
             tlsRefusal(cause).ifPresentOrElse(this::refuse, () -> end = options.address() + ": " + cause.getMessage());
         }
-        var _ = active.close();
+        var unused = active.close();
     }
 
     /** A connection that once was secured broke for now: there is no other way to speak to this server. */

@@ -1,6 +1,8 @@
 package io.ticketing.protocol;
 
+import java.math.BigInteger;
 import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -57,7 +59,7 @@ public final class AddressText {
         }
         checkWhole(host);
         Matcher parts = PORT_WITHOUT_BRACKETS.matcher(host);
-        if (!text.contains("[") && parts.matches() && isLiteral(parts.group(1))) {
+        if (!text.contains("[") && parts.matches() && isIpv6(parts.group(1))) {
             throw new IllegalArgumentException("It is not clear whether " + host + " ends with a port; write ["
                     + parts.group(1) + "]:" + parts.group(2) + ", or all of it in brackets.");
         }
@@ -66,7 +68,7 @@ public final class AddressText {
 
     /** Refuses an IPv4 address that lacks a number: the system reads 10.0.3 as 10.0.0.3. */
     public static void checkWhole(String host) {
-        if (NUMERIC.matcher(host).matches() && !(WHOLE_OR_LOCAL.matcher(host).matches() && isLiteral(host))) {
+        if (NUMERIC.matcher(host).matches() && !(WHOLE_OR_LOCAL.matcher(host).matches() && isIpv4(host))) {
             throw new IllegalArgumentException("An IPv4 address is four numbers from 0 to 255, not \"" + host
                     + "\"; a port follows after a colon.");
         }
@@ -101,7 +103,7 @@ public final class AddressText {
         List<String> parts = new ArrayList<>();
         for (String part : split(text)) {
             boolean needsHost = !parts.isEmpty() && PORT.matcher(part).matches();
-            parts.add(needsHost ? onHostOf(parts.getLast(), part) : part);
+            parts.add(needsHost ? onHostOf(parts.get(parts.size() - 1), part) : part);
         }
         return List.copyOf(parts);
     }
@@ -117,10 +119,9 @@ public final class AddressText {
     /** As {@link #split}, but one port alone stands once for each of so many servers. */
     public static List<String> splitFor(String text, int servers) {
         List<String> parts = split(text);
-        boolean isForAll = servers > 1
-                && parts.size() == 1
-                && PORT.matcher(parts.getFirst()).matches();
-        return isForAll ? Collections.nCopies(servers, parts.getFirst()) : parts;
+        boolean isForAll =
+                servers > 1 && parts.size() == 1 && PORT.matcher(parts.get(0)).matches();
+        return isForAll ? Collections.nCopies(servers, parts.get(0)) : parts;
     }
 
     /**
@@ -198,18 +199,31 @@ public final class AddressText {
             throw new IllegalArgumentException(
                     "A host name has no space; write HOST:PORT, with commas between several.");
         }
-        if (!(host.contains(":") ? isLiteral(host) : NAME.matcher(host).matches())) {
+        if (!(host.contains(":") ? isIpv6(host) : NAME.matcher(host).matches())) {
             throw new IllegalArgumentException("\"" + KeyText.escaped(host)
                     + "\" is neither a host name nor an IP address; write HOST:PORT or [IPV6]:PORT.");
         }
     }
 
+    /** Of numbers with dots: each is a byte, but the last fills the bytes that are left. */
+    private static boolean isIpv4(String host) {
+        String[] numbers = host.split("\\.", -1);
+        for (int i = 0; i < numbers.length; i++) {
+            int bytes = i == numbers.length - 1 ? 4 - i : 1;
+            if (new BigInteger(numbers[i]).bitLength() > bytes * Byte.SIZE) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** A zone such as %eth0 may be one of another machine, and is not checked. */
-    private static boolean isLiteral(String host) {
+    private static boolean isIpv6(String host) {
         try {
-            var _ = InetAddress.ofLiteral(host.replaceFirst("%.+", ""));
+            // In brackets it is never looked up.
+            var unused = InetAddress.getByName("[" + host.replaceFirst("%.+", "") + "]");
             return true;
-        } catch (IllegalArgumentException _) {
+        } catch (UnknownHostException noLiteral) {
             return false;
         }
     }

@@ -68,7 +68,7 @@ public final class DurationText {
         try {
             long count = whole(text, unit);
             return count < least || count > most ? OptionalInt.empty() : OptionalInt.of((int) count);
-        } catch (IllegalArgumentException _) {
+        } catch (IllegalArgumentException expected) {
             return OptionalInt.empty();
         }
     }

@@ -50,7 +50,7 @@ public record KeySet(List<Key> keys) {
 
     /** The first key; the only one of an ordinary lock. */
     public Key first() {
-        return keys.getFirst();
+        return keys.get(0);
     }
 
     /** How many keys, 1..16. */

@@ -40,17 +40,18 @@ public sealed interface SecretLookup {
     }
 
     private static SecretLookup inFile(SecretFile file) {
-        return switch (file.read()) {
-            case SecretFile.Unreadable(String sentence) -> new Refused(new SecretNote(file.source(), sentence));
-            case SecretFile.Content(SecretText secret, boolean isOpenToAll) ->
-                new Found(
-                        secret,
-                        isOpenToAll
-                                ? Optional.of(new SecretNote(
-                                        file.source(),
-                                        "Every user of this machine can read " + file.path() + "; run chmod 600 "
-                                                + file.path() + "."))
-                                : Optional.empty());
-        };
+        SecretFile.Reading reading = file.read();
+        if (reading instanceof SecretFile.Unreadable unreadable) {
+            return new Refused(new SecretNote(file.source(), unreadable.sentence()));
+        }
+        SecretFile.Content content = (SecretFile.Content) reading;
+        return new Found(
+                content.secret(),
+                content.isOpenToAll()
+                        ? Optional.of(new SecretNote(
+                                file.source(),
+                                "Every user of this machine can read " + file.path() + "; run chmod 600 " + file.path()
+                                        + "."))
+                        : Optional.empty());
     }
 }

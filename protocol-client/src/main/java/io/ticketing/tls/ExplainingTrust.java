@@ -11,6 +11,7 @@ import java.security.cert.CertificateNotYetValidException;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -80,7 +81,7 @@ public final class ExplainingTrust extends X509ExtendedTrustManager {
 
     private static String expired(X509Certificate[] chain) {
         X509Certificate first = List.of(chain).stream()
-                .min((one, other) -> one.getNotAfter().compareTo(other.getNotAfter()))
+                .min(Comparator.comparing(X509Certificate::getNotAfter))
                 .orElseThrow();
         return " has a certificate that has expired: that of " + name(first.getSubjectX500Principal())
                 + " was valid until " + first.getNotAfter().toInstant()
@@ -89,7 +90,7 @@ public final class ExplainingTrust extends X509ExtendedTrustManager {
 
     private static String notYetValid(X509Certificate[] chain) {
         X509Certificate last = List.of(chain).stream()
-                .max((one, other) -> one.getNotBefore().compareTo(other.getNotBefore()))
+                .max(Comparator.comparing(X509Certificate::getNotBefore))
                 .orElseThrow();
         return " has a certificate that is not valid yet: that of " + name(last.getSubjectX500Principal())
                 + " will be from " + last.getNotBefore().toInstant()
@@ -115,9 +116,9 @@ public final class ExplainingTrust extends X509ExtendedTrustManager {
 
     private static String names(X509Certificate certificate) {
         String names = alternativeNames(certificate).stream()
-                .filter(name -> name.getFirst() instanceof Integer kind && (kind == DNS_NAME || kind == IP_ADDRESS))
+                .filter(name -> name.get(0) instanceof Integer kind && (kind == DNS_NAME || kind == IP_ADDRESS))
                 .limit(SHOWN_NAMES)
-                .map(name -> KeyText.escaped(String.valueOf(name.getLast())))
+                .map(name -> KeyText.escaped(String.valueOf(name.get(1))))
                 .collect(Collectors.joining(", "));
         return names.isEmpty() ? name(certificate.getSubjectX500Principal()) : names;
     }

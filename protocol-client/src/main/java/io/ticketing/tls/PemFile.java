@@ -1,12 +1,10 @@
 package io.ticketing.tls;
 
+import io.ticketing.file.TextFile;
+import io.ticketing.file.UnreadableText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
@@ -65,25 +63,11 @@ public final class PemFile {
      */
     public static PemFile read(Path file) throws IOException {
         String name = "The file " + file;
-        byte[] bytes;
-        try (InputStream in = Files.newInputStream(file)) {
-            bytes = in.readNBytes(LARGEST_BYTES + 1);
-        } catch (IOException failed) {
-            throw new IOException(
-                    name + " cannot be read (" + cause(file, failed) + "); check its path and permissions.", failed);
+        try {
+            return new PemFile(name, TextFile.bytes(file, LARGEST_BYTES));
+        } catch (UnreadableText unreadable) {
+            throw new IOException(unreadable.sentence(name), unreadable);
         }
-        if (bytes.length > LARGEST_BYTES) {
-            throw new IOException(name + " is too large for certificates and keys; name a PEM file.");
-        }
-        return new PemFile(name, bytes);
-    }
-
-    private static String cause(Path file, IOException failed) {
-        return switch (failed) {
-            case NoSuchFileException _ -> "there is no such file";
-            case AccessDeniedException _ -> "this user may not read it";
-            default -> Files.isDirectory(file) ? "it is a folder" : String.valueOf(failed.getMessage());
-        };
     }
 
     /**
@@ -109,7 +93,7 @@ public final class PemFile {
                             ? " holds no certificates in PEM form; name one that does. A .p12 or .pfx file is converted with"
                                     + " \"openssl pkcs12 -nodes -in OLD -out NEW\"."
                             : " holds no certificates in PEM form, but BEGIN "
-                                    + blocks.getFirst().label() + "; name one that does.");
+                                    + blocks.get(0).label() + "; name one that does.");
         }
         return List.copyOf(found);
     }

@@ -19,7 +19,7 @@ public final class TlsFailure {
     public static Optional<String> sentence(Object peer, Throwable failure) {
         return Causes.find(SSLException.class, failure)
                 .filter(tls -> !isCut(tls))
-                .map(_ -> peer + words(failure));
+                .map(ignored -> peer + words(failure));
     }
 
     /** Why a TLS handshake failed for good; empty if it went well, was cut off, or the event is another one. */
@@ -31,7 +31,7 @@ public final class TlsFailure {
     public static Optional<String> cutOff(Object peer, Object event) {
         return failure(event)
                 .filter(TlsFailure::isCut)
-                .map(_ -> peer
+                .map(ignored -> peer
                         + " hung up at the TLS handshake, as a server without TLS does. Connect without TLS, or to a"
                         + " port that has it.");
     }

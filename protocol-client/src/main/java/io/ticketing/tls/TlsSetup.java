@@ -7,13 +7,13 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.ticketing.protocol.HostPort;
 import java.io.IOException;
-import java.nio.file.Path;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /** What a choice of TLS comes to on this machine. */
 public sealed interface TlsSetup {
     /** The versions that are spoken. */
+    @SuppressWarnings("MutablePublicArray") // Released with this type.
     String[] VERSIONS = {"TLSv1.3", "TLSv1.2"};
 
     /** Plain text. */
@@ -34,15 +34,18 @@ public sealed interface TlsSetup {
 
     /** Reads what has to be read; not for the screen's thread. */
     static TlsSetup of(ClientTls tls) {
-        return switch (tls) {
-            case ClientTls.Off _ -> new Plain();
-            case ClientTls.SystemRoots _ -> trusting(Authorities::ofThisJava);
-            case ClientTls.CaFile(Path file) -> trusting(() -> Authorities.in(file));
-            case ClientTls.Insecure _ ->
-                built(SslContextBuilder.forClient()
-                        .trustManager(InsecureTrustManagerFactory.INSTANCE)
-                        .endpointIdentificationAlgorithm(null));
-        };
+        if (tls instanceof ClientTls.Off) {
+            return new Plain();
+        }
+        if (tls instanceof ClientTls.SystemRoots) {
+            return trusting(Authorities::ofThisJava);
+        }
+        if (tls instanceof ClientTls.Insecure) {
+            return built(SslContextBuilder.forClient()
+                    .trustManager(InsecureTrustManagerFactory.INSTANCE)
+                    .endpointIdentificationAlgorithm(null));
+        }
+        return trusting(() -> Authorities.in(((ClientTls.CaFile) tls).file()));
     }
 
     private static TlsSetup trusting(Trusted trusted) {

@@ -11,7 +11,7 @@ public final class ProtocolException extends DecoderException {
         super(sentence);
     }
 
-    /** Expected from any stranger, so it carries no stack trace. */
+    /** Expected from any other service, so it carries no stack trace. */
     @Override
     public synchronized Throwable fillInStackTrace() {
         return this;

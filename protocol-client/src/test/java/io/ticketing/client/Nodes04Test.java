@@ -73,7 +73,7 @@ class Nodes04Test {
     }
 
     @Test
-    void aRequestThatNobodyServesIsRefusedWhenItsPatienceIsOver() {
+    void aRequestThatNobodyServesIsRefusedWhenItsTimeIsOver() {
         client = stage.open(ClientOptions.to(addresses.getFirst()).withIdentity(Optional.of(IDENTITY)));
         accept(0);
         var acquire = send("k", 0);
@@ -103,10 +103,10 @@ class Nodes04Test {
 
     @Test
     void aNodeThatServesInBetweenIsNotLeft() {
-        send("k", 60);
+        var _ = send("k", 60);
         for (int id = 1; id < 100; id += 2) {
             reply(0, new ErrorReply(id, ErrorCode.NO_LEADER));
-            send("other", 0);
+            var _ = send("other", 0);
             reply(0, new TimedOut(id + 1));
             stage.pass(Duration.ofMillis(50));
         }
@@ -131,7 +131,7 @@ class Nodes04Test {
 
     @Test
     void aNodeThatOwesAnAnswerIsNotWaitedForLong() {
-        send("a", 5);
+        var _ = send("a", 5);
         var unanswered = send("b", 5);
         reply(0, new Moved(1, 2));
         var later = send("c", 5);
@@ -146,7 +146,7 @@ class Nodes04Test {
 
     @Test
     void aLeaderThatIsNotKnownYetIsAskedForAgain() {
-        send("k", 5);
+        var _ = send("k", 5);
         reply(0, new Moved(1, WireLimits.NO_SLOT));
         stage.pass(Duration.ofMillis(50));
 
@@ -168,7 +168,7 @@ class Nodes04Test {
     void aLeaderThatFallsSilentIsLeftWhenTheOthersNameTheNext() {
         var unanswered = send("a", 5);
         Peer silent = nodes.get(0).peer();
-        client.hearAllNodes();
+        client.openStandbyConnections();
         stage.settle();
         accept(1);
         reply(1, new LeaderChanged(0));
@@ -188,7 +188,7 @@ class Nodes04Test {
     @Test
     void aClientThatPausesBetweenAttemptsGoesToTheNextLeaderAtOnce() {
         Peer leader = nodes.get(0).peer();
-        client.hearAllNodes();
+        client.openStandbyConnections();
         stage.settle();
         accept(1);
         reply(1, new LeaderChanged(0));
@@ -200,7 +200,7 @@ class Nodes04Test {
 
         assertThat(nodes.get(2).connections()).isEqualTo(2);
         accept(2);
-        send("k", 5);
+        var _ = send("k", 5);
         assertThat(requests(2)).containsExactly(asked(1, "k", 5));
         stage.pass(Duration.ofSeconds(1));
         assertThat(nodes.get(1).connections()).isEqualTo(1);
@@ -209,7 +209,7 @@ class Nodes04Test {
     @Test
     void whatANodeSaysFirstMayBeOutOfDateAndMovesNobody() {
         Peer working = nodes.get(0).peer();
-        client.hearAllNodes();
+        client.openStandbyConnections();
         stage.settle();
         accept(1);
         reply(1, new LeaderChanged(2));

@@ -29,7 +29,7 @@ class OtherServersTest {
         stage.close();
     }
 
-    static Stream<Arguments> strangers() {
+    static Stream<Arguments> otherServices() {
         return Stream.of(
                 Arguments.of("HTTP/1.1 400 Bad Request\r\nConnection: close\r\n\r\n", "is a web server", CHECK),
                 Arguments.of("HTTP/1.0 408 Request Timeout\r\n\r\n", "is a web server", CHECK),
@@ -37,8 +37,8 @@ class OtherServersTest {
                 Arguments.of("220 mail.example.com ESMTP\r\n", "is a mail or FTP server", CHECK),
                 Arguments.of("+OK ready\r\n", "is a mail server", CHECK),
                 Arguments.of("* OK IMAP4rev1\r\n", "is a mail server", CHECK),
-                Arguments.of("\u0015\u0003\u0003\u0000\u0002\u0002\u0046", "is a TLS server", "Connect with TLS"),
-                Arguments.of("\u0016\u0003\u0003\u0000\u007a\u0002", "is a TLS server", "Connect with TLS"),
+                Arguments.of("\u0015\u0003\u0003\u0000\u0002\u0002F", "is a TLS server", "Connect with TLS"),
+                Arguments.of("\u0016\u0003\u0003\u0000z\u0002", "is a TLS server", "Connect with TLS"),
                 Arguments.of("hello\n", "\"hello\\u{A}\", " + NO_HANDSHAKE, CHECK),
                 Arguments.of("\u0007\u0000\u001b[2J\n", "\\u{7}\\u{0}\\u{1B}[2J\\u{A}\", " + NO_HANDSHAKE, CHECK),
                 Arguments.of("x".repeat(300), "x\". The handshake line has no end within 192 bytes", CHECK),
@@ -46,7 +46,7 @@ class OtherServersTest {
     }
 
     @ParameterizedTest
-    @MethodSource("strangers")
+    @MethodSource("otherServices")
     void aServerOfAnotherKindIsNamedAndNotTriedAgain(String greeting, String seen, String toTry) {
         NettyTicketingClient client = stage.open(ClientOptions.to(address));
         var acquire = client.acquire(Stage.acquire("k", 5, 1));
@@ -58,7 +58,7 @@ class OtherServersTest {
     }
 
     @ParameterizedTest
-    @MethodSource("strangers")
+    @MethodSource("otherServices")
     void itIsNamedHoweverItsBytesAreCut(String greeting, String seen, String toTry) {
         NettyTicketingClient client = stage.open(ClientOptions.to(address));
         Peer peer = server.peer();

@@ -66,7 +66,7 @@ class ReconnectTest {
     }
 
     @Test
-    void aRequestWithoutConnectionIsRefusedWhenItsPatienceIsOver() {
+    void aRequestWithoutConnectionIsRefusedWhenItsTimeIsOver() {
         NettyTicketingClient client = stage.open(ClientOptions.to(a));
         var acquire = client.acquire(acquire("k", 0, 1));
         stage.pass(Duration.ofMillis(1_990));
@@ -98,7 +98,7 @@ class ReconnectTest {
     @Test
     void aRedirectElsewhereIsTheOutcomeAndNotFollowed() {
         ScriptedServer follower = stage.serve(a);
-        ScriptedServer stranger = stage.serve(b);
+        ScriptedServer unlisted = stage.serve(b);
         NettyTicketingClient client = stage.open(ClientOptions.to(a));
         var acquire = client.acquire(acquire("k", 5, 6));
         stage.settle();
@@ -106,7 +106,7 @@ class ReconnectTest {
         stage.pass(Duration.ofSeconds(1));
 
         assertThat(acquire).isCompletedWithValue(new AcquireOutcome.Moved(b));
-        assertThat(stranger.connections()).isZero();
+        assertThat(unlisted.connections()).isZero();
     }
 
     @Test
@@ -125,7 +125,7 @@ class ReconnectTest {
         ScriptedServer first = stage.serve(a);
         ScriptedServer second = stage.serve(b);
         NettyTicketingClient client = stage.open(to(a, b));
-        client.acquire(acquire("k", 5, 6));
+        var _ = client.acquire(acquire("k", 5, 6));
         stage.settle();
         first.peer().reply(new Moved(b.toString()));
         second.peer().reply(new Moved(a.toString()));

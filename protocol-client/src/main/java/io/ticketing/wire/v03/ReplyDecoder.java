@@ -3,7 +3,9 @@ package io.ticketing.wire.v03;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
+import io.ticketing.protocol.Field;
 import io.ticketing.protocol.Key;
+import io.ticketing.wire.FrameType;
 import io.ticketing.wire.v03.reply.Busy;
 import io.ticketing.wire.v03.reply.ErrorReply;
 import io.ticketing.wire.v03.reply.Granted;
@@ -13,10 +15,12 @@ import io.ticketing.wire.v03.reply.Moved;
 import io.ticketing.wire.v03.reply.NotCurrent;
 import io.ticketing.wire.v03.reply.Released;
 import io.ticketing.wire.v03.reply.Reply;
+import io.ticketing.wire.v03.reply.ReplyType;
 import io.ticketing.wire.v03.reply.Skipped;
 import io.ticketing.wire.v03.reply.TimedOut;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * Bytes to replies, for a client. Holds at most one unfinished frame: of a frame whose text is over 192 bytes it keeps
@@ -25,7 +29,7 @@ import java.util.List;
  */
 public final class ReplyDecoder extends ByteToMessageDecoder {
     private static final byte LF = '\n';
-    private static final int UNKNOWN = -1;
+    private static final ReplyType[] TYPES = ReplyType.values();
 
     private boolean skipping;
     private byte skippedOpcode;
@@ -46,32 +50,23 @@ public final class ReplyDecoder extends ByteToMessageDecoder {
     }
 
     private void decodeFrame(ByteBuf in, byte opcode, List<Object> out) {
-        int fixedBytes = fixedBytes(opcode);
-        if (fixedBytes == UNKNOWN) {
+        ReplyType type = FrameType.find(TYPES, opcode);
+        if (type == null) {
             skip(in, opcode, out);
             return;
         }
-        int textStart = in.readerIndex() + 1 + fixedBytes;
+        int textStart = in.readerIndex() + 1 + type.fixedBytes();
         int available = in.writerIndex() - textStart;
         if (available < 1) {
             return;
         }
         int textLength = in.bytesBefore(textStart, Math.min(available, WireLimits.MAX_REPLY_TEXT_BYTES + 1), LF);
         if (textLength >= 0) {
-            out.add(readFrame(in, textLength));
+            out.add(readFrame(in, type, textLength));
         } else if (available > WireLimits.MAX_REPLY_TEXT_BYTES) {
             in.readerIndex(textStart);
             skip(in, opcode, out);
         }
-    }
-
-    private static int fixedBytes(byte opcode) {
-        return switch (opcode) {
-            case 'A' -> WireLimits.GRANTED_FIXED_BYTES;
-            case 'T', 'B', 'R', 'N' -> WireLimits.OTHER_FIXED_BYTES;
-            case 'M', 'L', 'E' -> 0;
-            default -> UNKNOWN;
-        };
     }
 
     private void skip(ByteBuf in, byte opcode, List<Object> out) {
@@ -80,40 +75,28 @@ public final class ReplyDecoder extends ByteToMessageDecoder {
         skipToLf(in, out);
     }
 
-    private static Reply readFrame(ByteBuf in, int textLength) {
+    private static Reply readFrame(ByteBuf in, ReplyType type, int textLength) {
         byte opcode = in.readByte();
-        return switch (opcode) {
-            case 'M' -> new Moved(readText(in, textLength));
-            case 'L' -> new LeaderChanged(readText(in, textLength));
-            case 'E' -> new ErrorReply(readText(in, textLength));
-            default -> readKeyed(in, opcode, textLength);
+        long token = type.fields().contains(Field.TOKEN) ? in.readLong() : 0;
+        long owner = type.fields().contains(Field.OWNER) ? in.readLong() : 0;
+        byte[] text = new byte[textLength];
+        in.readBytes(text).skipBytes(1);
+        return switch (type) {
+            case GRANTED -> withKey(opcode, text, key -> new Granted(token, owner, key));
+            case TIMED_OUT -> withKey(opcode, text, key -> new TimedOut(owner, key));
+            case BUSY -> withKey(opcode, text, key -> new Busy(owner, key));
+            case RELEASED -> withKey(opcode, text, key -> new Released(token, key));
+            case NOT_CURRENT -> withKey(opcode, text, key -> new NotCurrent(token, key));
+            case MOVED -> new Moved(new String(text, StandardCharsets.UTF_8));
+            case LEADER_CHANGED -> new LeaderChanged(new String(text, StandardCharsets.UTF_8));
+            case ERROR -> new ErrorReply(new String(text, StandardCharsets.UTF_8));
+            case KEEP_ALIVE, SKIPPED -> throw new IllegalStateException(type + " has no frame to read.");
         };
     }
 
-    private static Reply readKeyed(ByteBuf in, byte opcode, int keyLength) {
-        long first = in.readLong();
-        long second = opcode == 'A' ? in.readLong() : 0;
-        Key key = Key.adopt(readBytes(in, keyLength));
-        if (key == null) {
-            return new Skipped(opcode);
-        }
-        return switch (opcode) {
-            case 'A' -> new Granted(first, second, key);
-            case 'T' -> new TimedOut(first, key);
-            case 'B' -> new Busy(first, key);
-            case 'R' -> new Released(first, key);
-            default -> new NotCurrent(first, key);
-        };
-    }
-
-    private static String readText(ByteBuf in, int length) {
-        return new String(readBytes(in, length), StandardCharsets.UTF_8);
-    }
-
-    private static byte[] readBytes(ByteBuf in, int length) {
-        byte[] bytes = new byte[length];
-        in.readBytes(bytes).skipBytes(1);
-        return bytes;
+    private static Reply withKey(byte opcode, byte[] text, Function<Key, Reply> reply) {
+        Key key = Key.adopt(text);
+        return key == null ? new Skipped(opcode) : reply.apply(key);
     }
 
     private void skipToLf(ByteBuf in, List<Object> out) {

@@ -5,7 +5,6 @@ import io.ticketing.protocol.Key;
 import io.ticketing.wire.v03.reply.Busy;
 import io.ticketing.wire.v03.reply.ErrorReply;
 import io.ticketing.wire.v03.reply.Granted;
-import io.ticketing.wire.v03.reply.KeepAlive;
 import io.ticketing.wire.v03.reply.LeaderChanged;
 import io.ticketing.wire.v03.reply.Moved;
 import io.ticketing.wire.v03.reply.NotCurrent;
@@ -25,37 +24,42 @@ public final class ReplyEncoder {
      * @throws IllegalArgumentException for {@link Skipped}, which only a client sees
      */
     public static void encode(Reply reply, ByteBuf out) {
-        switch (reply) {
-            case Granted granted -> {
-                out.writeByte('A').writeLong(granted.fencingToken());
-                writeKeyed(granted.owner(), granted.key(), out);
-            }
-            case TimedOut timedOut -> writeKeyed('T', timedOut.owner(), timedOut.key(), out);
-            case Busy busy -> writeKeyed('B', busy.owner(), busy.key(), out);
-            case Released released -> writeKeyed('R', released.fencingToken(), released.key(), out);
-            case NotCurrent notCurrent -> writeKeyed('N', notCurrent.fencingToken(), notCurrent.key(), out);
-            case Moved moved -> writeText('M', moved.leader(), out);
-            case LeaderChanged changed -> writeText('L', changed.leader(), out);
-            case ErrorReply error -> writeText('E', error.reason(), out);
-            case KeepAlive _ -> out.writeByte('\n');
-            case Skipped skipped ->
-                throw new IllegalArgumentException("A server cannot send what a client skipped: " + skipped);
-        }
+        ByteBuf line =
+                switch (reply.type()) {
+                    case GRANTED -> {
+                        Granted granted = (Granted) reply;
+                        yield keyed(
+                                granted.owner(),
+                                granted.key(),
+                                begin(reply, out).writeLong(granted.fencingToken()));
+                    }
+                    case TIMED_OUT -> keyed(((TimedOut) reply).owner(), ((TimedOut) reply).key(), begin(reply, out));
+                    case BUSY -> keyed(((Busy) reply).owner(), ((Busy) reply).key(), begin(reply, out));
+                    case RELEASED ->
+                        keyed(((Released) reply).fencingToken(), ((Released) reply).key(), begin(reply, out));
+                    case NOT_CURRENT ->
+                        keyed(((NotCurrent) reply).fencingToken(), ((NotCurrent) reply).key(), begin(reply, out));
+                    case MOVED -> text(((Moved) reply).leader(), begin(reply, out));
+                    case LEADER_CHANGED -> text(((LeaderChanged) reply).leader(), begin(reply, out));
+                    case ERROR -> text(((ErrorReply) reply).reason(), begin(reply, out));
+                    case KEEP_ALIVE -> out;
+                    case SKIPPED ->
+                        throw new IllegalArgumentException("A server cannot send what a client skipped: " + reply);
+                };
+        line.writeByte('\n');
     }
 
-    private static void writeKeyed(char opcode, long number, Key key, ByteBuf out) {
-        out.writeByte(opcode);
-        writeKeyed(number, key, out);
+    private static ByteBuf begin(Reply reply, ByteBuf out) {
+        return out.writeByte(reply.type().opcode());
     }
 
-    private static void writeKeyed(long number, Key key, ByteBuf out) {
+    private static ByteBuf keyed(long number, Key key, ByteBuf out) {
         out.writeLong(number);
-        RequestEncoder.writeKey(key, out);
+        key.writeTo(out::writeBytes);
+        return out;
     }
 
-    private static void writeText(char opcode, String text, ByteBuf out) {
-        out.writeByte(opcode);
-        out.writeCharSequence(text, StandardCharsets.UTF_8);
-        out.writeByte('\n');
+    private static ByteBuf text(String text, ByteBuf out) {
+        return out.writeBytes(text.getBytes(StandardCharsets.UTF_8));
     }
 }

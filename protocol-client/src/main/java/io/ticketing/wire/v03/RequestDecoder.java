@@ -4,10 +4,12 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.ticketing.protocol.Key;
+import io.ticketing.wire.FrameType;
 import io.ticketing.wire.v03.request.Acquire;
 import io.ticketing.wire.v03.request.Malformed;
 import io.ticketing.wire.v03.request.Release;
 import io.ticketing.wire.v03.request.Request;
+import io.ticketing.wire.v03.request.RequestType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RequestDecoder extends ByteToMessageDecoder {
     private static final byte LF = '\n';
+    private static final RequestType[] TYPES = RequestType.values();
 
     private boolean lost;
 
@@ -27,30 +30,35 @@ public final class RequestDecoder extends ByteToMessageDecoder {
             return;
         }
         byte opcode = in.getByte(in.readerIndex());
-        switch (opcode) {
-            case 'A' -> decodeFrame(in, WireLimits.ACQUIRE_FIXED_BYTES, out);
-            case 'R' -> decodeFrame(in, WireLimits.RELEASE_FIXED_BYTES, out);
-            case LF -> in.skipBytes(1);
-            default -> lose(Malformed.Reason.BAD_OPCODE, in, out);
+        RequestType type = FrameType.find(TYPES, opcode);
+        if (type != null) {
+            decodeFrame(in, type, out);
+        } else if (opcode == LF) {
+            in.skipBytes(1);
+        } else {
+            lose(Malformed.Reason.BAD_OPCODE, in, out);
         }
     }
 
-    private void decodeFrame(ByteBuf in, int fixedBytes, List<Object> out) {
-        int keyStart = in.readerIndex() + 1 + fixedBytes;
+    private void decodeFrame(ByteBuf in, RequestType type, List<Object> out) {
+        int keyStart = in.readerIndex() + 1 + type.fixedBytes();
         int available = in.writerIndex() - keyStart;
         if (available < 1) {
             return;
         }
         int keyLength = in.bytesBefore(keyStart, Math.min(available, Key.MAX_BYTES + 1), LF);
         if (keyLength >= 0) {
-            out.add(readFrame(in, keyLength));
+            out.add(readFrame(in.skipBytes(1), type, keyLength));
         } else if (available > Key.MAX_BYTES) {
             lose(Malformed.Reason.TOO_LONG, in, out);
         }
     }
 
-    private static Request readFrame(ByteBuf in, int keyLength) {
-        return in.readByte() == 'A' ? readAcquire(in, keyLength) : readRelease(in, keyLength);
+    private static Request readFrame(ByteBuf in, RequestType type, int keyLength) {
+        return switch (type) {
+            case ACQUIRE -> readAcquire(in, keyLength);
+            case RELEASE -> readRelease(in, keyLength);
+        };
     }
 
     private static Request readAcquire(ByteBuf in, int keyLength) {

@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.ticketing.protocol.Key;
 import io.ticketing.wire.v03.request.Acquire;
 import io.ticketing.wire.v03.request.Release;
+import io.ticketing.wire.v03.request.RequestType;
 
 /** Requests to bytes, for a client. */
 public final class RequestEncoder {
@@ -11,7 +12,7 @@ public final class RequestEncoder {
 
     /** Writes {@code A}. */
     public static void encode(Acquire acquire, ByteBuf out) {
-        out.writeByte('A');
+        out.writeByte(RequestType.ACQUIRE.opcode());
         out.writeShort(acquire.waitSeconds());
         out.writeShort(acquire.leaseSeconds());
         out.writeLong(acquire.owner());
@@ -20,12 +21,12 @@ public final class RequestEncoder {
 
     /** Writes {@code R}. */
     public static void encode(Release release, ByteBuf out) {
-        out.writeByte('R');
+        out.writeByte(RequestType.RELEASE.opcode());
         out.writeLong(release.fencingToken());
         writeKey(release.key(), out);
     }
 
-    static void writeKey(Key key, ByteBuf out) {
+    private static void writeKey(Key key, ByteBuf out) {
         key.writeTo(out::writeBytes);
         out.writeByte('\n');
     }

@@ -9,10 +9,5 @@ public final class WireLimits {
     /** wait and lease are unsigned 16-bit seconds. */
     public static final int MAX_SECONDS = 65_535;
 
-    static final int ACQUIRE_FIXED_BYTES = 2 + 2 + 8;
-    static final int RELEASE_FIXED_BYTES = 8;
-    static final int GRANTED_FIXED_BYTES = 8 + 8;
-    static final int OTHER_FIXED_BYTES = 8;
-
     private WireLimits() {}
 }

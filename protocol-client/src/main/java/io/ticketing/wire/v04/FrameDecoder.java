@@ -3,6 +3,7 @@ package io.ticketing.wire.v04;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
+import io.ticketing.wire.FrameType;
 import io.ticketing.wire.ProtocolException;
 import java.util.List;
 
@@ -10,14 +11,19 @@ import java.util.List;
  * Opcode, body length, body: judges a header before any of its body is kept, so that no more than one legal frame is ever
  * held. What breaks the rules ends in a {@link ProtocolException}, and everything behind it is swallowed.
  */
-abstract class FrameDecoder extends ByteToMessageDecoder {
+abstract class FrameDecoder<T extends FrameType> extends ByteToMessageDecoder {
+    private final T[] table;
     private boolean lost;
 
-    /** Whether this opcode may have a body of this length. */
-    abstract boolean allows(byte opcode, int bodyLength);
+    FrameDecoder(T[] table) {
+        this.table = table;
+    }
+
+    /** Whether a frame of this type may have a body of this length. */
+    abstract boolean allows(T type, int bodyLength);
 
     /** Reads a body of a length that is allowed. */
-    abstract Object read(byte opcode, ByteBuf body);
+    abstract Object read(T type, ByteBuf body);
 
     @Override
     protected final void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
@@ -31,18 +37,19 @@ abstract class FrameDecoder extends ByteToMessageDecoder {
     private void decodeFrame(ByteBuf in, List<Object> out) {
         byte opcode = in.getByte(in.readerIndex());
         int bodyLength = in.getUnsignedShort(in.readerIndex() + 1);
-        if (!allows(opcode, bodyLength)) {
+        T type = FrameType.find(table, opcode);
+        if (type == null || !allows(type, bodyLength)) {
             throw lose(in, String.format("A frame of opcode 0x%02x and %d bytes", opcode, bodyLength));
         }
         if (in.readableBytes() >= WireLimits.HEADER_BYTES + bodyLength) {
             in.skipBytes(WireLimits.HEADER_BYTES);
-            out.add(readOrLose(opcode, in.readSlice(bodyLength), in));
+            out.add(readOrLose(type, in.readSlice(bodyLength), in));
         }
     }
 
-    private Object readOrLose(byte opcode, ByteBuf body, ByteBuf in) {
+    private Object readOrLose(T type, ByteBuf body, ByteBuf in) {
         try {
-            return read(opcode, body);
+            return read(type, body);
         } catch (ProtocolException broken) {
             lose(in, "");
             throw broken;

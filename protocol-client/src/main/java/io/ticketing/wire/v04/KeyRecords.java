@@ -4,7 +4,6 @@ import io.netty.buffer.ByteBuf;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.wire.v04.reply.ErrorCode;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -12,56 +11,37 @@ import org.jspecify.annotations.Nullable;
 final class KeyRecords {
     private KeyRecords() {}
 
-    /** What stands there: keys, or what is wrong with them. */
-    sealed interface Reading {}
-
-    /** Legal keys. */
-    record Legal(KeySet keys) implements Reading {}
-
-    /** Something else. */
-    record Illegal(ErrorCode code) implements Reading {}
-
-    /** All that is left as one key. */
-    static Reading readKey(ByteBuf body) {
-        Key key = readKey(body, body.readableBytes());
-        return key == null ? new Illegal(ErrorCode.BAD_KEY) : new Legal(KeySet.of(key));
-    }
-
-    /** A count and as many records, up to the body's end. */
-    static Reading readSet(ByteBuf body) {
+    /** Adds the keys of a count and as many records, up to the body's end; returns what is wrong with them, or null. */
+    static @Nullable ErrorCode readSet(ByteBuf body, List<Key> keys) {
         int count = body.readUnsignedByte();
         if (count < 2 || count > KeySet.MAX_KEYS) {
-            return new Illegal(ErrorCode.BAD_KEY_SET);
-        }
-        List<Key> keys = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            ErrorCode problem = readRecord(body, keys);
-            if (problem != null) {
-                return new Illegal(problem);
-            }
-        }
-        return body.isReadable() ? new Illegal(ErrorCode.BAD_KEY_SET) : new Legal(new KeySet(keys));
-    }
-
-    private static @Nullable ErrorCode readRecord(ByteBuf body, List<Key> keys) {
-        if (!body.isReadable() || body.getUnsignedByte(body.readerIndex()) >= body.readableBytes()) {
             return ErrorCode.BAD_KEY_SET;
         }
-        Key key = readKey(body, body.readUnsignedByte());
+        for (int i = 0; i < count; i++) {
+            if (!body.isReadable() || body.getUnsignedByte(body.readerIndex()) >= body.readableBytes()) {
+                return ErrorCode.BAD_KEY_SET;
+            }
+            ErrorCode problem = readKey(body, body.readUnsignedByte(), keys);
+            if (problem != null) {
+                return problem;
+            }
+        }
+        return body.isReadable() ? ErrorCode.BAD_KEY_SET : null;
+    }
+
+    /** Adds a key of this length; returns what is wrong with it, or null. */
+    static @Nullable ErrorCode readKey(ByteBuf body, int length, List<Key> keys) {
+        byte[] bytes = new byte[length];
+        body.readBytes(bytes);
+        Key key = Key.adopt(bytes);
         if (key == null) {
             return ErrorCode.BAD_KEY;
         }
-        if (!keys.isEmpty() && keys.getLast().compareTo(key) >= 0) {
+        if (!keys.isEmpty() && keys.get(keys.size() - 1).compareTo(key) >= 0) {
             return ErrorCode.BAD_KEY_SET;
         }
         keys.add(key);
         return null;
-    }
-
-    private static @Nullable Key readKey(ByteBuf body, int length) {
-        byte[] bytes = new byte[length];
-        body.readBytes(bytes);
-        return Key.adopt(bytes);
     }
 
     /** The bytes that {@link #write} takes. */

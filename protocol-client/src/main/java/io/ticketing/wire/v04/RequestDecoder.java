@@ -9,33 +9,37 @@ import io.ticketing.wire.v04.request.Acquire;
 import io.ticketing.wire.v04.request.Malformed;
 import io.ticketing.wire.v04.request.Release;
 import io.ticketing.wire.v04.request.Request;
+import io.ticketing.wire.v04.request.RequestType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
 
 /**
  * Bytes to requests, for a server. Content that breaks a rule becomes {@link Malformed}; an unknown opcode, a length that
  * is not allowed or request id 0 end in a {@link ProtocolException}. Source: {@code docs/wire.md}, wire 0.4, requests.
  */
-public final class RequestDecoder extends FrameDecoder {
+public final class RequestDecoder extends FrameDecoder<RequestType> {
+    /** For one connection. */
+    public RequestDecoder() {
+        super(RequestType.values());
+    }
+
     @Override
-    boolean allows(byte opcode, int bodyLength) {
-        return switch (opcode) {
-            case 'A' -> isBetween(WireLimits.ACQUIRE_FIXED_BYTES, bodyLength, Key.MAX_BYTES);
-            case 'R' -> isBetween(WireLimits.RELEASE_FIXED_BYTES, bodyLength, Key.MAX_BYTES);
-            case 'S' -> isBetween(WireLimits.ACQUIRE_FIXED_BYTES + 1, bodyLength, WireLimits.MAX_SET_BYTES - 1);
-            case 'G' -> isBetween(WireLimits.RELEASE_FIXED_BYTES + 1, bodyLength, WireLimits.MAX_SET_BYTES - 1);
-            default -> false;
+    boolean allows(RequestType type, int bodyLength) {
+        int keyBytes = bodyLength - type.fixedBytes();
+        return switch (type) {
+            case ACQUIRE, RELEASE -> keyBytes >= 0 && keyBytes <= Key.MAX_BYTES;
+            case ACQUIRE_SET, RELEASE_SET -> keyBytes >= 1 && keyBytes <= WireLimits.MAX_SET_BYTES;
         };
     }
 
-    private static boolean isBetween(int fixedBytes, int bodyLength, int longestRest) {
-        return bodyLength >= fixedBytes && bodyLength <= fixedBytes + longestRest;
-    }
-
     @Override
-    Request read(byte opcode, ByteBuf body) {
+    Request read(RequestType type, ByteBuf body) {
         long requestId = readNonZero(body, "request id");
-        return opcode == 'A' || opcode == 'S'
-                ? readAcquire(requestId, body, opcode == 'S')
-                : readRelease(requestId, body, opcode == 'G');
+        return switch (type) {
+            case ACQUIRE, ACQUIRE_SET -> readAcquire(requestId, body, type == RequestType.ACQUIRE_SET);
+            case RELEASE, RELEASE_SET -> readRelease(requestId, body, type == RequestType.RELEASE_SET);
+        };
     }
 
     private static Request readAcquire(long requestId, ByteBuf body, boolean isSet) {
@@ -44,10 +48,7 @@ public final class RequestDecoder extends FrameDecoder {
         if (leaseSeconds < 1 || leaseSeconds > WireLimits.MAX_LEASE_SECONDS) {
             return new Malformed(requestId, ErrorCode.BAD_LEASE);
         }
-        return switch (readKeys(body, isSet)) {
-            case KeyRecords.Legal(KeySet keys) -> new Acquire(requestId, waitSeconds, leaseSeconds, keys);
-            case KeyRecords.Illegal(ErrorCode code) -> new Malformed(requestId, code);
-        };
+        return withKeys(requestId, body, isSet, keys -> new Acquire(requestId, waitSeconds, leaseSeconds, keys));
     }
 
     private static Request readRelease(long requestId, ByteBuf body, boolean isSet) {
@@ -55,13 +56,13 @@ public final class RequestDecoder extends FrameDecoder {
         if (fencingToken == 0) {
             return new Malformed(requestId, ErrorCode.BAD_TOKEN);
         }
-        return switch (readKeys(body, isSet)) {
-            case KeyRecords.Legal(KeySet keys) -> new Release(requestId, fencingToken, keys);
-            case KeyRecords.Illegal(ErrorCode code) -> new Malformed(requestId, code);
-        };
+        return withKeys(requestId, body, isSet, keys -> new Release(requestId, fencingToken, keys));
     }
 
-    private static KeyRecords.Reading readKeys(ByteBuf body, boolean isSet) {
-        return isSet ? KeyRecords.readSet(body) : KeyRecords.readKey(body);
+    private static Request withKeys(long requestId, ByteBuf body, boolean isSet, Function<KeySet, Request> request) {
+        List<Key> keys = new ArrayList<>(1);
+        ErrorCode problem =
+                isSet ? KeyRecords.readSet(body, keys) : KeyRecords.readKey(body, body.readableBytes(), keys);
+        return problem == null ? request.apply(new KeySet(keys)) : new Malformed(requestId, problem);
     }
 }

@@ -3,6 +3,7 @@ package io.ticketing.wire.v04;
 import io.netty.buffer.ByteBuf;
 import io.ticketing.wire.v04.request.Acquire;
 import io.ticketing.wire.v04.request.Release;
+import io.ticketing.wire.v04.request.RequestType;
 
 /** Requests to bytes, for a client. Values out of range are the caller's mistake and are cut off. */
 public final class RequestEncoder {
@@ -10,8 +11,9 @@ public final class RequestEncoder {
 
     /** Writes {@code A} or {@code S}. */
     public static void encode(Acquire acquire, ByteBuf out) {
-        out.writeByte(acquire.keys().isSingle() ? 'A' : 'S');
-        out.writeShort(WireLimits.ACQUIRE_FIXED_BYTES + KeyRecords.length(acquire.keys()));
+        RequestType type = acquire.keys().isSingle() ? RequestType.ACQUIRE : RequestType.ACQUIRE_SET;
+        out.writeByte(type.opcode());
+        out.writeShort(type.fixedBytes() + KeyRecords.length(acquire.keys()));
         out.writeLong(acquire.requestId());
         out.writeByte(acquire.waitSeconds());
         out.writeByte(acquire.leaseSeconds());
@@ -20,8 +22,9 @@ public final class RequestEncoder {
 
     /** Writes {@code R} or {@code G}. */
     public static void encode(Release release, ByteBuf out) {
-        out.writeByte(release.keys().isSingle() ? 'R' : 'G');
-        out.writeShort(WireLimits.RELEASE_FIXED_BYTES + KeyRecords.length(release.keys()));
+        RequestType type = release.keys().isSingle() ? RequestType.RELEASE : RequestType.RELEASE_SET;
+        out.writeByte(type.opcode());
+        out.writeShort(type.fixedBytes() + KeyRecords.length(release.keys()));
         out.writeLong(release.requestId());
         out.writeLong(release.fencingToken());
         KeyRecords.write(release.keys(), out);

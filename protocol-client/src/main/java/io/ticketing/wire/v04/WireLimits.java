@@ -13,13 +13,7 @@ public final class WireLimits {
     public static final int NO_SLOT = 255;
 
     static final int HEADER_BYTES = 3;
-    static final int ID_BYTES = 8;
-    static final int TOKEN_BYTES = 8;
-    static final int ACQUIRE_FIXED_BYTES = ID_BYTES + 2;
-    static final int RELEASE_FIXED_BYTES = ID_BYTES + TOKEN_BYTES;
     static final int MAX_SET_BYTES = 1 + KeySet.MAX_KEYS * (1 + Key.MAX_BYTES);
-    /** The longest frame of all with its header: a release of the longest set. */
-    static final int MAX_FRAME_BYTES = HEADER_BYTES + RELEASE_FIXED_BYTES + MAX_SET_BYTES;
 
     private WireLimits() {}
 }

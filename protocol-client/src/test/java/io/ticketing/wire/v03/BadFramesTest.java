@@ -8,11 +8,13 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import io.ticketing.protocol.Key;
 import io.ticketing.wire.Channels;
 import io.ticketing.wire.v03.reply.Busy;
+import io.ticketing.wire.v03.reply.ReplyType;
 import io.ticketing.wire.v03.reply.Skipped;
 import io.ticketing.wire.v03.request.Malformed;
 import io.ticketing.wire.v03.request.Malformed.Reason;
 import io.ticketing.wire.v03.request.Release;
 import io.ticketing.wire.v03.request.Request;
+import io.ticketing.wire.v03.request.RequestType;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import net.jqwik.api.ForAll;
@@ -84,12 +86,12 @@ class BadFramesTest {
         channel.pipeline().remove(decoder);
         ByteBuf held = channel.readInbound();
         assertThat(held == null ? 0 : held.readableBytes())
-                .isLessThanOrEqualTo(1 + WireLimits.ACQUIRE_FIXED_BYTES + Key.MAX_BYTES);
+                .isLessThanOrEqualTo(1 + RequestType.ACQUIRE.fixedBytes() + Key.MAX_BYTES);
     }
 
     @Property(tries = 2_000)
     void afterAnyBytesAndEnoughLineEndsRepliesAreReadAgain(@ForAll @Size(max = 400) byte[] noise) {
-        byte[] next = bytes("\n".repeat(WireLimits.GRANTED_FIXED_BYTES + 1) + "B\0\0\0\0\0\0\0\2k\n");
+        byte[] next = bytes("\n".repeat(ReplyType.GRANTED.fixedBytes() + 1) + "B\0\0\0\0\0\0\0\2k\n");
         assertThat(Channels.decode(new ReplyDecoder(), Channels.join(List.of(noise, next))))
                 .endsWith(new Busy(2, Key.of("k")));
     }

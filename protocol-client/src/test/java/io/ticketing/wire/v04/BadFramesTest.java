@@ -15,6 +15,7 @@ import io.ticketing.wire.v04.reply.Reply;
 import io.ticketing.wire.v04.request.Malformed;
 import io.ticketing.wire.v04.request.Release;
 import io.ticketing.wire.v04.request.Request;
+import io.ticketing.wire.v04.request.RequestType;
 import java.util.HexFormat;
 import java.util.List;
 import net.jqwik.api.ForAll;
@@ -107,7 +108,8 @@ class BadFramesTest {
         feed(channel, noise);
 
         assertThat(Channels.received(channel)).allMatch(message -> message instanceof Request);
-        assertThat(heldBytes(channel, decoder)).isLessThan(WireLimits.MAX_FRAME_BYTES);
+        assertThat(heldBytes(channel, decoder))
+                .isLessThan(WireLimits.HEADER_BYTES + RequestType.RELEASE_SET.fixedBytes() + WireLimits.MAX_SET_BYTES);
     }
 
     @Property(tries = 2_000)
@@ -141,7 +143,7 @@ class BadFramesTest {
     }
 
     /** A decoder that leaves hands on what it held. */
-    private static int heldBytes(EmbeddedChannel channel, FrameDecoder decoder) {
+    private static int heldBytes(EmbeddedChannel channel, FrameDecoder<?> decoder) {
         channel.pipeline().remove(decoder);
         ByteBuf held = channel.readInbound();
         return held == null ? 0 : held.readableBytes();

@@ -72,7 +72,7 @@ class ServerTlsTest {
         assertThat(log.lines())
                 .singleElement()
                 .asString()
-                .contains("the certificate stays as it was", files.key() + " cannot be read");
+                .contains("the certificate stays as it was", files.key() + " does not exist");
     }
 
     @Test

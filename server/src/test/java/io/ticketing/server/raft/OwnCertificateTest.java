@@ -63,7 +63,7 @@ class OwnCertificateTest {
     @Test
     void withoutFilesThereIsNone() {
         assertThatThrownBy(() -> new OwnCertificate(new TlsFiles(directory.resolve("none.pem"), files.key())))
-                .hasMessageContaining("none.pem cannot be read");
+                .hasMessageContaining("none.pem does not exist");
     }
 
     private static String chosen(OwnCertificate own) {

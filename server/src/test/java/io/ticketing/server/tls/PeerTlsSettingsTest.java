@@ -84,7 +84,7 @@ final class PeerTlsSettingsTest {
 
         assertThat(problem(read(Optional.empty(), environment(), flags(missing, TlsFlags.NONE))))
                 .startsWith("--raft-tls-ca: ")
-                .contains("missing.pem cannot be read");
+                .contains("missing.pem does not exist");
         assertThat(problem(read(Optional.empty(), environment(), flags(files.key(), TlsFlags.NONE))))
                 .contains("holds no certificates in PEM form");
     }

@@ -72,7 +72,7 @@ final class TlsSettingsTest {
         Path missing = directory.resolve("missing.pem");
 
         assertThat(problem(read(Optional.empty(), Map.of(), flags(new TlsFiles(missing, files.key())))))
-                .contains("cannot be read");
+                .contains("does not exist");
         assertThat(problem(read(Optional.empty(), Map.of(), flags(new TlsFiles(files.certificate(), missing)))))
                 .contains("missing.pem cannot be read");
         assertThat(problem(read(Optional.empty(), Map.of(), flags(new TlsFiles(files.key(), files.key())))))

@@ -240,7 +240,7 @@ final class TlsTest {
         start(config());
         Path empty = Files.writeString(directory.resolve("empty.pem"), "nothing\n");
         assertRefused(new ClientTls.CaFile(empty), "no certificates in PEM form");
-        assertRefused(new ClientTls.CaFile(directory.resolve("missing.pem")), "cannot be read");
+        assertRefused(new ClientTls.CaFile(directory.resolve("missing.pem")), "does not exist");
     }
 
     @ParameterizedTest

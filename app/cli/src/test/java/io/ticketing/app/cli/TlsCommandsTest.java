@@ -136,7 +136,7 @@ class TlsCommandsTest {
     void aCaFileThatIsNoneIsAWrongValue() {
         assertThat(run("acquire", "k", "--tls-ca", folder.resolve("missing.pem").toString()))
                 .isEqualTo(ExitCode.USAGE.number());
-        assertThat(err.toString().lines()).singleElement().asString().contains("missing.pem cannot be read");
+        assertThat(err.toString().lines()).singleElement().asString().contains("missing.pem does not exist");
     }
 
     @Test

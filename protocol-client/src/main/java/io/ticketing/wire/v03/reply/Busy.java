@@ -7,4 +7,9 @@ import io.ticketing.protocol.Key;
  *
  * @param owner unsigned, as in the request
  */
-public record Busy(long owner, Key key) implements Reply {}
+public record Busy(long owner, Key key) implements Reply {
+    @Override
+    public ReplyType type() {
+        return ReplyType.BUSY;
+    }
+}

@@ -12,4 +12,9 @@ public record ErrorReply(String reason) implements Reply {
     public static final String AUTH_FAILED = "auth_failed";
     /** The cluster has no leader; clients close and reconnect. */
     public static final String NO_LEADER = "no_leader";
+
+    @Override
+    public ReplyType type() {
+        return ReplyType.ERROR;
+    }
 }

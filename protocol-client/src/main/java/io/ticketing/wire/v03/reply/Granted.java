@@ -8,4 +8,9 @@ import io.ticketing.protocol.Key;
  * @param fencingToken unsigned
  * @param owner unsigned, as in the request
  */
-public record Granted(long fencingToken, long owner, Key key) implements Reply {}
+public record Granted(long fencingToken, long owner, Key key) implements Reply {
+    @Override
+    public ReplyType type() {
+        return ReplyType.GRANTED;
+    }
+}

@@ -5,4 +5,9 @@ package io.ticketing.wire.v03.reply;
  *
  * @param leader {@code host:port}, letter for letter an address of the client's own list
  */
-public record Moved(String leader) implements Reply {}
+public record Moved(String leader) implements Reply {
+    @Override
+    public ReplyType type() {
+        return ReplyType.MOVED;
+    }
+}

@@ -7,4 +7,9 @@ import io.ticketing.protocol.Key;
  *
  * @param fencingToken unsigned, as in the request
  */
-public record NotCurrent(long fencingToken, Key key) implements Reply {}
+public record NotCurrent(long fencingToken, Key key) implements Reply {
+    @Override
+    public ReplyType type() {
+        return ReplyType.NOT_CURRENT;
+    }
+}

@@ -7,4 +7,9 @@ import io.ticketing.protocol.Key;
  *
  * @param fencingToken unsigned, as in the request
  */
-public record Released(long fencingToken, Key key) implements Reply {}
+public record Released(long fencingToken, Key key) implements Reply {
+    @Override
+    public ReplyType type() {
+        return ReplyType.RELEASED;
+    }
+}

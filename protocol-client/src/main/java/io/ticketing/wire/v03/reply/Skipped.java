@@ -5,4 +5,9 @@ package io.ticketing.wire.v03.reply;
  *
  * @param opcode the frame's first byte
  */
-public record Skipped(byte opcode) implements Reply {}
+public record Skipped(byte opcode) implements Reply {
+    @Override
+    public ReplyType type() {
+        return ReplyType.SKIPPED;
+    }
+}

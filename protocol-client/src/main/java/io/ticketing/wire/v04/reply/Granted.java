@@ -5,4 +5,9 @@ package io.ticketing.wire.v04.reply;
  *
  * @param fencingToken unsigned, never 0
  */
-public record Granted(long requestId, long fencingToken) implements Answer {}
+public record Granted(long requestId, long fencingToken) implements Answer {
+    @Override
+    public ReplyType type() {
+        return ReplyType.GRANTED;
+    }
+}

@@ -5,4 +5,9 @@ package io.ticketing.wire.v04.reply;
  *
  * @param leaderSlot the leader's index in the list of addresses, 255 if unknown
  */
-public record LeaderChanged(int leaderSlot) implements Reply {}
+public record LeaderChanged(int leaderSlot) implements Reply {
+    @Override
+    public ReplyType type() {
+        return ReplyType.LEADER_CHANGED;
+    }
+}

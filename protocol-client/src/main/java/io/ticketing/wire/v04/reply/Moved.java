@@ -5,4 +5,9 @@ package io.ticketing.wire.v04.reply;
  *
  * @param leaderSlot the leader's index in the list of addresses, 255 if unknown
  */
-public record Moved(long requestId, int leaderSlot) implements Answer {}
+public record Moved(long requestId, int leaderSlot) implements Answer {
+    @Override
+    public ReplyType type() {
+        return ReplyType.MOVED;
+    }
+}

@@ -1,4 +1,7 @@
 package io.ticketing.wire.v04.reply;
 
 /** A message from server to client on wire 0.4. */
-public sealed interface Reply permits Answer, LeaderChanged {}
+public sealed interface Reply permits Answer, LeaderChanged {
+    /** Its row in the table of replies. */
+    ReplyType type();
+}

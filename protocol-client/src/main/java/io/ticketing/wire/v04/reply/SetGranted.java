@@ -5,4 +5,9 @@ package io.ticketing.wire.v04.reply;
  *
  * @param fencingToken unsigned, never 0
  */
-public record SetGranted(long requestId, long fencingToken) implements Answer {}
+public record SetGranted(long requestId, long fencingToken) implements Answer {
+    @Override
+    public ReplyType type() {
+        return ReplyType.SET_GRANTED;
+    }
+}

@@ -3,6 +3,7 @@ package io.ticketing.app.ui.requests;
 import io.ticketing.app.state.RequestEntry.Frame;
 import io.ticketing.app.ui.kit.Ems;
 import io.ticketing.app.words.Texts;
+import io.ticketing.protocol.Field;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -24,14 +25,14 @@ public final class FrameLine extends HBox {
     private static final String UNTOLD = "·· ·· ·· ·· ·· ·· ·· ··";
 
     private final Texts texts = Texts.beside(FrameLine.class);
-    private final Set<FrameField.Name> untold;
+    private final Set<Field> untold;
 
     /** A frame of which all is known; {@code width} is that of the place it stands in. */
     public FrameLine(Frame frame, ObservableDoubleValue width) {
         this(frame, width, Set.of());
     }
 
-    private FrameLine(Frame frame, ObservableDoubleValue width, Set<FrameField.Name> untold) {
+    private FrameLine(Frame frame, ObservableDoubleValue width, Set<Field> untold) {
         super(8);
         this.untold = untold;
         Label direction = new Label(texts.text(frame.sent() ? "bytes.sent" : "bytes.received"));
@@ -52,7 +53,7 @@ public final class FrameLine extends HBox {
 
     /** A frame whose request id nobody told. */
     public static FrameLine withoutRequestId(Frame frame, ObservableDoubleValue width) {
-        return new FrameLine(frame, width, Set.of(FrameField.Name.REQUEST_ID));
+        return new FrameLine(frame, width, Set.of(Field.REQUEST_ID));
     }
 
     private Node cell(FrameField field, FlowPane place) {

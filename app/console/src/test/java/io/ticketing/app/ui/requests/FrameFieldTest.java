@@ -51,6 +51,12 @@ class FrameFieldTest {
     }
 
     @Test
+    void aSetShowsItsFixedFields() {
+        assertThat(fields(true, WireVersion.V0_4, "53" + "000f" + "0000000000000001" + "0a" + "1e" + "0201610162"))
+                .containsExactly("OPCODE=S", "LENGTH=15", "REQUEST_ID=1", "SHORT_WAIT=10", "SHORT_LEASE=30", "REST=");
+    }
+
+    @Test
     void aKeyIsShownEscaped() {
         assertThat(fields(true, WireVersion.V0_3, "52" + "0000000000000005" + "6109" + "0a"))
                 .contains("KEY=a\\t");

@@ -1,0 +1,40 @@
+package io.ticketing.wire.v03.reply;
+
+import io.ticketing.protocol.Field;
+import io.ticketing.wire.FrameType;
+import java.util.List;
+
+/** The replies of wire 0.3. Source: {@code docs/wire.md}. */
+public enum ReplyType implements FrameType {
+    GRANTED('A', Field.TOKEN, Field.OWNER, Field.KEY),
+    TIMED_OUT('T', Field.OWNER, Field.KEY),
+    BUSY('B', Field.OWNER, Field.KEY),
+    RELEASED('R', Field.TOKEN, Field.KEY),
+    NOT_CURRENT('N', Field.TOKEN, Field.KEY),
+    MOVED('M', Field.REST),
+    LEADER_CHANGED('L', Field.REST),
+    ERROR('E', Field.REST),
+    KEEP_ALIVE('\n'),
+    /** What a client makes of a frame that it cannot read. */
+    SKIPPED(-1);
+
+    private final int opcode;
+
+    @SuppressWarnings("ImmutableEnumChecker")
+    private final List<Field> fields;
+
+    ReplyType(int opcode, Field... fields) {
+        this.opcode = opcode;
+        this.fields = List.of(fields);
+    }
+
+    @Override
+    public int opcode() {
+        return opcode;
+    }
+
+    @Override
+    public List<Field> fields() {
+        return fields;
+    }
+}

@@ -1,0 +1,31 @@
+package io.ticketing.wire.v03.request;
+
+import io.ticketing.protocol.Field;
+import io.ticketing.wire.FrameType;
+import java.util.List;
+
+/** The requests of wire 0.3. Source: {@code docs/wire.md}. */
+public enum RequestType implements FrameType {
+    ACQUIRE('A', Field.WAIT, Field.LEASE, Field.OWNER, Field.KEY),
+    RELEASE('R', Field.TOKEN, Field.KEY);
+
+    private final int opcode;
+
+    @SuppressWarnings("ImmutableEnumChecker")
+    private final List<Field> fields;
+
+    RequestType(int opcode, Field... fields) {
+        this.opcode = opcode;
+        this.fields = List.of(fields);
+    }
+
+    @Override
+    public int opcode() {
+        return opcode;
+    }
+
+    @Override
+    public List<Field> fields() {
+        return fields;
+    }
+}

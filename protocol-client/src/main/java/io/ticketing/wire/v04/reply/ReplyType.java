@@ -1,0 +1,82 @@
+package io.ticketing.wire.v04.reply;
+
+import io.ticketing.protocol.Field;
+import io.ticketing.wire.FrameType;
+import io.ticketing.wire.ProtocolException;
+import java.util.List;
+
+/** The replies of wire 0.4. Beside its request id a reply carries one number at most, here called its value. Source: {@code docs/wire.md}. */
+public enum ReplyType implements FrameType {
+    GRANTED('A', Field.REQUEST_ID, Field.TOKEN),
+    SET_GRANTED('S', Field.REQUEST_ID, Field.TOKEN),
+    RELEASED('R', Field.REQUEST_ID),
+    SET_RELEASED('G', Field.REQUEST_ID),
+    NOT_CURRENT('N', Field.REQUEST_ID),
+    TIMED_OUT('T', Field.REQUEST_ID),
+    BUSY('B', Field.REQUEST_ID),
+    INDETERMINATE('I', Field.REQUEST_ID),
+    MOVED('M', Field.REQUEST_ID, Field.SLOT),
+    ERROR('E', Field.REQUEST_ID, Field.CODE),
+    LEADER_CHANGED('L', Field.SLOT);
+
+    private final int opcode;
+
+    @SuppressWarnings("ImmutableEnumChecker")
+    private final List<Field> fields;
+
+    ReplyType(int opcode, Field... fields) {
+        this.opcode = opcode;
+        this.fields = List.of(fields);
+    }
+
+    @Override
+    public int opcode() {
+        return opcode;
+    }
+
+    @Override
+    public List<Field> fields() {
+        return fields;
+    }
+
+    /**
+     * The reply of this type; a number that it does not carry is ignored.
+     *
+     * @throws ProtocolException if the value should be an error code and is none
+     */
+    public Reply reply(long requestId, long value) {
+        return switch (this) {
+            case GRANTED -> new Granted(requestId, value);
+            case SET_GRANTED -> new SetGranted(requestId, value);
+            case RELEASED -> new Released(requestId);
+            case SET_RELEASED -> new SetReleased(requestId);
+            case NOT_CURRENT -> new NotCurrent(requestId);
+            case TIMED_OUT -> new TimedOut(requestId);
+            case BUSY -> new Busy(requestId);
+            case INDETERMINATE -> new Indeterminate(requestId);
+            case MOVED -> new Moved(requestId, (int) value);
+            case ERROR -> new ErrorReply(requestId, errorCode((int) value));
+            case LEADER_CHANGED -> new LeaderChanged((int) value);
+        };
+    }
+
+    /** The value that this reply carries, or 0. */
+    public static long valueIn(Reply reply) {
+        return switch (reply.type()) {
+            case GRANTED -> ((Granted) reply).fencingToken();
+            case SET_GRANTED -> ((SetGranted) reply).fencingToken();
+            case MOVED -> ((Moved) reply).leaderSlot();
+            case ERROR -> ((ErrorReply) reply).code().code();
+            case LEADER_CHANGED -> ((LeaderChanged) reply).leaderSlot();
+            case RELEASED, SET_RELEASED, NOT_CURRENT, TIMED_OUT, BUSY, INDETERMINATE -> 0;
+        };
+    }
+
+    private static ErrorCode errorCode(int number) {
+        ErrorCode code = ErrorCode.of(number);
+        if (code == null) {
+            throw new ProtocolException("An error with code " + number + " is none of wire 0.4.");
+        }
+        return code;
+    }
+}

@@ -1,0 +1,33 @@
+package io.ticketing.wire.v04.request;
+
+import io.ticketing.protocol.Field;
+import io.ticketing.wire.FrameType;
+import java.util.List;
+
+/** The requests of wire 0.4. Source: {@code docs/wire.md}. */
+public enum RequestType implements FrameType {
+    ACQUIRE('A', Field.REQUEST_ID, Field.SHORT_WAIT, Field.SHORT_LEASE, Field.KEY),
+    ACQUIRE_SET('S', Field.REQUEST_ID, Field.SHORT_WAIT, Field.SHORT_LEASE, Field.REST),
+    RELEASE('R', Field.REQUEST_ID, Field.TOKEN, Field.KEY),
+    RELEASE_SET('G', Field.REQUEST_ID, Field.TOKEN, Field.REST);
+
+    private final int opcode;
+
+    @SuppressWarnings("ImmutableEnumChecker")
+    private final List<Field> fields;
+
+    RequestType(int opcode, Field... fields) {
+        this.opcode = opcode;
+        this.fields = List.of(fields);
+    }
+
+    @Override
+    public int opcode() {
+        return opcode;
+    }
+
+    @Override
+    public List<Field> fields() {
+        return fields;
+    }
+}
