@@ -10,7 +10,7 @@ import io.ticketing.app.recording.Flaw;
 import io.ticketing.app.recording.NoRecording;
 import io.ticketing.app.recording.RecordedSignal;
 import io.ticketing.app.recording.Recording;
-import io.ticketing.app.replay.KeysThen;
+import io.ticketing.app.replay.StoreSeeker;
 import io.ticketing.app.time.TimeText;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedKey;
@@ -234,8 +234,8 @@ final class ReplayCommand extends BaseCommand {
     }
 
     private void keys(Recording recording, long atNanos) {
-        List<ObservedKey> keys = filter.apply(new KeysThen(recording)
-                .at(atNanos).values().stream()
+        List<ObservedKey> keys = filter.apply(new StoreSeeker(recording, 0)
+                .keysAt(atNanos).values().stream()
                         .filter(filter.subscribedAt(atNanos))
                         .toList());
         if (csv) {

@@ -3,6 +3,7 @@ package io.ticketing.app.archive;
 import io.ticketing.app.recording.Recorder;
 import io.ticketing.app.state.Changes;
 import io.ticketing.app.state.ConsoleState;
+import io.ticketing.app.state.SerialExecutor;
 import io.ticketing.app.state.Store;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.protocol.HostPort;
@@ -13,8 +14,6 @@ import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -31,8 +30,7 @@ public final class DiskArchive implements Archive, AutoCloseable {
     private final ArchiveFolder folder;
     private final ArchiveWriter keeping;
     private final BlockingQueue<Report> waiting = new ArrayBlockingQueue<>(MAX_WAITING);
-    private final ExecutorService searcher = Executors.newSingleThreadExecutor(
-            Thread.ofPlatform().name("console-archive-search").daemon().factory());
+    private final ExecutorService searcher = new SerialExecutor("console-archive-search");
     private final AtomicInteger newestSearch = new AtomicInteger();
     private final Store.Subscription subscription;
     private final Thread writer;
@@ -93,16 +91,12 @@ public final class DiskArchive implements Archive, AutoCloseable {
     @Override
     public void find(Question question, int most, Consumer<Found> found) {
         int mine = newestSearch.incrementAndGet();
-        try {
-            searcher.execute(() -> {
-                Found answer = new ArchiveSearch(question, most, () -> mine == newestSearch.get()).in(folder);
-                if (mine == newestSearch.get()) {
-                    found.accept(answer);
-                }
-            });
-        } catch (RejectedExecutionException closed) {
-            // The window is closing: nobody looks any more.
-        }
+        searcher.execute(() -> {
+            Found answer = new ArchiveSearch(question, most, () -> mine == newestSearch.get()).in(folder);
+            if (mine == newestSearch.get()) {
+                found.accept(answer);
+            }
+        });
     }
 
     @Override

@@ -2,7 +2,7 @@ package io.ticketing.app.compare;
 
 import io.ticketing.app.recording.Flaw;
 import io.ticketing.app.recording.Recording;
-import io.ticketing.app.replay.KeysThen;
+import io.ticketing.app.replay.StoreSeeker;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.protocol.Key;
 import java.io.IOException;
@@ -22,16 +22,16 @@ public final class Comparison implements AutoCloseable {
     private final Recording second;
     private final RecordingTotals firstWhole;
     private final RecordingTotals secondWhole;
-    private final KeysThen firstKeys;
-    private final KeysThen secondKeys;
+    private final StoreSeeker firstKeys;
+    private final StoreSeeker secondKeys;
 
     private Comparison(Recording first, Recording second) {
         this.first = first;
         this.second = second;
         this.firstWhole = RecordingTotals.of(first);
         this.secondWhole = RecordingTotals.of(second);
-        this.firstKeys = new KeysThen(first);
-        this.secondKeys = new KeysThen(second);
+        this.firstKeys = new StoreSeeker(first, 0);
+        this.secondKeys = new StoreSeeker(second, 0);
     }
 
     /**
@@ -87,8 +87,8 @@ public final class Comparison implements AutoCloseable {
     public AlignedMoment after(long offsetNanos) {
         long firstNanos = instantIn(first, offsetNanos);
         long secondNanos = instantIn(second, offsetNanos);
-        Map<Key, ObservedKey> one = firstKeys.at(firstNanos);
-        Map<Key, ObservedKey> other = secondKeys.at(secondNanos);
+        Map<Key, ObservedKey> one = firstKeys.keysAt(firstNanos);
+        Map<Key, ObservedKey> other = secondKeys.keysAt(secondNanos);
         TreeSet<Key> all = new TreeSet<>(one.keySet());
         all.addAll(other.keySet());
         List<KeyPair> keys = all.stream()

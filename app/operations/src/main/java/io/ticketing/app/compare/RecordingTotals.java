@@ -1,5 +1,7 @@
 package io.ticketing.app.compare;
 
+import io.ticketing.app.insight.EventCounts;
+import io.ticketing.app.insight.Totals;
 import io.ticketing.app.recording.Recording;
 import io.ticketing.app.replay.StoreSeeker;
 import io.ticketing.app.state.Changes;
@@ -31,18 +33,15 @@ public record RecordingTotals(
         StoreSeeker projector = new StoreSeeker(recording, lengthNanos);
         Count count = new Count(recording.startNanos());
         var _ = projector.store().listen((_, changes) -> count.add(changes));
-        boolean hasArrived = false;
-        while (!hasArrived) {
-            hasArrived = projector.goTowards(recording.endNanos(), Integer.MAX_VALUE);
-        }
+        var _ = projector.keysAt(recording.endNanos());
         return count.of(recording.path(), lengthNanos);
     }
 
     /** What has been counted so far. */
     private static final class Count {
         private final long startNanos;
-        private final EventCounter all = new EventCounter();
-        private final Map<Key, EventCounter> byKey = new HashMap<>();
+        private final EventCounts all = new EventCounts();
+        private final Map<Key, EventCounts> byKey = new HashMap<>();
         private long events;
         private long missed;
         private long leftOut;
@@ -65,17 +64,17 @@ public record RecordingTotals(
 
         private void add(ObservedEvent event) {
             events++;
-            all.add(event);
-            event.keys().forEach(key -> tallying(key).add(event));
-        }
-
-        private EventCounter tallying(Key key) {
-            EventCounter known = byKey.get(key);
-            if (known == null && byKey.size() >= MOST_KEYS) {
-                leftOut++;
-                return new EventCounter();
+            boolean endsHold =
+                    event.kind() == ObservedEvent.Kind.RELEASED || event.kind() == ObservedEvent.Kind.EXPIRED;
+            long millis = endsHold ? event.heldMillis() : event.waitedMillis();
+            all.add(event, millis);
+            for (Key key : event.keys()) {
+                if (byKey.size() < MOST_KEYS || byKey.containsKey(key)) {
+                    byKey.computeIfAbsent(key, _ -> new EventCounts()).add(event, millis);
+                } else {
+                    leftOut++;
+                }
             }
-            return byKey.computeIfAbsent(key, _ -> new EventCounter());
         }
 
         RecordingTotals of(Path file, long lengthNanos) {

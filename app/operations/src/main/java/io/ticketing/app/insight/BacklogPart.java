@@ -38,12 +38,7 @@ final class BacklogPart {
 
     /** Adds a later part. */
     void swallow(BacklogPart later) {
-        if (later.replaceAll) {
-            replaceAll = true;
-            keys.clear();
-        }
-        keys.putAll(later.keys);
-        events.addAll(later.events);
+        add(later.changes());
         missed += later.missed;
         newSource = later.newSource.isEmpty() ? newSource : later.newSource;
     }

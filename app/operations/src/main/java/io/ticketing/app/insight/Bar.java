@@ -1,5 +1,6 @@
 package io.ticketing.app.insight;
 
+import io.ticketing.observer.ObservedEvent;
 import io.ticketing.protocol.Key;
 import java.util.List;
 
@@ -45,7 +46,52 @@ public record Bar(
         NOT_SEEN
     }
 
+    /**
+     * Of a hold or wait.
+     *
+     * @param begin the event that granted or queued it
+     * @param fencingToken with which a wait ended, or 0
+     */
+    static Bar from(ObservedEvent begin, long toNanos, Ending outcome, long fencingToken) {
+        boolean isHold = begin.kind() == ObservedEvent.Kind.GRANTED;
+        return new Bar(
+                isHold ? Kind.HOLD : Kind.WAIT,
+                isHold ? begin.fencingToken() : begin.sequence(),
+                begin.keys(),
+                begin.owner(),
+                begin.connection(),
+                begin.address(),
+                isHold ? begin.fencingToken() : fencingToken,
+                begin.cause() == null ? 0 : begin.previousToken(),
+                true,
+                begin.atNanos(),
+                toNanos,
+                outcome);
+    }
+
+    /** Its beginning was not seen; how long it lasted came with its end. */
+    static Bar until(ObservedEvent end, Kind kind, long lastedNanos, Ending outcome) {
+        return new Bar(
+                kind,
+                end.sequence(),
+                end.keys(),
+                end.owner(),
+                end.connection(),
+                end.address(),
+                end.fencingToken(),
+                0,
+                false,
+                end.atNanos() - lastedNanos,
+                end.atNanos(),
+                outcome);
+    }
+
     boolean isOf(Subject subject) {
-        return RequestSubjects.isOf(subject, keys, owner, connection, address);
+        return switch (subject) {
+            case Subject.OfKey(Key key) -> keys.contains(key);
+            case Subject.OfOwner wanted -> wanted.equals(new Subject.OfOwner(owner));
+            case Subject.OfConnection(long number, String _) -> connection == number;
+            case Subject.OfAddress wanted -> wanted.equals(Subject.hostOf(address));
+        };
     }
 }

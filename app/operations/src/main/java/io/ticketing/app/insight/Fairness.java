@@ -4,7 +4,6 @@ import io.ticketing.observer.ObservedEvent;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -33,21 +32,12 @@ final class Fairness {
         }
         checked++;
         for (Key key : grant.keys()) {
-            judge(grant, own, key, aheadOf(own, queues.of(key)));
+            List<Wait> ahead = queues.of(new Subject.OfKey(key)).stream()
+                    .takeWhile(wait -> wait != own)
+                    .filter(Wait::isCertain)
+                    .toList();
+            judge(grant, own, key, ahead);
         }
-    }
-
-    private static List<Wait> aheadOf(@Nullable Wait own, Iterable<Wait> queue) {
-        List<Wait> ahead = new ArrayList<>();
-        for (Wait wait : queue) {
-            if (wait == own) {
-                break;
-            }
-            if (wait.isCertain()) {
-                ahead.add(wait);
-            }
-        }
-        return ahead;
     }
 
     private void judge(ObservedEvent grant, @Nullable Wait own, Key key, List<Wait> overtaken) {
@@ -82,13 +72,5 @@ final class Fairness {
 
     FairnessReport report() {
         return new FairnessReport(List.copyOf(newest), errors, checked, unchecked, overtakenByExpiry);
-    }
-
-    void clear() {
-        newest.clear();
-        errors = 0;
-        checked = 0;
-        unchecked = 0;
-        overtakenByExpiry = 0;
     }
 }

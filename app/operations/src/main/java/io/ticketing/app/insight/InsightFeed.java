@@ -16,7 +16,7 @@ public final class InsightFeed implements Insights, AutoCloseable {
     private static final long NANOS_PER_MILLI = 1_000_000L;
 
     private final EventBacklog backlog = new EventBacklog(MAX_EVENTS);
-    private final Insight insight = new Insight(Limits.USUAL);
+    private final Insight insight = new Insight();
     private final LongSupplier nanoTime;
     private final Store.Subscription subscription;
     private final Thread thread;

@@ -1,10 +1,7 @@
 package io.ticketing.app.insight;
 
-import io.ticketing.observer.ObservedHolder;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Finds out which requests are of one party: those that share an owner, a connection or a series of owners, directly or
@@ -13,7 +10,7 @@ import java.util.Set;
  */
 final class Parties {
     private final Map<Trait, Trait> parents = new HashMap<>();
-    private final Map<Trait, Set<Long>> owners = new HashMap<>();
+    private final Map<Trait, Integer> owners = new HashMap<>();
     private final Map<Trait, Party> named = new HashMap<>();
 
     /** What requests of one party may have in common. */
@@ -26,18 +23,12 @@ final class Parties {
         record Series(long upperHalf) implements Trait {}
     }
 
-    void join(Wait wait) {
-        join(wait.owner(), wait.connection());
-    }
-
-    void join(ObservedHolder holder) {
-        join(holder.owner(), holder.connection());
-    }
-
     /** A connection that is gone joins nobody, nor do small owners, which somebody chose by hand. */
-    private void join(long owner, long connection) {
+    void join(long owner, long connection) {
         Trait ofOwner = new Trait.Owner(owner);
-        parents.putIfAbsent(ofOwner, ofOwner);
+        if (parents.putIfAbsent(ofOwner, ofOwner) == null) {
+            owners.put(ofOwner, 1);
+        }
         if (connection != 0) {
             join(ofOwner, new Trait.Connection(connection));
         }
@@ -49,7 +40,12 @@ final class Parties {
 
     private void join(Trait one, Trait other) {
         parents.putIfAbsent(other, other);
-        parents.put(root(one), root(other));
+        Trait from = root(one);
+        Trait into = root(other);
+        if (!from.equals(into)) {
+            parents.put(from, into);
+            owners.merge(into, owners.getOrDefault(from, 0), Integer::sum);
+        }
     }
 
     private Trait root(Trait trait) {
@@ -65,32 +61,10 @@ final class Parties {
         }
     }
 
-    /** After all have joined: counts the owners of each. */
-    void count() {
-        for (Trait trait : Set.copyOf(parents.keySet())) {
-            if (trait instanceof Trait.Owner(long owner)) {
-                owners.computeIfAbsent(root(trait), _ -> new HashSet<>()).add(owner);
-            }
-        }
-    }
-
-    Party of(Wait wait) {
-        return of(wait.owner(), wait.connection(), wait.address());
-    }
-
-    Party of(ObservedHolder holder) {
-        return of(holder.owner(), holder.connection(), holder.address());
-    }
-
-    private Party of(long owner, long connection, String address) {
+    /** After all have joined. */
+    Party of(long owner, long connection, String address) {
         Trait root = root(new Trait.Owner(owner));
         return named.computeIfAbsent(
-                root,
-                of -> new Party(
-                        named.size(),
-                        address,
-                        connection,
-                        owner,
-                        owners.getOrDefault(of, Set.of()).size()));
+                root, of -> new Party(named.size(), address, connection, owner, owners.getOrDefault(of, 0)));
     }
 }

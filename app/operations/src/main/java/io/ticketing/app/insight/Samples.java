@@ -3,39 +3,49 @@ package io.ticketing.app.insight;
 import org.HdrHistogram.IntCountsHistogram;
 import org.jspecify.annotations.Nullable;
 
-/** Durations of one slot. Most slots see one or none, so a histogram is made for the second only. */
+/** Durations in one unit. Most slots see one or none, so a histogram is made for the second only. */
 final class Samples {
     /** Buckets are within a sixteenth of their values. */
     private static final int DIGITS = 1;
 
-    private static final long NANOS_PER_MICRO = 1_000L;
-    private static final long MAX_MICROS = 7L * 24 * 3_600 * 1_000_000;
+    /** A week in microseconds; it bounds the histogram. */
+    private static final long MAX = 7L * 24 * 3_600 * 1_000_000;
 
-    private long firstMicros = -1;
-    private @Nullable IntCountsHistogram rest;
+    private long only = -1;
+    private @Nullable IntCountsHistogram all;
 
-    static IntCountsHistogram histogram() {
-        return new IntCountsHistogram(DIGITS);
+    void add(long duration) {
+        if (only < 0 && all == null) {
+            only = Math.clamp(duration, 0, MAX);
+        } else {
+            histogram().recordValue(Math.clamp(duration, 0, MAX));
+        }
     }
 
-    void add(long nanos) {
-        long micros = Math.clamp(nanos / NANOS_PER_MICRO, 0, MAX_MICROS);
-        if (firstMicros < 0) {
-            firstMicros = micros;
-            return;
+    void add(Samples other) {
+        if (other.all != null) {
+            histogram().add(other.all);
+        } else if (other.only >= 0) {
+            add(other.only);
         }
-        if (rest == null) {
-            rest = histogram();
-        }
-        rest.recordValue(micros);
     }
 
-    void addTo(IntCountsHistogram sum) {
-        if (firstMicros >= 0) {
-            sum.recordValue(firstMicros);
+    long count() {
+        return all != null ? all.getTotalCount() : (only < 0 ? 0 : 1);
+    }
+
+    /** 0 without samples. */
+    long percentile(double percent) {
+        return count() == 0 ? 0 : histogram().getValueAtPercentile(percent);
+    }
+
+    private IntCountsHistogram histogram() {
+        if (all == null) {
+            all = new IntCountsHistogram(DIGITS);
+            if (only >= 0) {
+                all.recordValue(only);
+            }
         }
-        if (rest != null) {
-            sum.add(rest);
-        }
+        return all;
     }
 }

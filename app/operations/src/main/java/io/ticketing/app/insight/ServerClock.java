@@ -34,13 +34,6 @@ final class ServerClock {
         return lastSet;
     }
 
-    /** Nothing is known of any clock. */
-    void forget() {
-        change();
-        nanos = 0;
-        wallMillis = 0;
-    }
-
     /** What follows is told by another machine's clock. */
     void change() {
         isKnown = false;

@@ -1,6 +1,9 @@
 package io.ticketing.app.insight;
 
+import io.ticketing.observer.ObservedEvent;
 import io.ticketing.protocol.Key;
+import java.util.ArrayList;
+import java.util.List;
 
 /** A key, or somebody who asks for keys. */
 public sealed interface Subject {
@@ -42,5 +45,27 @@ public sealed interface Subject {
     static OfAddress hostOf(String address) {
         int colon = address.lastIndexOf(':');
         return new OfAddress(colon < 0 ? address : address.substring(0, colon));
+    }
+
+    /** Which kind it is. */
+    default Grouping grouping() {
+        return switch (this) {
+            case OfKey _ -> Grouping.KEY;
+            case OfOwner _ -> Grouping.OWNER;
+            case OfConnection _ -> Grouping.CONNECTION;
+            case OfAddress _ -> Grouping.ADDRESS;
+        };
+    }
+
+    /** All that a request counts for: its keys, its owner and, where they are known, its connection and machine. */
+    static List<Subject> allOf(ObservedEvent request) {
+        List<Subject> all = new ArrayList<>();
+        request.keys().forEach(key -> all.add(new OfKey(key)));
+        all.add(new OfOwner(request.owner()));
+        if (!request.address().isEmpty()) {
+            all.add(new OfConnection(request.connection(), request.address()));
+            all.add(hostOf(request.address()));
+        }
+        return all;
     }
 }

@@ -1,9 +1,10 @@
 package io.ticketing.app.insight;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The holds and waits that ended, a bounded number of all, and of the one that is looked at a number of its own. */
@@ -74,15 +75,15 @@ final class TimeLine {
     }
 
     /** With those of its bars that last. */
-    TimeLineSnapshot snapshot(List<Bar> lasting, long fromNanos, long nowNanos, ServerClock clock) {
+    TimeLineSnapshot snapshot(
+            Function<Subject, Stream<Bar>> lasting, long fromNanos, long nowNanos, ServerClock clock) {
         if (focus == null) {
             return TimeLineSnapshot.NONE;
         }
-        List<Bar> bars = new ArrayList<>(ofFocus);
-        bars.addAll(lasting);
+
         return new TimeLineSnapshot(
                 Optional.of(focus),
-                List.copyOf(bars),
+                Stream.concat(ofFocus.stream(), lasting.apply(focus)).toList(),
                 List.copyOf(gaps),
                 leftOut,
                 fromNanos,

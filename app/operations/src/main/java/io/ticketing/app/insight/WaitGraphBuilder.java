@@ -1,16 +1,17 @@
 package io.ticketing.app.insight;
 
+import io.ticketing.app.state.KeyMirror;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Puts the waits of events and the holders of the state together, several times a second, and remembers since when each
@@ -22,48 +23,38 @@ final class WaitGraphBuilder {
 
     private Map<List<Long>, Long> foundNanos = new HashMap<>();
 
-    WaitGraph build(Queues queues, KeyStates keys, long nowNanos) {
-        if (queues.all().isEmpty()) {
-            foundNanos.clear();
-            return new WaitGraph(List.of(), 0, List.of(), 0, keys.waiters());
-        }
+    /** @param withCycles false while holders are known that the waits have not come to yet: a cycle may then be one of different times */
+    WaitGraph build(Queues queues, KeyMirror keys, boolean withCycles, long nowNanos) {
         List<WaitLink> links = links(queues, keys, nowNanos);
-        List<WaitCycle> cycles = standing(CycleFinder.find(links), nowNanos);
-        int shown = Math.min(MAX_LINKS, links.size());
-        int waits = queues.all().size();
-        return new WaitGraph(
-                List.copyOf(links.subList(0, shown)),
-                links.size() - shown,
-                cycles,
-                waits,
-                Math.max(0, keys.waiters() - placesOf(queues)));
+        List<WaitCycle> cycles = standing(withCycles ? CycleFinder.find(links) : List.of(), nowNanos);
+        List<WaitLink> shown = links.stream().limit(MAX_LINKS).toList();
+        Collection<Wait> waits = queues.all();
+        // A wait for a set stands in the queue of each of its keys.
+        int seen = waits.stream().mapToInt(wait -> wait.queued().keys().size()).sum();
+        int places = keys.contended().values().stream()
+                .mapToInt(ObservedKey::waiters)
+                .sum();
+        return new WaitGraph(shown, links.size() - shown.size(), cycles, waits.size(), Math.max(0, places - seen));
     }
 
-    /** While holders are known that the waits have not come to yet: then a circle may be one of different times. */
-    WaitGraph withoutCycles(Queues queues, KeyStates keys, long nowNanos) {
-        WaitGraph whole = build(queues, keys, nowNanos);
-        foundNanos.clear();
-        return new WaitGraph(whole.links(), whole.leftOut(), List.of(), whole.waits(), whole.unseen());
-    }
-
-    /** A wait for a set stands in the queue of each of its keys. */
-    private static int placesOf(Queues queues) {
-        return queues.all().stream().mapToInt(wait -> wait.keys().size()).sum();
-    }
-
-    private static List<WaitLink> links(Queues queues, KeyStates keys, long nowNanos) {
+    private static List<WaitLink> links(Queues queues, KeyMirror keys, long nowNanos) {
         Parties parties = new Parties();
-        queues.all().forEach(parties::join);
-        forEachHolder(queues, keys, (_, _, holder) -> parties.join(holder));
-        parties.count();
+        List<Blocked> blocked = new ArrayList<>();
+        for (Wait wait : queues.all()) {
+            parties.join(wait.owner(), wait.queued().connection());
+            for (Key key : wait.queued().keys()) {
+                ObservedHolder holder = keys.holder(key);
+                if (holder != null && !isOwnGrant(holder, wait)) {
+                    parties.join(holder.owner(), holder.connection());
+                    blocked.add(new Blocked(wait, key, holder));
+                }
+            }
+        }
         Map<Place, WaitLink> links = new LinkedHashMap<>();
-        forEachHolder(queues, keys, (wait, key, holder) -> {
-            Party waiter = parties.of(wait);
-            links.merge(
-                    new Place(waiter.number(), key),
-                    link(waiter, parties.of(holder), key, wait, holder),
-                    WaitGraphBuilder::both);
-        });
+        for (Blocked one : blocked) {
+            WaitLink link = link(parties, one.key(), one.request(), one.holder());
+            links.merge(new Place(link.waiter().number(), link.key()), link, WaitGraphBuilder::both);
+        }
         List<WaitLink> sorted = new ArrayList<>(links.values());
         sorted.sort(Comparator.comparingLong(link -> link.request().sinceNanos() - nowNanos));
         return sorted;
@@ -72,7 +63,18 @@ final class WaitGraphBuilder {
     /** A party before a key. */
     private record Place(int party, Key key) {}
 
-    private static WaitLink link(Party waiter, Party holder, Key key, Wait wait, ObservedHolder of) {
+    private record Blocked(Wait request, Key key, ObservedHolder holder) {}
+
+    /** A state that tells of this wait's own grant is newer than the event of it: then it waits no more. */
+    private static boolean isOwnGrant(ObservedHolder holder, Wait wait) {
+        return holder.owner() == wait.owner()
+                && holder.connection() == wait.queued().connection()
+                && holder.grantedNanos() - wait.sinceNanos() > 0;
+    }
+
+    private static WaitLink link(Parties parties, Key key, Wait wait, ObservedHolder of) {
+        Party waiter = parties.of(wait.owner(), wait.queued().connection(), wait.address());
+        Party holder = parties.of(of.owner(), of.connection(), of.address());
         return new WaitLink(waiter, holder, key, wait, 1, of.fencingToken(), of.owner(), of.leaseEndsNanos());
     }
 
@@ -89,33 +91,6 @@ final class WaitGraphBuilder {
                 kept.fencingToken(),
                 kept.holderOwner(),
                 kept.leaseEndsNanos());
-    }
-
-    /** Sees who waits for which holder. */
-    @FunctionalInterface
-    private interface Visitor {
-        void visit(Wait wait, Key key, ObservedHolder holder);
-    }
-
-    private static void forEachHolder(Queues queues, KeyStates keys, Visitor visitor) {
-        for (Wait wait : queues.all()) {
-            for (Key key : wait.keys()) {
-                ObservedHolder holder = holderOf(keys.find(key), wait);
-                if (holder != null) {
-                    visitor.visit(wait, key, holder);
-                }
-            }
-        }
-    }
-
-    /** A state that tells of this wait's own grant is newer than the event of it: then it waits no more. */
-    private static @Nullable ObservedHolder holderOf(@Nullable ObservedKey key, Wait wait) {
-        ObservedHolder holder = key == null ? null : key.holder();
-        boolean own = holder != null
-                && holder.owner() == wait.owner()
-                && holder.connection() == wait.connection()
-                && holder.grantedNanos() - wait.sinceNanos() > 0;
-        return own ? null : holder;
     }
 
     private List<WaitCycle> standing(List<WaitCycle> found, long nowNanos) {

@@ -12,8 +12,6 @@ public enum Window {
     /** So many slots make a window. */
     public static final int SLOTS = 12;
 
-    private static final long NANOS_PER_SECOND = 1_000_000_000L;
-
     private final int seconds;
 
     Window(int seconds) {
@@ -23,9 +21,5 @@ public enum Window {
     /** Its length in seconds. */
     public int seconds() {
         return seconds;
-    }
-
-    long slotNanos() {
-        return seconds * NANOS_PER_SECOND / SLOTS;
     }
 }

@@ -5,6 +5,7 @@ import io.ticketing.app.state.Action;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.RequestEntry;
 import io.ticketing.app.state.RequestStatus;
+import io.ticketing.app.state.SerialExecutor;
 import io.ticketing.app.state.Store;
 import io.ticketing.app.state.Target;
 import io.ticketing.client.AcquireRequest;
@@ -20,8 +21,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -32,8 +31,7 @@ import org.jspecify.annotations.Nullable;
  * sent. Whatever comes of it goes to the store as actions.
  */
 public final class IntentRunner implements AutoCloseable {
-    private final ExecutorService thread = Executors.newSingleThreadExecutor(
-            Thread.ofPlatform().name("console-intents").daemon().factory());
+    private final ExecutorService thread = new SerialExecutor("console-intents");
     private final Store store;
     private final Network network;
     private final Sandbox sandbox;
@@ -70,12 +68,12 @@ public final class IntentRunner implements AutoCloseable {
         WantedConnections wanted = WantedConnections.of(state);
         if (!wanted.equals(lastWanted)) {
             lastWanted = wanted;
-            execute(() -> adjust(wanted));
+            thread.execute(() -> adjust(wanted));
         }
-        if (state.requests() != lastRequests) {
+        if (!state.requests().equals(lastRequests)) {
             lastRequests = state.requests();
             List<RequestEntry> requests = lastRequests;
-            execute(() -> audit.follow(requests));
+            thread.execute(() -> audit.follow(requests));
         }
     }
 
@@ -86,17 +84,9 @@ public final class IntentRunner implements AutoCloseable {
         }
     }
 
-    private void execute(Runnable task) {
-        try {
-            thread.execute(task);
-        } catch (RejectedExecutionException closed) {
-            // The window is closing: nothing is wanted any more.
-        }
-    }
-
     /** Carries the intent out, soon; from any thread. Intents after {@link #close} are dropped. */
     public void run(Intent intent) {
-        execute(() -> carryOut(intent));
+        thread.execute(() -> carryOut(intent));
     }
 
     private void carryOut(Intent intent) {
@@ -223,9 +213,9 @@ public final class IntentRunner implements AutoCloseable {
         whyNot.or(() -> permission.whyNot(current.target()))
                 .or(() -> audit.begin(current.target(), nodeOf(client), entry, keys)
                         .map(why -> why + " Nothing was sent, as it could not be written down."))
-                .ifPresentOrElse(
-                        reason -> end(entry.id(), new RequestStatus.Refused(reason)),
-                        () -> request.apply(client).thenAccept(fate -> end(entry.id(), fate)));
+                .ifPresentOrElse(reason -> end(entry.id(), new RequestStatus.Refused(reason)), () -> {
+                    var _ = request.apply(client).thenAccept(fate -> end(entry.id(), fate));
+                });
     }
 
     private Optional<Target> target() {

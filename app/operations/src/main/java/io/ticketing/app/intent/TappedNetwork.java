@@ -1,6 +1,6 @@
 package io.ticketing.app.intent;
 
-import io.ticketing.app.recording.SignalTap;
+import io.ticketing.app.recording.SignalBuffer;
 import io.ticketing.app.state.Target;
 import io.ticketing.client.ConnectionState;
 import io.ticketing.client.TicketingClient;
@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** A network whose observer sessions are heard by somebody else too, at no cost to the servers. */
-public record TappedNetwork(Network network, SignalTap tap) implements Network {
+public record TappedNetwork(Network network, SignalBuffer tap) implements Network {
     @Override
     public TicketingClient client(Target target, List<HostPort> addresses, Consumer<ConnectionState> connection) {
         return network.client(target, addresses, connection);
@@ -29,7 +29,7 @@ public record TappedNetwork(Network network, SignalTap tap) implements Network {
         return new Tapped(session, target, node, tap);
     }
 
-    private record Tapped(ObserverSession session, Target target, HostPort node, SignalTap tap)
+    private record Tapped(ObserverSession session, Target target, HostPort node, SignalBuffer tap)
             implements ObserverSession {
         @Override
         public void subscribe(ObserverSubscription subscription) {

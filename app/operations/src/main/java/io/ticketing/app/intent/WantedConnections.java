@@ -74,7 +74,7 @@ record WantedConnections(Optional<Target> target, List<Look> looks, List<HostPor
     }
 
     private static Look look(Nodes nodes, NodeState node, Optional<HostPort> replica) {
-        if (nodes.source().filter(node.id()::equals).isPresent()) {
+        if (nodes.isSource(node.id())) {
             return new Look(node.id(), nodes.isCluster() ? LEADER : ObserverSubscription.EVERYTHING, nodes.reading());
         }
         boolean compared = replica.filter(node.id()::equals).isPresent();

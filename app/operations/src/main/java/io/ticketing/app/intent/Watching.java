@@ -2,6 +2,7 @@ package io.ticketing.app.intent;
 
 import io.ticketing.app.state.Action;
 import io.ticketing.app.state.ConsoleState;
+import io.ticketing.app.state.SerialExecutor;
 import io.ticketing.app.state.Store;
 import io.ticketing.app.state.Target;
 import io.ticketing.observer.ObserverSession;
@@ -12,8 +13,6 @@ import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 
 /**
@@ -21,8 +20,7 @@ import java.util.function.Consumer;
  * state, on a thread of its own.
  */
 public final class Watching implements AutoCloseable {
-    private final ExecutorService thread = Executors.newSingleThreadExecutor(
-            Thread.ofPlatform().name("watching").daemon().factory());
+    private final ExecutorService thread = new SerialExecutor("watching");
     private final Store store;
     private final Target target;
     private final Observing network;
@@ -68,18 +66,11 @@ public final class Watching implements AutoCloseable {
                 .toList();
         if (!wanted.equals(last)) {
             last = wanted;
-            become(wanted, scope.queuesOf());
-        }
-    }
-
-    private void become(List<WantedConnections.Look> wanted, Set<Key> queues) {
-        try {
+            Set<Key> queues = scope.queuesOf();
             thread.execute(() -> {
                 looks.watchQueues(queues);
                 looks.become(wanted);
             });
-        } catch (RejectedExecutionException closed) {
-            // It has ended: nothing is wanted any more.
         }
     }
 

@@ -47,7 +47,11 @@ final class ClusterPast {
                     ObserverSignal.Silent _,
                     ObserverSignal.Lost _,
                     ObserverSignal.Refused _ -> claims.remove(node);
-            default -> {}
+            case ObserverSignal.Heard _,
+                    ObserverSignal.Snapshot _,
+                    ObserverSignal.Delta _,
+                    ObserverSignal.Events _,
+                    ObserverSignal.RoundTrip _ -> {}
         }
     }
 

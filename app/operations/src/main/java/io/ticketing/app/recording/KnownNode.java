@@ -1,16 +1,16 @@
 package io.ticketing.app.recording;
 
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.app.state.Changes;
+import io.ticketing.app.state.KeyMirror;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.proto.Mode;
-import io.ticketing.protocol.Key;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** What the signals of one node add up to: its state at a moment, and the signals that tell it to who comes later. */
 final class KnownNode {
@@ -21,7 +21,7 @@ final class KnownNode {
             ObserverSignal.Lost.class,
             ObserverSignal.Refused.class);
 
-    private final Map<Key, ObservedKey> keys = new LinkedHashMap<>();
+    private KeyMirror keys = new KeyMirror();
     /** The newest of each kind that says something of now, in the order in which they came. */
     private final Map<Class<? extends ObserverSignal>, ObserverSignal> newest = new LinkedHashMap<>();
 
@@ -29,13 +29,15 @@ final class KnownNode {
 
     /** Takes the next signal of this node. */
     void accept(ObserverSignal signal) {
+        keys.apply(Changes.of(signal));
         switch (signal) {
-            case ObserverSignal.Snapshot now -> {
-                keys.clear();
-                now.keys().forEach(key -> keys.put(key.key(), key));
+            case ObserverSignal.Snapshot now ->
                 keep(new ObserverSignal.Snapshot(List.of(), now.keysInAll(), now.asOfNanos()));
-            }
-            case ObserverSignal.Delta now -> change(now);
+            // It belongs to the snapshot before it, and leaves that in its place.
+            case ObserverSignal.Delta now ->
+                newest.put(
+                        ObserverSignal.Snapshot.class,
+                        new ObserverSignal.Snapshot(List.of(), now.keysInAll(), now.asOfNanos()));
             case ObserverSignal.Events _ -> {}
             case ObserverSignal.Figures now -> {
                 figures.add(now);
@@ -45,7 +47,12 @@ final class KnownNode {
                 figures.clear();
                 keep(now);
             }
-            default -> keep(signal);
+            case ObserverSignal.Connecting _,
+                    ObserverSignal.Refused _,
+                    ObserverSignal.Silent _,
+                    ObserverSignal.Heard _,
+                    ObserverSignal.Lost _,
+                    ObserverSignal.RoundTrip _ -> keep(signal);
         }
     }
 
@@ -65,17 +72,8 @@ final class KnownNode {
                         : signal instanceof ObserverSignal.Snapshot);
     }
 
-    /** It belongs to the snapshot before it, and leaves that in its place. */
-    private void change(ObserverSignal.Delta now) {
-        now.changed().forEach(key -> keys.put(key.key(), key));
-        now.gone().forEach(keys::remove);
-        newest.put(
-                ObserverSignal.Snapshot.class,
-                new ObserverSignal.Snapshot(List.of(), now.keysInAll(), now.asOfNanos()));
-    }
-
     void forgetKeys() {
-        keys.clear();
+        keys = new KeyMirror();
         newest.remove(ObserverSignal.Snapshot.class);
     }
 
@@ -99,19 +97,22 @@ final class KnownNode {
     }
 
     private ObserverSignal whole(ObserverSignal.Snapshot head) {
-        return new ObserverSignal.Snapshot(List.copyOf(keys.values()), head.keysInAll(), head.asOfNanos());
+        return new ObserverSignal.Snapshot(List.copyOf(keys.all().values()), head.keysInAll(), head.asOfNanos());
     }
 
     /** The shortest list of signals that makes another one of these the same; without the keys for a node of a cluster. */
     List<ObserverSignal> signals() {
-        return newest.values().stream().flatMap(this::told).toList();
-    }
-
-    private Stream<ObserverSignal> told(ObserverSignal signal) {
-        return switch (signal) {
-            case ObserverSignal.Snapshot head -> isOfCluster() ? Stream.empty() : Stream.of(whole(head));
-            case ObserverSignal.Figures last -> Stream.concat(figures.beforeRates().stream(), Stream.of(last));
-            default -> Stream.of(signal);
-        };
+        List<ObserverSignal> signals = new ArrayList<>();
+        for (ObserverSignal signal : newest.values()) {
+            if (signal instanceof ObserverSignal.Figures) {
+                figures.beforeRates().ifPresent(signals::add);
+            }
+            if (!(signal instanceof ObserverSignal.Snapshot head)) {
+                signals.add(signal);
+            } else if (!isOfCluster()) {
+                signals.add(whole(head));
+            }
+        }
+        return signals;
     }
 }

@@ -73,7 +73,7 @@ public final class RecordingDesk implements Recorders, AutoCloseable {
     }
 
     /** Where observer sessions are heard. */
-    public SignalTap tap() {
+    public SignalBuffer tap() {
         return buffer;
     }
 

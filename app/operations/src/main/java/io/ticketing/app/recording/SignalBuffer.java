@@ -1,5 +1,6 @@
 package io.ticketing.app.recording;
 
+import io.ticketing.app.state.Changes;
 import io.ticketing.app.state.Target;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.protocol.HostPort;
@@ -15,7 +16,7 @@ import java.util.function.LongSupplier;
  * more waits than that, its events are counted as missed, and what is known by now is written in their place. Safe for any
  * thread.
  */
-final class SignalBuffer implements SignalTap {
+public final class SignalBuffer {
     private final LongSupplier nanoTime;
     private final int limit;
     private final KnownNodes known = new KnownNodes();
@@ -31,7 +32,7 @@ final class SignalBuffer implements SignalTap {
         this.limit = limit;
     }
 
-    @Override
+    /** A session to a node of this target begins. */
     public synchronized void opened(Target next, HostPort node) {
         if (!isTo(next)) {
             target = Optional.of(next);
@@ -44,7 +45,7 @@ final class SignalBuffer implements SignalTap {
         return target.filter(other::equals).isPresent();
     }
 
-    @Override
+    /** It reported this. */
     public synchronized void heard(Target from, HostPort node, ObserverSignal signal) {
         if (isTo(from)) {
             known.accept(node, signal);
@@ -52,7 +53,7 @@ final class SignalBuffer implements SignalTap {
         }
     }
 
-    @Override
+    /** From now on it reports no keys: those of before are not those of later. */
     public synchronized void keysEnded(Target from, HostPort node) {
         if (isTo(from)) {
             known.forgetKeys(node);
@@ -60,7 +61,6 @@ final class SignalBuffer implements SignalTap {
     }
 
     /** A look that ended here must not pass for one that goes on and sees nothing new. */
-    @Override
     public synchronized void closed(Target from, HostPort node) {
         heard(from, node, new ObserverSignal.Lost(node, "The console looked at it no more.", nanoTime.getAsLong()));
     }
@@ -76,13 +76,11 @@ final class SignalBuffer implements SignalTap {
     }
 
     private static int weightOf(ObserverSignal signal) {
-        return switch (signal) {
-            case ObserverSignal.Snapshot snapshot -> 1 + snapshot.keys().size();
-            case ObserverSignal.Delta delta ->
-                1 + delta.changed().size() + delta.gone().size();
-            case ObserverSignal.Events events -> 1 + events.events().size();
-            default -> 1;
-        };
+        Changes changes = Changes.of(signal);
+        return 1
+                + changes.keys().size()
+                + changes.gone().size()
+                + changes.events().size();
     }
 
     /** What is known counts for nothing, so that many keys alone do not shed again and again. */

@@ -24,27 +24,27 @@ record SignalOut(DataOutputStream out) {
     private void signal(ObserverSignal signal) throws IOException {
         switch (signal) {
             case ObserverSignal.Connecting connecting -> {
-                kind(SignalKind.CONNECTING);
+                place(SignalKind.CONNECTING);
                 address(connecting.address());
                 out.writeInt(connecting.attempt());
             }
             case ObserverSignal.Connected connected -> {
-                kind(SignalKind.CONNECTED);
+                place(SignalKind.CONNECTED);
                 address(connected.address());
                 bytes(connected.welcome().toByteArray());
             }
             case ObserverSignal.Refused refused -> {
-                kind(SignalKind.REFUSED);
+                place(SignalKind.REFUSED);
                 address(refused.address());
                 text(refused.sentence());
             }
             case ObserverSignal.Silent silent -> {
-                kind(SignalKind.SILENT);
+                place(SignalKind.SILENT);
                 out.writeLong(silent.lastFrameNanos());
             }
-            case ObserverSignal.Heard _ -> kind(SignalKind.HEARD);
+            case ObserverSignal.Heard _ -> place(SignalKind.HEARD);
             case ObserverSignal.Lost lost -> {
-                kind(SignalKind.LOST);
+                place(SignalKind.LOST);
                 address(lost.address());
                 text(lost.reason());
                 out.writeLong(lost.nextTryNanos());
@@ -53,12 +53,12 @@ record SignalOut(DataOutputStream out) {
             case ObserverSignal.Delta delta -> delta(delta);
             case ObserverSignal.Events events -> events(events);
             case ObserverSignal.Figures figures -> {
-                kind(SignalKind.FIGURES);
+                place(SignalKind.FIGURES);
                 bytes(figures.figures().toByteArray());
                 out.writeLong(figures.asOfNanos());
             }
             case ObserverSignal.RoundTrip trip -> {
-                kind(SignalKind.ROUND_TRIP);
+                place(SignalKind.ROUND_TRIP);
                 out.writeLong(trip.roundTripNanos());
                 out.writeLong(trip.wallOffsetMillis());
             }
@@ -66,14 +66,14 @@ record SignalOut(DataOutputStream out) {
     }
 
     private void snapshot(ObserverSignal.Snapshot snapshot) throws IOException {
-        kind(SignalKind.SNAPSHOT);
+        place(SignalKind.SNAPSHOT);
         observedKeys(snapshot.keys());
         out.writeInt(snapshot.keysInAll());
         out.writeLong(snapshot.asOfNanos());
     }
 
     private void delta(ObserverSignal.Delta delta) throws IOException {
-        kind(SignalKind.DELTA);
+        place(SignalKind.DELTA);
         observedKeys(delta.changed());
         keys(delta.gone());
         out.writeInt(delta.keysInAll());
@@ -82,7 +82,7 @@ record SignalOut(DataOutputStream out) {
     }
 
     private void events(ObserverSignal.Events events) throws IOException {
-        kind(SignalKind.EVENTS);
+        place(SignalKind.EVENTS);
         out.writeInt(events.events().size());
         for (ObservedEvent event : events.events()) {
             event(event);
@@ -141,8 +141,8 @@ record SignalOut(DataOutputStream out) {
     private void event(ObservedEvent event) throws IOException {
         out.writeLong(event.sequence());
         place(event.kind());
-        placeOrNone(event.row());
-        placeOrNone(event.cause());
+        place(event.row());
+        place(event.cause());
         out.writeLong(event.atNanos());
         out.writeLong(event.wallMillis());
         keys(event.keys());
@@ -177,15 +177,8 @@ record SignalOut(DataOutputStream out) {
         bytes(key.bytes());
     }
 
-    private void kind(SignalKind kind) throws IOException {
-        out.writeByte(kind.ordinal());
-    }
-
-    private void place(Enum<?> constant) throws IOException {
-        out.writeByte(constant.ordinal());
-    }
-
-    private void placeOrNone(@Nullable Enum<?> constant) throws IOException {
+    @SuppressWarnings("EnumOrdinal")
+    private void place(@Nullable Enum<?> constant) throws IOException {
         out.writeByte(constant == null ? -1 : constant.ordinal());
     }
 

@@ -1,11 +1,12 @@
 package io.ticketing.app.replay;
 
 import io.ticketing.app.recording.Recording;
+import io.ticketing.app.state.SerialExecutor;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -20,11 +21,10 @@ final class InsightCatchUp implements AutoCloseable {
     /** Between two looks whether it is still wanted. */
     private static final int EVENTS_A_TURN = 10_000;
 
-    private final ExecutorService thread = Executors.newSingleThreadExecutor(
-            Thread.ofPlatform().name("replay-hindsight").daemon().factory());
+    private final ExecutorService thread = new SerialExecutor("replay-hindsight");
     private final Recording recording;
     private final Supplier<ReplayInsights> fresh;
-    private volatile @Nullable Search newest;
+    private @Nullable CompletableFuture<Found> search;
     private volatile long shownNanos;
 
     /** @param fresh makes findings that were told nothing yet */
@@ -46,47 +46,16 @@ final class InsightCatchUp implements AutoCloseable {
         }
     }
 
-    /** One look back. */
-    private final class Search implements Runnable {
-        private final long reachNanos;
-        private @Nullable Found found;
-        private @Nullable UncheckedIOException trouble;
-        /** Written last: what was found is seen by whoever sees this. */
-        private volatile boolean isOver;
-
-        private Search(long reachNanos) {
-            this.reachNanos = reachNanos;
+    /** Ends early once the result is cancelled. */
+    private Found lookBack(long reachNanos, CompletableFuture<Found> result) {
+        StoreSeeker projector = new StoreSeeker(recording, reachNanos);
+        ReplayInsights findings = fresh.get();
+        var _ = projector.store().listen((state, changes) -> findings.accept(state, changes, projector.nowNanos()));
+        boolean hasArrived = false;
+        while (!result.isCancelled() && !hasArrived) {
+            hasArrived = projector.goTowards(shownNanos, EVENTS_A_TURN);
         }
-
-        @Override
-        public void run() {
-            try {
-                lookBack();
-            } catch (UncheckedIOException changed) {
-                trouble = changed;
-            } finally {
-                isOver = true;
-            }
-        }
-
-        private Optional<Found> result() {
-            UncheckedIOException changed = trouble;
-            if (changed != null) {
-                throw changed;
-            }
-            return Optional.ofNullable(found);
-        }
-
-        private void lookBack() {
-            StoreSeeker projector = new StoreSeeker(recording, reachNanos);
-            ReplayInsights findings = fresh.get();
-            var _ = projector.store().listen((state, changes) -> findings.accept(state, changes, projector.nowNanos()));
-            boolean hasArrived = false;
-            while (newest == this && !hasArrived) {
-                hasArrived = projector.goTowards(shownNanos, EVENTS_A_TURN);
-            }
-            found = new Found(projector, findings);
-        }
+        return new Found(projector, findings);
     }
 
     /** This moment is shown by now, which follows the one before. */
@@ -97,25 +66,27 @@ final class InsightCatchUp implements AutoCloseable {
     /** Begins to look at what was before {@code sinceNanos}, as far as it matters at {@code nowNanos}. */
     void lookBefore(long sinceNanos, long nowNanos) {
         follow(nowNanos);
-        newest = REACHES.stream()
+        forget();
+        REACHES.stream()
                 .filter(reach -> nowNanos - reach < sinceNanos && sinceNanos > recording.startNanos())
                 .findFirst()
-                .map(Search::new)
-                .orElse(null);
-        Search next = newest;
-        if (next != null) {
-            thread.execute(next);
-        }
+                .ifPresent(reach -> {
+                    CompletableFuture<Found> result = new CompletableFuture<>();
+                    search = result.completeAsync(() -> lookBack(reach, result), thread);
+                });
     }
 
     /** Ends what is under way: another moment is shown, which does not follow the one before. */
     void forget() {
-        newest = null;
+        if (search != null) {
+            search.cancel(false);
+            search = null;
+        }
     }
 
     /** Whether something is still to be found. */
     boolean isLooking() {
-        return newest != null;
+        return search != null;
     }
 
     /**
@@ -124,12 +95,15 @@ final class InsightCatchUp implements AutoCloseable {
      * @throws UncheckedIOException once, if the file cannot be read any more
      */
     Optional<Found> take() {
-        Search search = newest;
-        if (search == null || !search.isOver) {
+        CompletableFuture<Found> result = search;
+        if (result == null || !result.isDone()) {
             return Optional.empty();
         }
         forget();
-        return search.result();
+        if (result.isCompletedExceptionally() && result.exceptionNow() instanceof UncheckedIOException changed) {
+            throw changed;
+        }
+        return Optional.of(result.join());
     }
 
     @Override

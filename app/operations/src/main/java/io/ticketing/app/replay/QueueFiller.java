@@ -15,14 +15,13 @@ import java.util.function.Function;
 final class QueueFiller {
     private final StoreSeeker projector;
     private final Function<Key, List<ObservedWaiter>> queueOf;
-    private final ShownKeys keys = new ShownKeys();
+
     private Set<Key> watched = Set.of();
 
     /** @param queueOf who stands there by the events, in order */
     QueueFiller(StoreSeeker projector, Function<Key, List<ObservedWaiter>> queueOf) {
         this.projector = projector;
         this.queueOf = queueOf;
-        var _ = projector.store().listen(keys);
     }
 
     /** Has the queues of these keys told from now on. */
@@ -33,7 +32,7 @@ final class QueueFiller {
     /** Tells them as they are now, where the recording does not. */
     void fill() {
         for (Key key : watched) {
-            ObservedKey state = keys.all().get(key);
+            ObservedKey state = projector.store().keys().all().get(key);
             if (state != null && state.waiters() > 0 && state.queue().isEmpty()) {
                 fill(state, queueOf.apply(key));
             }

@@ -151,33 +151,33 @@ public final class Replay implements Player, AutoCloseable {
 
     @Override
     public void play() {
-        wish(clock::play);
+        wishes.add(clock::play);
     }
 
     @Override
     public void pause() {
-        wish(clock::pause);
+        wishes.add(clock::pause);
     }
 
     @Override
     public void setSpeed(double speed) {
-        wish(() -> clock.setSpeed(speed));
+        wishes.add(() -> clock.setSpeed(speed));
     }
 
     @Override
     public void moveTo(long nanos) {
         clock.moveTo(nanos);
-        wish(() -> {});
+        wishes.add(() -> {});
     }
 
     @Override
     public void toNextEvent() {
-        wish(() -> stepTo(steps.after(clock.getAsLong())));
+        wishes.add(() -> stepTo(steps.after(clock.getAsLong())));
     }
 
     @Override
     public void toPreviousEvent() {
-        wish(() -> stepTo(steps.before(clock.getAsLong())));
+        wishes.add(() -> stepTo(steps.before(clock.getAsLong())));
     }
 
     private void stepTo(OptionalLong instant) {
@@ -193,16 +193,12 @@ public final class Replay implements Player, AutoCloseable {
 
     /** Changes how the state is looked at. */
     public void dispatch(Action action) {
-        wish(() -> projector.store().dispatch(action));
+        wishes.add(() -> projector.store().dispatch(action));
     }
 
     /** Has the wait queues of these keys shown. */
     public void watchQueues(Set<Key> keys) {
-        wish(() -> queues.watch(keys));
-    }
-
-    private void wish(Runnable wish) {
-        wishes.add(wish);
+        wishes.add(() -> queues.watch(keys));
     }
 
     private void run(ReplayListener screen) {

@@ -1,75 +1,85 @@
 package io.ticketing.app.replay;
 
+import io.ticketing.app.insight.Insight;
 import io.ticketing.app.insight.InsightSnapshot;
-import io.ticketing.app.insight.SteppedInsights;
 import io.ticketing.app.state.Changes;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.threshold.AlarmsSnapshot;
-import io.ticketing.app.threshold.SteppedAlarms;
+import io.ticketing.app.threshold.Moment;
+import io.ticketing.app.threshold.ThresholdMonitor;
 import io.ticketing.observer.ObservedWaiter;
 import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.function.LongUnaryOperator;
 
 /**
- * What follows from all that was told from a moment of a recording on: figures, time lines, who waits for whom, alarms. What was
- * found is safe for any thread, the rest for one at a time.
+ * What follows from a recording from a moment on: figures, time lines, who waits for whom, alarms. Worked out by the thread that
+ * replays and by the recording's clock, so that nothing is left out however fast it plays. The snapshots are safe for any thread.
  */
 final class ReplayInsights {
-    private final SteppedInsights insights = new SteppedInsights();
-    private final SteppedAlarms alarms;
-    private final ReplayQueries questions;
+    private static final long JUDGE_EVERY_NANOS = 1_000_000_000L;
+
+    private final Insight insight = new Insight();
+    private final ReplayQueries queries;
+    private final LongUnaryOperator wallMillis;
+    private ThresholdMonitor monitor = new ThresholdMonitor(_ -> true);
     private long begunNanos;
+    private long judgedNanos;
+    private volatile InsightSnapshot snapshot = InsightSnapshot.NONE;
+    private volatile AlarmsSnapshot alarms = AlarmsSnapshot.NONE;
 
-    /**
-     * Nothing was told yet.
-     *
-     * @param wallMillis what the wall clock showed at an instant
-     */
-    ReplayInsights(ReplayQueries questions, LongUnaryOperator wallMillis) {
-        this.questions = questions;
-        this.alarms = new SteppedAlarms(wallMillis);
-        ask();
+    /** @param wallMillis what the wall clock showed at an instant */
+    ReplayInsights(ReplayQueries queries, LongUnaryOperator wallMillis) {
+        this.queries = queries;
+        this.wallMillis = wallMillis;
     }
 
-    private void ask() {
-        insights.look(_ -> questions.look());
-        alarms.watch(questions.thresholds());
-    }
-
-    /** Takes what a step changed, at this instant. */
+    /** Takes what a step changed, at this instant. Where everything is gone, another time begins. */
     void accept(ConsoleState state, Changes changes, long nowNanos) {
-        insights.accept(changes, nowNanos);
-        tellLink(state, changes, nowNanos);
-        alarms.accept(state, changes, nowNanos);
-    }
-
-    /** What a recording begins with is told all at one instant, and the server was heard before: that is no new connection. */
-    private void tellLink(ConsoleState state, Changes changes, long nowNanos) {
         if (changes.newServer() && changes.replaceAll()) {
             begunNanos = nowNanos;
+            judgedNanos = nowNanos;
+            monitor = new ThresholdMonitor(_ -> true);
+            monitor.watch(queries.thresholds(), moment(nowNanos));
         }
+        insight.accept(changes, nowNanos);
+        insight.pass(nowNanos);
+        // What a recording begins with comes at one instant, and the server was heard before: no new connection.
         if (nowNanos != begunNanos || state.link().isLive()) {
-            insights.link(state.link().isLive(), nowNanos);
+            insight.link(state.link().isLive(), nowNanos);
+        }
+        monitor.accept(state, changes, nowNanos);
+        if (nowNanos - judgedNanos >= JUDGE_EVERY_NANOS) {
+            judge(nowNanos);
         }
     }
 
     /** Works out what is asked for by now. */
     void refresh(long nowNanos) {
-        ask();
-        insights.refresh(nowNanos);
-        alarms.refresh(nowNanos);
+        snapshot = insight.snapshot(queries.look(), nowNanos);
+        monitor.watch(queries.thresholds(), moment(judgedNanos));
+        judge(nowNanos);
+    }
+
+    private void judge(long nowNanos) {
+        judgedNanos = nowNanos;
+        monitor.look(moment(nowNanos));
+        alarms = monitor.snapshot();
+    }
+
+    private Moment moment(long nanos) {
+        return new Moment(nanos, wallMillis.applyAsLong(nanos));
     }
 
     InsightSnapshot insight() {
-        return insights.newest();
+        return snapshot;
     }
 
     AlarmsSnapshot alarms() {
-        return alarms.newest();
+        return alarms;
     }
 
     List<ObservedWaiter> queueOf(Key key) {
-        return insights.queueOf(key);
+        return insight.queueOf(key);
     }
 }

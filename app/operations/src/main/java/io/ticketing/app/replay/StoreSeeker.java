@@ -9,7 +9,10 @@ import io.ticketing.app.state.Store;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.state.Tokens;
 import io.ticketing.client.ConnectionState;
+import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObserverSignal;
+import io.ticketing.protocol.Key;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -82,12 +85,21 @@ public final class StoreSeeker {
         return playTowards(wantedNanos, mostEvents);
     }
 
+    /** Goes all the way to this instant, and returns the keys as they were shown then. Throws as {@link #goTowards}. */
+    public Map<Key, ObservedKey> keysAt(long nanos) {
+        boolean hasArrived = false;
+        while (!hasArrived) {
+            hasArrived = goTowards(nanos, Integer.MAX_VALUE);
+        }
+        return Map.copyOf(store.keys().all());
+    }
+
     /** Whether beginning anew leads there sooner. */
     private boolean isFar(long wantedNanos) {
         long fromNanos = Math.max(nowNanos, begunForNanos);
         return wantedNanos < nowNanos
                 || store.state().target().isEmpty()
-                || wantedNanos > fromNanos && reelTo(wantedNanos).beginNanos() > fromNanos;
+                || (wantedNanos > fromNanos && reelTo(wantedNanos).beginNanos() > fromNanos);
     }
 
     private RecordingCursor reelTo(long wantedNanos) {

@@ -2,6 +2,7 @@ package io.ticketing.app.state;
 
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ObserverSignal;
 import io.ticketing.protocol.Key;
 import java.util.List;
 
@@ -28,16 +29,22 @@ public record Changes(
         return new Changes(true, true, List.of(), List.of(), List.of(), 0, "");
     }
 
-    static Changes all(List<ObservedKey> keys) {
-        return new Changes(true, false, keys, List.of(), List.of(), 0, "");
-    }
-
-    static Changes some(List<ObservedKey> keys, List<Key> gone) {
-        return new Changes(false, false, keys, gone, List.of(), 0, "");
-    }
-
-    static Changes of(List<ObservedEvent> events, long missed) {
-        return new Changes(false, false, List.of(), List.of(), events, missed, "");
+    /** What a signal says of keys and events. */
+    public static Changes of(ObserverSignal signal) {
+        return switch (signal) {
+            case ObserverSignal.Snapshot all -> new Changes(true, false, all.keys(), List.of(), List.of(), 0, "");
+            case ObserverSignal.Delta some -> new Changes(false, false, some.changed(), some.gone(), List.of(), 0, "");
+            case ObserverSignal.Events batch ->
+                new Changes(false, false, List.of(), List.of(), batch.events(), batch.missed(), "");
+            case ObserverSignal.Connecting _,
+                    ObserverSignal.Connected _,
+                    ObserverSignal.Refused _,
+                    ObserverSignal.Silent _,
+                    ObserverSignal.Heard _,
+                    ObserverSignal.Lost _,
+                    ObserverSignal.Figures _,
+                    ObserverSignal.RoundTrip _ -> NONE;
+        };
     }
 
     static Changes ofServer(boolean isNew) {

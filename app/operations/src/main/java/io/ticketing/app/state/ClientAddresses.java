@@ -71,14 +71,6 @@ final class ClientAddresses {
         return node.getListenersList().stream()
                 .filter(listener -> listener.getWire().equals(wire))
                 .findFirst()
-                .flatMap(listener -> read(listener.getAddress()));
-    }
-
-    private static Optional<HostPort> read(String address) {
-        try {
-            return Optional.of(HostPort.parse(address, HostPort.DEFAULT_CLIENT_PORT));
-        } catch (IllegalArgumentException unreadable) {
-            return Optional.empty();
-        }
+                .flatMap(listener -> NodeDiscovery.read(listener.getAddress(), HostPort.DEFAULT_CLIENT_PORT));
     }
 }

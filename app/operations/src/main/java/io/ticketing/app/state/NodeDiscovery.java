@@ -114,7 +114,7 @@ final class NodeDiscovery {
 
     /** A node that was named by the address that others have for it. */
     private static void place(List<NodeState> nodes, int slot, NodeAddress address) {
-        Optional<HostPort> observer = read(address.getObserverAddress());
+        Optional<HostPort> observer = read(address.getObserverAddress(), 0);
         if (!isTaken(nodes, slot)) {
             nodes.replaceAll(node -> observer.filter(node.id()::equals).isPresent() ? node.withSlot(slot) : node);
         }
@@ -122,7 +122,7 @@ final class NodeDiscovery {
 
     /** Where as many nodes were named as there are, they were named in slot order; otherwise the rest is as told. */
     private static void fill(List<NodeState> nodes, int slot, NodeAddress address, int slots) {
-        Optional<HostPort> observer = read(address.getObserverAddress());
+        Optional<HostPort> observer = read(address.getObserverAddress(), 0);
         if (isTaken(nodes, slot)) {
             return;
         }
@@ -145,14 +145,15 @@ final class NodeDiscovery {
 
     private static HostPort clientOf(NodeAddress address, HostPort observer) {
         return address.getListenersList().stream()
-                .flatMap(listener -> read(listener.getAddress()).stream())
+                .flatMap(listener -> read(listener.getAddress(), 0).stream())
                 .findFirst()
                 .orElse(observer);
     }
 
-    private static Optional<HostPort> read(String address) {
+    /** An address as a node names it; empty for what is none. */
+    static Optional<HostPort> read(String address, int defaultPort) {
         try {
-            return address.isBlank() ? Optional.empty() : Optional.of(HostPort.parse(address, 0));
+            return address.isBlank() ? Optional.empty() : Optional.of(HostPort.parse(address, defaultPort));
         } catch (IllegalArgumentException unreadable) {
             return Optional.empty();
         }

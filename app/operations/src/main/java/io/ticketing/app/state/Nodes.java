@@ -104,9 +104,14 @@ public record Nodes(
         return new Nodes(all, source, isRead, reading, leadership, next);
     }
 
-    /** Its keys are complete from now on, or are not. */
-    Nodes read(boolean complete) {
-        return new Nodes(all, source, complete, reading, leadership, divergences);
+    /** Whether the keys and events that are shown are those of the node at this observer address. */
+    public boolean isSource(HostPort id) {
+        return source.filter(id::equals).isPresent();
+    }
+
+    /** The keys of this node are complete from now on, or are not; only those of the source count. */
+    Nodes read(NodeState node, boolean complete) {
+        return isSource(node.id()) ? new Nodes(all, source, complete, reading, leadership, divergences) : this;
     }
 
     /** Its keys are to be read anew, while those that were read stay shown. */

@@ -21,8 +21,6 @@ public record ObservedLeadership(
     /** So many changes are kept. */
     public static final int KEPT = 200;
 
-    private static final long NANOS_PER_MILLI = 1_000_000L;
-
     static final ObservedLeadership NONE = new ObservedLeadership(NodeState.NO_SLOT, 0, 0, 0, false, List.of());
 
     /**
@@ -57,7 +55,7 @@ public record ObservedLeadership(
 
     private List<LeaderChange> withChange(NodeState leader) {
         long claimMillis = leader.facts().figures().getLeaderClaimMillis();
-        long beganNanos = leader.facts().figuresNanos() - claimMillis * NANOS_PER_MILLI;
+        long beganNanos = leader.claimedSinceNanos();
         LeaderChange change = new LeaderChange(
                 beganNanos,
                 leader.facts().figures().getClock().getWallMillis() - claimMillis,

@@ -4,7 +4,6 @@ import io.ticketing.observer.proto.NodeFigures;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,15 +30,11 @@ final class RecentChecksums {
         bySlot.remove(slot);
     }
 
-    void clear() {
-        bySlot.clear();
-    }
-
     /** Notes what this node says of its state, and holds it against the others. */
     Verdict note(int slot, NodeFigures figures) {
         long index = figures.getAppliedIndex();
         long checksum = figures.getStateChecksum();
-        bySlot.computeIfAbsent(slot, _ -> bounded()).put(index, checksum);
+        bySlot.computeIfAbsent(slot, _ -> new BoundedMap<>(KEPT, false)).put(index, checksum);
         List<Divergence> differing = new ArrayList<>();
         Set<Integer> agreeing = new HashSet<>();
         bySlot.forEach((other, marks) -> {
@@ -57,14 +52,5 @@ final class RecentChecksums {
         return slot < other
                 ? new Divergence(slot, other, index, checksum, there, false)
                 : new Divergence(other, slot, index, there, checksum, false);
-    }
-
-    private static Map<Long, Long> bounded() {
-        return new LinkedHashMap<>() {
-            @Override
-            protected boolean removeEldestEntry(Map.Entry<Long, Long> eldest) {
-                return size() > KEPT;
-            }
-        };
     }
 }

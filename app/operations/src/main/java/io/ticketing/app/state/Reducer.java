@@ -8,9 +8,9 @@ import java.util.function.LongSupplier;
 
 /** The one place where state becomes the next state. On the state thread only. */
 final class Reducer {
-    private final KeyBook keys = new KeyBook();
+    private final KeyMirror keys = new KeyMirror();
     private final ReplicaBook replica = new ReplicaBook(keys);
-    private final RecentChecksums marks = new RecentChecksums();
+    private NodeReducer nodeReducer = new NodeReducer();
     private final LongSupplier nanoTime;
     private String serverId = "";
 
@@ -24,6 +24,10 @@ final class Reducer {
      * @param changes what it changed in keys and events
      */
     record Step(ConsoleState state, Changes changes) {}
+
+    KeyMirror keys() {
+        return keys;
+    }
 
     Step reduce(ConsoleState state, Action action) {
         Step step =
@@ -57,13 +61,7 @@ final class Reducer {
         if (state.replica().isEmpty()) {
             return step;
         }
-        Optional<ReplicaState> next = replica.after(
-                state.replica(),
-                state.nodes(),
-                observed.node(),
-                observed.signal(),
-                step.changes(),
-                nanoTime.getAsLong());
+        Optional<ReplicaState> next = replica.after(state, observed, step.changes(), nanoTime.getAsLong());
         return new Step(state.withReplica(next), step.changes());
     }
 
@@ -78,7 +76,7 @@ final class Reducer {
         }
         List<RequestEntry> known = step.changes().newServer() ? RequestReducer.serverAnew(before) : before;
         List<RequestEntry> next = RequestReducer.inTheLightOf(known, step.changes(), keys);
-        return next == before ? step : new Step(step.state().withRequests(next), step.changes());
+        return next.equals(before) ? step : new Step(step.state().withRequests(next), step.changes());
     }
 
     /** The same server chosen again is the same list of requests; another one begins with an empty list. */
@@ -86,7 +84,7 @@ final class Reducer {
         boolean again = state.target().filter(chosen.target()::equals).isPresent();
         List<RequestEntry> ended = again ? state.requests() : RequestReducer.cleared(state.requests());
         serverId = again ? serverId : "";
-        marks.clear();
+        nodeReducer = new NodeReducer();
         return new Step(
                 new ConsoleState(
                         Optional.of(chosen.target()),
@@ -135,49 +133,13 @@ final class Reducer {
     }
 
     private Step signal(ConsoleState state, NodeState node, ObserverSignal signal) {
-        NodeState next = NodeSignals.after(node, signal, nanoTime.getAsLong());
-        Nodes nodes =
-                switch (signal) {
-                    case ObserverSignal.Connected _ -> welcomed(state.nodes(), node, next);
-                    case ObserverSignal.Figures figures ->
-                        compared(state.nodes().with(next), next, figures);
-                    default -> state.nodes().with(next);
-                };
-        boolean isSource = nodes.source().filter(next.id()::equals).isPresent();
-        Nodes settled = (isSource ? read(nodes, signal) : nodes).settled(nanoTime.getAsLong());
-        Changes changes = isSource ? changes(settled, signal) : Changes.NONE;
+        Nodes nodes = nodeReducer.after(state.nodes(), node, signal, nanoTime.getAsLong());
+        Nodes settled = nodes.settled(nanoTime.getAsLong());
+        Changes changes = nodes.isSource(node.id()) ? changes(settled, signal) : Changes.NONE;
         ConsoleState after = state.withNodes(settled);
         return new Step(
                 signal instanceof ObserverSignal.Connected ? after.addressed() : after,
                 changes.from(newSource(state.nodes(), settled)));
-    }
-
-    private Nodes welcomed(Nodes before, NodeState node, NodeState welcomed) {
-        if (!node.facts()
-                .welcome()
-                .getServerId()
-                .equals(welcomed.facts().welcome().getServerId())) {
-            marks.forget(welcomed.facts().welcome().getSlot());
-        }
-        Nodes next = before.withAll(NodeDiscovery.after(before.all(), welcomed));
-        return before.isCluster() || !next.isCluster() ? next : next.withoutSource();
-    }
-
-    private Nodes compared(Nodes nodes, NodeState node, ObserverSignal.Figures figures) {
-        if (!node.isOfCluster() || figures.figures().getAppliedIndex() == 0) {
-            return nodes;
-        }
-        return nodes.withDivergences(
-                nodes.divergences().after(node.slot(), marks.note(node.slot(), figures.figures())));
-    }
-
-    /** What was read of the source is complete from a snapshot on, until the connection is lost. */
-    private static Nodes read(Nodes nodes, ObserverSignal signal) {
-        return switch (signal) {
-            case ObserverSignal.Snapshot _ -> nodes.read(true);
-            case ObserverSignal.Lost _, ObserverSignal.Connected _ -> nodes.read(false);
-            default -> nodes;
-        };
     }
 
     private static String newSource(Nodes before, Nodes now) {
@@ -187,15 +149,11 @@ final class Reducer {
 
     /** What a signal of the source says of keys and events; changes count only to what was read. */
     private Changes changes(Nodes nodes, ObserverSignal signal) {
-        return switch (signal) {
-            case ObserverSignal.Snapshot snapshot -> Changes.all(snapshot.keys());
-            case ObserverSignal.Delta delta ->
-                nodes.isRead() || !nodes.isCluster() ? Changes.some(delta.changed(), delta.gone()) : Changes.NONE;
-            case ObserverSignal.Events events -> Changes.of(events.events(), events.missed());
-            case ObserverSignal.Connected connected ->
-                nodes.isCluster() ? Changes.NONE : connected(connected.welcome().getServerId());
-            default -> Changes.NONE;
-        };
+        if (signal instanceof ObserverSignal.Connected connected && !nodes.isCluster()) {
+            return connected(connected.welcome().getServerId());
+        }
+        boolean isEarly = signal instanceof ObserverSignal.Delta && nodes.isCluster() && !nodes.isRead();
+        return isEarly ? Changes.NONE : Changes.of(signal);
     }
 
     /** A cluster's state outlives the start of a node; that of a single server does not. */

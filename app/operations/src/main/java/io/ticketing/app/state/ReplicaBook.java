@@ -3,6 +3,7 @@ package io.ticketing.app.state;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ final class ReplicaBook {
     /** Deltas come every 40 ms and figures every 250 ms; twice that is time enough to be told. */
     static final long SETTLE_NANOS = 500_000_000L;
 
-    private final KeyBook leader;
+    private final KeyMirror leader;
     private final Map<Key, Long> here = new TreeMap<>();
     private final Map<Key, Seen> differing = new TreeMap<>();
     private Optional<HostPort> node = Optional.empty();
@@ -51,46 +52,37 @@ final class ReplicaBook {
     }
 
     /** @param leader kept up to date by its owner, before this is told of the same step */
-    ReplicaBook(KeyBook leader) {
+    ReplicaBook(KeyMirror leader) {
         this.leader = leader;
     }
 
     /** Looks at this node from now on, or at none. */
     Optional<ReplicaState> choose(Optional<HostPort> chosen) {
         node = chosen;
-        forget();
-        return chosen.map(ReplicaState::unread);
-    }
-
-    private void forget() {
         here.clear();
         differing.clear();
         isRead = false;
+        return chosen.map(ReplicaState::unread);
     }
 
     /** After a signal of any node; the report stays as it was unless there is news. */
-    Optional<ReplicaState> after(
-            Optional<ReplicaState> before,
-            Nodes nodes,
-            HostPort from,
-            ObserverSignal signal,
-            Changes changes,
-            long now) {
+    Optional<ReplicaState> after(ConsoleState state, Action.Observed observed, Changes changes, long now) {
+        Nodes nodes = state.nodes();
+        ObserverSignal signal = observed.signal();
         if (node.isEmpty() || nodes.source().equals(node)) {
             return node.isEmpty() ? Optional.empty() : choose(node);
         }
-        leaderChanged(changes);
-        if (node.get().equals(from)) {
+        compareChanged(changes);
+        if (node.get().equals(observed.node())) {
             take(signal, now);
-        } else if (nodes.source().filter(from::equals).isPresent()
-                && signal instanceof ObserverSignal.Figures figures) {
+        } else if (nodes.isSource(observed.node()) && signal instanceof ObserverSignal.Figures figures) {
             differing.replaceAll((_, seen) -> seen.leaderAt(figures.figures().getAppliedIndex()));
         }
         boolean news = signal instanceof ObserverSignal.Figures || signal instanceof ObserverSignal.Snapshot;
-        return news && isRead && nodes.isRead() ? Optional.of(report(node.get(), now)) : before;
+        return news && isRead && nodes.isRead() ? Optional.of(report(node.get(), now)) : state.replica();
     }
 
-    private void leaderChanged(Changes changes) {
+    private void compareChanged(Changes changes) {
         if (!isRead) {
             return;
         }
@@ -103,24 +95,16 @@ final class ReplicaBook {
     }
 
     private void take(ObserverSignal signal, long now) {
-        switch (signal) {
-            case ObserverSignal.Snapshot snapshot -> {
-                here.clear();
-                snapshot.keys().forEach(this::put);
-                isRead = true;
-                compareAll();
-            }
-            case ObserverSignal.Delta delta
-            when isRead -> {
-                delta.changed().forEach(this::put);
-                delta.gone().forEach(here::remove);
-                delta.changed().forEach(state -> compare(state.key()));
-                delta.gone().forEach(this::compare);
-            }
-            case ObserverSignal.Figures figures ->
-                differing.replaceAll(
-                        (_, seen) -> seen.followerAt(figures.figures().getAppliedIndex(), now));
-            default -> {}
+        Changes changes = Changes.of(signal);
+        if (changes.replaceAll()) {
+            here.clear();
+            isRead = true;
+        }
+        changes.keys().forEach(this::put);
+        changes.gone().forEach(here::remove);
+        compareChanged(changes);
+        if (signal instanceof ObserverSignal.Figures(NodeFigures figures, long _)) {
+            differing.replaceAll((_, seen) -> seen.followerAt(figures.getAppliedIndex(), now));
         }
     }
 
@@ -135,14 +119,14 @@ final class ReplicaBook {
 
     private void compareAll() {
         Set<Key> all = new HashSet<>(here.keySet());
-        all.addAll(leader.held());
+        all.addAll(leader.all().keySet());
         differing.keySet().retainAll(all);
         all.forEach(this::compare);
     }
 
     private void compare(Key key) {
         long mine = tokenHere(key);
-        long leaders = tokenAtLeader(key);
+        long leaders = leader.token(key);
         Seen known = differing.get(key);
         if (mine == leaders) {
             differing.remove(key);
@@ -153,11 +137,6 @@ final class ReplicaBook {
 
     private long tokenHere(Key key) {
         return here.getOrDefault(key, 0L);
-    }
-
-    private long tokenAtLeader(Key key) {
-        ObservedHolder holder = leader.holder(key);
-        return holder == null ? 0 : holder.fencingToken();
     }
 
     private ReplicaState report(HostPort of, long now) {
@@ -186,7 +165,7 @@ final class ReplicaBook {
         keys.stream()
                 .filter(key -> difference(key, now) == kind)
                 .limit(ReplicaState.SHOWN - rows.size())
-                .forEach(key -> rows.add(new ReplicaRow(key, tokenHere(key), tokenAtLeader(key), kind)));
+                .forEach(key -> rows.add(new ReplicaRow(key, tokenHere(key), leader.token(key), kind)));
     }
 
     private ReplicaRow.Difference difference(Key key, long now) {

@@ -79,7 +79,7 @@ final class RequestEvidence {
     }
 
     /** The entry in the light of an event. */
-    static RequestEntry byEvent(RequestEntry entry, ObservedEvent event, KeyBook keys) {
+    static RequestEntry byEvent(RequestEntry entry, ObservedEvent event, KeyMirror keys) {
         if (!event.keys().contains(entry.key())) {
             return entry;
         }
@@ -102,12 +102,12 @@ final class RequestEvidence {
         boolean ours = entry.isAcquire()
                 && entry.key().equals(key)
                 && (entry.fencingToken() == fencingToken
-                        || entry.shown() instanceof RequestStatus.Granted shown
-                                && shown.fencingToken() == fencingToken);
+                        || (entry.shown() instanceof RequestStatus.Granted shown
+                                && shown.fencingToken() == fencingToken));
         return ours ? granted(entry, fencingToken, false) : entry;
     }
 
-    private static RequestEntry releaseEvent(RequestEntry entry, ObservedEvent event, KeyBook keys) {
+    private static RequestEntry releaseEvent(RequestEntry entry, ObservedEvent event, KeyMirror keys) {
         long token = entry.fencingToken();
         return switch (event.kind()) {
             case RELEASED -> event.fencingToken() == token ? releasedBy(entry, event) : entry;
@@ -119,7 +119,8 @@ final class RequestEvidence {
                 event.fencingToken() == token && !(entry.fate() instanceof RequestStatus.Released)
                         ? gone(entry, current(event, keys.holder(entry.key())))
                         : entry;
-            default -> entry;
+            case ACQUIRE_REQUESTED, RELEASE_REQUESTED, QUEUED, TIMED_OUT, BUSY -> entry;
+            case EXPIRED, WAITER_DROPPED, GRANT_RETURNED -> entry;
         };
     }
 

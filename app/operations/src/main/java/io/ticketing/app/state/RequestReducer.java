@@ -40,19 +40,12 @@ final class RequestReducer {
 
     /** The server was started anew: it has forgotten every lock. */
     static List<RequestEntry> serverAnew(List<RequestEntry> requests) {
-        return each(requests, entry -> switch (entry.fate()) {
-            case RequestStatus.Granted granted ->
-                entry.withFate(new RequestStatus.Granted(granted.fencingToken(), false));
-            case RequestStatus.Unknown _
-            when !entry.isAcquire() ->
-                entry.withFate(new RequestStatus.NoLongerHeld(new RequestStatus.After.NotYetKnown()));
-            default -> entry;
-        });
+        return each(requests, entry -> entry.withFate(entry.fate().afterRestart(entry.isAcquire())));
     }
 
     /** Ends a request. What its reply says of a lock goes for the entry of the acquire that had got it, too. */
     static List<RequestEntry> ended(
-            List<RequestEntry> requests, long id, RequestStatus end, long nowNanos, KeyBook keys) {
+            List<RequestEntry> requests, long id, RequestStatus end, long nowNanos, KeyMirror keys) {
         List<RequestEntry> next = change(
                 requests,
                 id,
@@ -72,7 +65,7 @@ final class RequestReducer {
     }
 
     /** Looks again at every request that a step may have told something about. */
-    static List<RequestEntry> inTheLightOf(List<RequestEntry> requests, Changes changes, KeyBook keys) {
+    static List<RequestEntry> inTheLightOf(List<RequestEntry> requests, Changes changes, KeyMirror keys) {
         Set<Key> asked = requests.stream().map(RequestEntry::key).collect(Collectors.toSet());
         Set<Key> told = changes.replaceAll() ? asked : touched(asked, changes);
         List<ObservedEvent> events = changes.events().stream()

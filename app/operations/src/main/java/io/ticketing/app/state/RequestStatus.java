@@ -69,7 +69,18 @@ public sealed interface RequestStatus {
             case NotCurrent _ when shown instanceof NoLongerHeld known -> new NotCurrent(known.now());
             case NoLongerHeld _ when shown instanceof NoLongerHeld known -> known;
             case Unknown _, NotHeld _, StillHeld _ -> shown instanceof Running ? this : shown;
-            default -> this;
+            case Granted _, Released _, NotCurrent _, NoLongerHeld _ -> this;
+            case Running _, TimedOut _, Busy _, Refused _, Left _ -> this;
+        };
+    }
+
+    /** This status once the server was started anew, and has forgotten every lock. */
+    default RequestStatus afterRestart(boolean isAcquire) {
+        return switch (this) {
+            case Granted granted -> new Granted(granted.fencingToken(), false);
+            case Unknown _ -> isAcquire ? this : new NoLongerHeld(new After.NotYetKnown());
+            case Released _, NotCurrent _, NoLongerHeld _, NotHeld _, StillHeld _ -> this;
+            case Running _, TimedOut _, Busy _, Refused _, Left _ -> this;
         };
     }
 

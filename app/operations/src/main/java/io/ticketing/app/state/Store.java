@@ -4,8 +4,6 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.LongSupplier;
 
 /**
@@ -21,10 +19,7 @@ public final class Store implements AutoCloseable {
 
     /** An empty store with the clock of all its instants. */
     public Store(LongSupplier nanoTime) {
-        this(
-                nanoTime,
-                Executors.newSingleThreadExecutor(
-                        Thread.ofPlatform().name("console-state").daemon().factory()));
+        this(nanoTime, new SerialExecutor("console-state"));
     }
 
     private Store(LongSupplier nanoTime, ExecutorService thread) {
@@ -61,11 +56,7 @@ public final class Store implements AutoCloseable {
 
     /** Carries the action out, soon, on the state thread. Actions after {@link #close} are dropped. */
     public void dispatch(Action action) {
-        try {
-            thread.execute(() -> step(action));
-        } catch (RejectedExecutionException closed) {
-            // The window is closing: nobody looks any more.
-        }
+        thread.execute(() -> step(action));
     }
 
     private void step(Action action) {
@@ -78,6 +69,11 @@ public final class Store implements AutoCloseable {
     public Subscription listen(Listener listener) {
         listeners.add(listener);
         return () -> listeners.remove(listener);
+    }
+
+    /** The keys that belong to {@link #state}; on the state thread only. */
+    public KeyMirror keys() {
+        return reducer.keys();
     }
 
     /** The newest state; from any thread. */

@@ -1,11 +1,12 @@
 package io.ticketing.app.threshold;
 
 import io.ticketing.protocol.DurationText;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** How times of a threshold are written and read. */
+/** How times and numbers of a threshold are written and read. */
 final class Durations {
     private static final List<Unit> LARGEST_FIRST = List.of(
             new Unit("h", 3_600_000_000_000L),
@@ -20,7 +21,7 @@ final class Durations {
     /** In the largest unit of which it is a whole number, such as "90s" or "5min". */
     static String text(long nanos) {
         Unit unit = unitOf(nanos);
-        return ThresholdNumbers.text(nanos / (double) unit.nanos()) + unit.name();
+        return number(nanos / (double) unit.nanos()) + unit.name();
     }
 
     /** The same; one of a unit is the unit alone, as in "3/min". */
@@ -44,5 +45,10 @@ final class Durations {
     /** Of a text that can be {@linkplain #read read}. */
     static long nanos(String text) {
         return read(text).orElseThrow().toNanos();
+    }
+
+    /** Without an exponent, and without a fraction where there is none. */
+    static String number(double number) {
+        return BigDecimal.valueOf(number).stripTrailingZeros().toPlainString();
     }
 }

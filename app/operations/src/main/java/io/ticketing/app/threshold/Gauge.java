@@ -1,37 +1,93 @@
 package io.ticketing.app.threshold;
 
+import io.ticketing.app.insight.SlidingWindow;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedKey;
+import io.ticketing.protocol.Key;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 
 /** Measures what one threshold is about. One thread at a time. */
-interface Gauge {
-    /** An event that was not seen before. */
-    default void see(ObservedEvent event) {}
+final class Gauge {
+    private static final int SLOTS = 60;
+    private static final AlarmSubject SERVER = new AlarmSubject.OfServer();
 
-    /** A key that changed. */
-    default void see(ObservedKey key, long nowNanos) {}
+    private final Threshold threshold;
+    private final SlidingWindow<AtomicLong> hits;
+    private final SlidingWindow<AtomicLong> answers;
 
-    /** Another node took over then. */
-    default void seeLeaderChange(long atNanos) {}
+    /** The highest figures since the last measurement, of those that were too high: what comes and goes is seen too. */
+    private Map<AlarmSubject, Double> peaks = new HashMap<>();
 
-    /** Reports what passes the threshold now, or has passed it since the last time. */
-    void measure(Watched watched, long nowNanos, Passed passed);
-
-    /** Hears of each thing that passes, with its figure; at most once of each. */
-    @FunctionalInterface
-    interface Passed {
-        void report(AlarmSubject about, double figure);
+    Gauge(Threshold threshold) {
+        this.threshold = threshold;
+        this.hits = new SlidingWindow<>(threshold.windowNanos(), SLOTS, AtomicLong::new);
+        this.answers = new SlidingWindow<>(threshold.windowNanos(), SLOTS, AtomicLong::new);
     }
 
-    static Gauge of(Threshold threshold) {
-        return switch (threshold) {
-            case Threshold.Waiters waiters -> new WaitersGauge(waiters.limit());
-            case Threshold.WaitTime wait -> new WaitGauge(wait.limitNanos());
-            case Threshold.Share share -> new ShareGauge(share);
-            case Threshold.Rate rate -> new RateGauge(rate);
-            case Threshold.Expiries expiries -> new ExpiriesGauge(expiries);
-            case Threshold.LeaderChanges changes -> new LeaderChangesGauge(changes);
-            case Threshold.NodeDown _ -> new NodeDownGauge();
-        };
+    /** Takes the keys that changed, new events, and the instants at which another node took over. */
+    void see(List<ObservedKey> keys, List<ObservedEvent> events, List<Long> leaderChanges) {
+        switch (threshold) {
+            case Threshold.Waiters(int limit) -> keys.forEach(key -> note(key.key(), key.waiters(), limit));
+            case Threshold.WaitTime(long limit) ->
+                events.forEach(
+                        event -> event.keys().forEach(key -> note(key, event.waitedMillis() * 1_000_000, limit)));
+            case Threshold.Share share -> {
+                count(answers, events, RefusalKind::isAnswer);
+                count(hits, events, share.refusal()::is);
+            }
+            case Threshold.Rate rate -> count(hits, events, rate.refusal()::is);
+            case Threshold.Expiries _ -> count(hits, events, event -> event.kind() == ObservedEvent.Kind.EXPIRED);
+            case Threshold.LeaderChanges _ ->
+                leaderChanges.forEach(nanos -> hits.at(nanos).incrementAndGet());
+            case Threshold.NodeDown _ -> {}
+        }
+    }
+
+    /** What passes the threshold now, or has passed it since the last time, with its figure. */
+    Map<AlarmSubject, Double> measure(Watched watched, long nowNanos) {
+        double count = sum(hits, nowNanos);
+        switch (threshold) {
+            case Threshold.Waiters(int limit) -> watched.forEachContended(key -> note(key.key(), key.waiters(), limit));
+            case Threshold.WaitTime(long limit) ->
+                watched.forEachContended(key -> note(key.key(), nowNanos - key.oldestWaiterSinceNanos(), limit));
+            case Threshold.Share share -> {
+                double all = sum(answers, nowNanos);
+                note(SERVER, all < Threshold.Share.LEAST_ANSWERS ? 0 : 100 * count / all, share.percent());
+            }
+            case Threshold.Rate rate -> note(SERVER, count * 1e9 / rate.windowNanos(), rate.perSecond());
+            case Threshold.Expiries expiries -> note(SERVER, count, expiries.limit());
+            case Threshold.LeaderChanges changes -> note(SERVER, count, changes.limit());
+            case Threshold.NodeDown _ ->
+                watched.forEachUnseen((node, since) -> note(
+                        new AlarmSubject.OfNode(node), (double) (nowNanos - since), Threshold.NodeDown.GRACE_NANOS));
+        }
+        Map<AlarmSubject, Double> passed = peaks;
+        peaks = new HashMap<>();
+        return passed;
+    }
+
+    private void note(Key key, long figure, long limit) {
+        note(new AlarmSubject.OfKey(key), (double) figure, (double) limit);
+    }
+
+    private void note(AlarmSubject subject, double figure, double limit) {
+        if (figure > limit) {
+            peaks.merge(subject, figure, Math::max);
+        }
+    }
+
+    private static void count(
+            SlidingWindow<AtomicLong> in, List<ObservedEvent> events, Predicate<ObservedEvent> which) {
+        events.stream().filter(which).forEach(event -> in.at(event.atNanos()).incrementAndGet());
+    }
+
+    private static double sum(SlidingWindow<AtomicLong> window, long nowNanos) {
+        return window.upTo(nowNanos).stream()
+                .mapToDouble(AtomicLong::doubleValue)
+                .sum();
     }
 }

@@ -5,6 +5,11 @@ public sealed interface Threshold {
     /** As it is written, such as {@code waiters>10}. */
     String text();
 
+    /** The time over which it counts; 0 where it is about one instant. */
+    default long windowNanos() {
+        return 0;
+    }
+
     /** Whether it can only be judged while keys and events come. */
     default boolean needsTheLiveState() {
         return true;
@@ -41,7 +46,7 @@ public sealed interface Threshold {
 
         @Override
         public String text() {
-            return refusal.text() + ">" + ThresholdNumbers.text(percent) + "%" + over(windowNanos, USUAL_WINDOW_NANOS);
+            return refusal.text() + ">" + Durations.number(percent) + "%" + over(windowNanos, USUAL_WINDOW_NANOS);
         }
     }
 
@@ -52,8 +57,7 @@ public sealed interface Threshold {
 
         @Override
         public String text() {
-            return refusal.text() + ">" + ThresholdNumbers.text(perSecond) + "/s"
-                    + over(windowNanos, USUAL_WINDOW_NANOS);
+            return refusal.text() + ">" + Durations.number(perSecond) + "/s" + over(windowNanos, USUAL_WINDOW_NANOS);
         }
     }
 

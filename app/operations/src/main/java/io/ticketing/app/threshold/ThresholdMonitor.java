@@ -4,15 +4,14 @@ import io.ticketing.app.state.Changes;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Target;
 import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ObservedKey;
 import io.ticketing.protocol.Key;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
  * Holds what a store learns against thresholds. What happened before the server was chosen does not count; while keys and
@@ -20,9 +19,9 @@ import java.util.stream.Collectors;
  */
 public final class ThresholdMonitor {
     private final Predicate<Key> passes;
-    private final Watched watched;
+    private Watched watched;
     private final AlarmBook book = new AlarmBook();
-    private Map<Threshold, Gauge> gauges = Map.of();
+    private final Map<Threshold, Gauge> gauges = new LinkedHashMap<>();
     private Optional<Target> target = Optional.empty();
     private long sinceNanos;
     private boolean hasSeenEvents;
@@ -40,14 +39,8 @@ public final class ThresholdMonitor {
 
     /** Looks at these thresholds from now on; those that it looked at before go on as they are. */
     public synchronized void watch(List<Threshold> thresholds, Moment now) {
-        Map<Threshold, Gauge> before = gauges;
-        gauges = thresholds.stream()
-                .distinct()
-                .collect(Collectors.toMap(
-                        Function.identity(),
-                        threshold -> before.getOrDefault(threshold, Gauge.of(threshold)),
-                        (first, _) -> first,
-                        LinkedHashMap::new));
+        gauges.keySet().retainAll(thresholds);
+        thresholds.forEach(threshold -> gauges.computeIfAbsent(threshold, Gauge::new));
         book.retain(gauges::containsKey, now);
     }
 
@@ -63,29 +56,26 @@ public final class ThresholdMonitor {
                 .filter(atNanos -> atNanos - sinceNanos >= 0)
                 .toList();
         countMissed(changes);
-        gauges.values().forEach(gauge -> see(gauge, changes, leaderChanges, nowNanos));
+        List<ObservedKey> keys =
+                changes.keys().stream().filter(key -> passes.test(key.key())).toList();
+        List<ObservedEvent> events =
+                changes.events().stream().filter(this::counts).toList();
+        gauges.values().forEach(gauge -> gauge.see(keys, events, leaderChanges));
     }
 
     private void beginAnew(long nowNanos) {
         sinceNanos = nowNanos;
         hasSeenEvents = false;
         missedEvents = 0;
-        watched.clear();
+        watched = new Watched(passes);
         book.clear();
-        gauges = gauges.keySet().stream()
-                .collect(Collectors.toMap(Function.identity(), Gauge::of, (first, _) -> first, LinkedHashMap::new));
+        gauges.replaceAll((threshold, _) -> new Gauge(threshold));
     }
 
     /** What is missing before the first ones happened before anybody looked. */
     private void countMissed(Changes changes) {
         missedEvents += hasSeenEvents ? changes.missedEvents() : 0;
         hasSeenEvents = hasSeenEvents || !changes.events().isEmpty();
-    }
-
-    private void see(Gauge gauge, Changes changes, List<Long> leaderChanges, long nowNanos) {
-        changes.keys().stream().filter(key -> passes.test(key.key())).forEach(key -> gauge.see(key, nowNanos));
-        changes.events().stream().filter(this::counts).forEach(gauge::see);
-        leaderChanges.forEach(gauge::seeLeaderChange);
     }
 
     private boolean counts(ObservedEvent event) {
@@ -97,10 +87,8 @@ public final class ThresholdMonitor {
         Map<AlarmBook.Cause, Double> passed = new HashMap<>();
         gauges.forEach((threshold, gauge) -> {
             if (canJudge(threshold)) {
-                gauge.measure(
-                        watched,
-                        now.nanos(),
-                        (about, figure) -> passed.put(new AlarmBook.Cause(threshold, about), figure));
+                gauge.measure(watched, now.nanos())
+                        .forEach((about, figure) -> passed.put(new AlarmBook.Cause(threshold, about), figure));
             }
         });
         return book.look(passed, this::canJudge, now);

@@ -59,7 +59,7 @@ final class Watched {
     /** When another node took over, each time since the last call. */
     List<Long> newLeaderChanges(ConsoleState state) {
         List<LeaderChange> now = state.nodes().leadership().changes();
-        if (now == leaderChanges) {
+        if (now.equals(leaderChanges)) {
             return List.of();
         }
         List<LeaderChange> before = leaderChanges;
@@ -83,12 +83,5 @@ final class Watched {
     /** The client address of each, and since when it is not seen. */
     void forEachUnseen(BiConsumer<HostPort, Long> visitor) {
         unseenSince.forEach(visitor);
-    }
-
-    void clear() {
-        contended.clear();
-        unseenSince.clear();
-        leaderChanges = List.of();
-        isLive = false;
     }
 }

@@ -3,7 +3,7 @@ package io.ticketing.app.recording;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.Observed;
-import io.ticketing.app.replay.KeysThen;
+import io.ticketing.app.replay.StoreSeeker;
 import io.ticketing.app.state.Target;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObserverSignal;
@@ -123,7 +123,9 @@ class RecordingDeskTest {
         assertThat(missed).isPositive();
         assertThat(events().size() + missed).isEqualTo(32);
         try (Recording recording = Recording.open(file)) {
-            assertThat(new KeysThen(recording).at(recording.endNanos()).values())
+            assertThat(new StoreSeeker(recording, 0)
+                            .keysAt(recording.endNanos())
+                            .values())
                     .extracting(key -> key.key().text())
                     .containsExactly("second");
         }
@@ -213,8 +215,8 @@ class RecordingDeskTest {
 
     private List<String> keysAtTheBeginning() throws IOException {
         try (Recording recording = Recording.open(file)) {
-            return new KeysThen(recording)
-                    .at(recording.startNanos()).values().stream()
+            return new StoreSeeker(recording, 0)
+                    .keysAt(recording.startNanos()).values().stream()
                             .map(key -> key.key().text())
                             .toList();
         }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ticketing.app.Observed;
-import io.ticketing.app.replay.KeysThen;
+import io.ticketing.app.replay.StoreSeeker;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.proto.NodeFigures;
@@ -319,8 +319,8 @@ class RecordingTest {
     }
 
     private static List<String> keysAt(Recording recording, long nanos) {
-        return new KeysThen(recording)
-                .at(nanos).values().stream().map(key -> key.key().text()).toList();
+        return new StoreSeeker(recording, 0)
+                .keysAt(nanos).values().stream().map(key -> key.key().text()).toList();
     }
 
     /** One block a second; returns where each ends. */

@@ -3,7 +3,6 @@ package io.ticketing.app.replay;
 import io.ticketing.app.Happenings;
 import io.ticketing.app.Observed;
 import io.ticketing.app.insight.InsightSnapshot;
-import io.ticketing.app.insight.SteppedInsights;
 import io.ticketing.app.insight.Subject;
 import io.ticketing.app.recording.Recorder;
 import io.ticketing.app.state.Action;
@@ -11,6 +10,7 @@ import io.ticketing.app.state.Changes;
 import io.ticketing.app.state.ClusterObservations;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Endpoint;
+import io.ticketing.app.state.KeyMirror;
 import io.ticketing.app.state.Nodes;
 import io.ticketing.app.state.Store;
 import io.ticketing.app.state.Target;
@@ -59,17 +59,18 @@ final class LiveLook implements AutoCloseable {
     /** What somebody sees who looks at a store. */
     static final class Watched {
         private final Store store;
-        private final SteppedInsights insights = new SteppedInsights();
-        private final ShownKeys keys = new ShownKeys();
+        private final ReplayQueries queries = new ReplayQueries();
+        private final ReplayInsights insights = new ReplayInsights(queries, _ -> 0);
+        private final KeyMirror keys = new KeyMirror();
         private final List<ObservedEvent> events = new ArrayList<>();
 
         /** Looks from now on, and at the time line of one key. */
         Watched(Store store, LongSupplier nanoTime) {
             this.store = store;
-            insights.look(look -> look.at(new Subject.OfKey(Key.of("k1"))));
-            store.listen(keys);
+            queries.look(look -> look.at(new Subject.OfKey(Key.of("k1"))));
+            store.listen((_, changes) -> keys.apply(changes));
             store.listen(this::note);
-            store.listen((_, changes) -> insights.accept(changes, nanoTime.getAsLong()));
+            store.listen((state, changes) -> insights.accept(state, changes, nanoTime.getAsLong()));
         }
 
         private void note(ConsoleState state, Changes changes) {
@@ -82,7 +83,7 @@ final class LiveLook implements AutoCloseable {
         Seen at(long nanos) {
             insights.refresh(nanos);
             return new Seen(
-                    nanos, store.state().nodes(), Map.copyOf(keys.all()), List.copyOf(events), insights.newest());
+                    nanos, store.state().nodes(), Map.copyOf(keys.all()), List.copyOf(events), insights.insight());
         }
     }
 

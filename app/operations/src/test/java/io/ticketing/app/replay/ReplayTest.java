@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.ticketing.app.Observed;
 import io.ticketing.app.recording.Recorder;
 import io.ticketing.app.recording.Recording;
+import io.ticketing.app.state.KeyMirror;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.protocol.HostPort;
 import java.io.EOFException;
@@ -33,7 +34,7 @@ class ReplayTest {
 
     private final AtomicLong real = new AtomicLong();
     private final AtomicInteger hops = new AtomicInteger();
-    private final ShownKeys keys = new ShownKeys();
+    private final KeyMirror keys = new KeyMirror();
     private Replay replay;
 
     /** Each second another key is granted, and told of half a second after its event. */
@@ -51,7 +52,7 @@ class ReplayTest {
             }
         }
         replay = new Replay(Recording.open(file), real::get);
-        replay.store().listen(keys);
+        replay.store().listen((_, changes) -> keys.apply(changes));
         replay.start(hops::incrementAndGet);
         await().until(() -> !replay.status().isReading());
     }

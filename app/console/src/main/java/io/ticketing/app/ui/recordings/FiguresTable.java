@@ -1,6 +1,6 @@
 package io.ticketing.app.ui.recordings;
 
-import io.ticketing.app.compare.Totals;
+import io.ticketing.app.insight.Totals;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.KeyText;

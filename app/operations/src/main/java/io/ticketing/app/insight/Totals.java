@@ -1,4 +1,4 @@
-package io.ticketing.app.compare;
+package io.ticketing.app.insight;
 
 /**
  * What happened to a key, or to all, over a whole recording. Durations are milliseconds; percentiles are within a sixteenth of

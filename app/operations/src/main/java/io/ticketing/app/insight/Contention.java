@@ -1,0 +1,136 @@
+package io.ticketing.app.insight;
+
+import io.ticketing.app.state.BoundedMap;
+import io.ticketing.app.state.KeyMirror;
+import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ObservedKey;
+import io.ticketing.protocol.Key;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * The figures of the subjects that were contended lately, over each {@link Window}. Bounded: a new subject takes the place of the
+ * one that has been quiet for longest. What an event counts for is in {@link EventCounts}.
+ */
+final class Contention {
+    private static final long SECOND = 1_000_000_000L;
+
+    private final Map<Grouping, BoundedMap<Subject, Map<Window, SlidingWindow<EventCounts>>>> groups =
+            new EnumMap<>(Grouping.class);
+    private final Limits limits;
+    private final Queues queues;
+    private final KeyMirror keys;
+
+    Contention(Limits limits, Queues queues, KeyMirror keys) {
+        this.limits = limits;
+        this.queues = queues;
+        this.keys = keys;
+    }
+
+    /** The windows of each subject. */
+    private BoundedMap<Subject, Map<Window, SlidingWindow<EventCounts>>> group(Grouping grouping) {
+        int limit = grouping == Grouping.KEY ? limits.keys() : limits.others();
+        return groups.computeIfAbsent(grouping, _ -> new BoundedMap<>(limit, true));
+    }
+
+    /** Counts an outcome for the subjects of this request. A release alone is no contention, and gives nobody figures. */
+    void count(ObservedEvent outcome, ObservedEvent request, long lastedNanos) {
+        boolean isContention = outcome.kind() != ObservedEvent.Kind.RELEASED;
+        long micros = TimeUnit.NANOSECONDS.toMicros(lastedNanos);
+        for (Subject subject : Subject.allOf(request)) {
+            note(subject, isContention, outcome.atNanos(), slot -> slot.add(outcome, micros));
+        }
+    }
+
+    void queued(ObservedEvent event) {
+        for (Subject subject : Subject.allOf(event)) {
+            int waiting = Math.max(1, queues.of(subject).size());
+            note(subject, true, event.atNanos(), slot -> slot.noteWaiting(waiting));
+        }
+    }
+
+    /** Notes how many wait now, so that a trend does not fall to nothing between two events. */
+    void noteWaiting(long nowNanos) {
+        for (ObservedKey key : keys.contended().values()) {
+            note(new Subject.OfKey(key.key()), false, nowNanos, slot -> slot.noteWaiting(key.waiters()));
+        }
+        for (Subject subject : queues.subjects()) {
+            int waiting = queues.of(subject).size();
+            if (subject.grouping() != Grouping.KEY) {
+                note(subject, false, nowNanos, slot -> slot.noteWaiting(waiting));
+            }
+        }
+    }
+
+    private void note(Subject subject, boolean mayAdd, long atNanos, Consumer<EventCounts> count) {
+        var group = group(subject.grouping());
+        if (mayAdd || group.containsKey(subject)) {
+            group.computeIfAbsent(subject, _ -> emptyWindows())
+                    .forEach((_, window) -> count.accept(window.at(atNanos)));
+        }
+    }
+
+    private static Map<Window, SlidingWindow<EventCounts>> emptyWindows() {
+        Map<Window, SlidingWindow<EventCounts>> windows = new EnumMap<>(Window.class);
+        for (Window window : Window.values()) {
+            windows.put(window, new SlidingWindow<>(window.seconds() * SECOND, Window.SLOTS, EventCounts::new));
+        }
+        return windows;
+    }
+
+    /** How many subjects made room for others. */
+    long leftOut(Grouping grouping) {
+        return group(grouping).dropped();
+    }
+
+    /** Of all contended subjects, also of keys that are waited for and of which no event was seen. */
+    List<Figures> figures(InsightQuery query, long firstNanos, long nowNanos) {
+        var group = group(query.grouping());
+        List<Figures> rows = new ArrayList<>();
+        group.forEach((subject, windows) -> rows.add(sum(subject, windows, query.window(), firstNanos, nowNanos)));
+        rows.removeIf(row -> !row.hurts());
+        if (query.grouping() == Grouping.KEY) {
+            keys.contended().keySet().stream()
+                    .map(Subject.OfKey::new)
+                    .filter(key -> !group.containsKey(key))
+                    .limit(2L * limits.keys() - rows.size())
+                    .forEach(key -> rows.add(sum(key, emptyWindows(), query.window(), firstNanos, nowNanos)));
+        }
+        return List.copyOf(rows);
+    }
+
+    /** Rates and trend reach back no further than the first event; the last slot is still being filled. */
+    private Figures sum(
+            Subject subject,
+            Map<Window, SlidingWindow<EventCounts>> windows,
+            Window window,
+            long firstNanos,
+            long nowNanos) {
+        long slotNanos = window.seconds() * SECOND / Window.SLOTS;
+        long coveredNanos = slotNanos * (Window.SLOTS - 1) + Math.floorMod(nowNanos, slotNanos);
+        double seconds = Math.clamp(nowNanos - firstNanos, SECOND, coveredNanos) / (double) SECOND;
+        long seenSlots = Math.floorDiv(nowNanos, slotNanos) - Math.floorDiv(firstNanos, slotNanos) + 1;
+        List<EventCounts> slots = Objects.requireNonNull(windows.get(window)).upTo(nowNanos);
+        List<Integer> trend = slots.stream()
+                .skip(Window.SLOTS - Math.clamp(seenSlots, 1, Window.SLOTS))
+                .map(EventCounts::mostWaiting)
+                .toList();
+        EventCounts sum = new EventCounts();
+        slots.forEach(sum::add);
+        if (subject instanceof Subject.OfKey(Key key)) {
+            ObservedKey state = keys.all().get(key);
+            return state == null
+                    ? sum.figures(subject, 0, 0, seconds, trend)
+                    : sum.figures(subject, state.waiters(), state.oldestWaiterSinceNanos(), seconds, trend);
+        }
+        Collection<Wait> waits = queues.of(subject);
+        long sinceNanos = waits.isEmpty() ? 0 : waits.iterator().next().sinceNanos();
+        return sum.figures(subject, waits.size(), sinceNanos, seconds, trend);
+    }
+}

@@ -1,0 +1,52 @@
+package io.ticketing.app.insight;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What happened lately, in slots of equal length. What is older than the window is overwritten; what comes too late for it is
+ * left out. Instants are monotonic nanoseconds. One thread at a time.
+ */
+public final class SlidingWindow<T> {
+    private final long slotNanos;
+    private final Supplier<T> empty;
+    private final List<@Nullable Slot<T>> slots;
+
+    /** @param index how many lengths of a slot lie between the clock's origin and its beginning */
+    private record Slot<T>(long index, T content) {}
+
+    /** @param empty makes the content of a slot in which nothing has happened */
+    public SlidingWindow(long windowNanos, int slots, Supplier<T> empty) {
+        this.slotNanos = Math.max(1, windowNanos / slots);
+        this.empty = empty;
+        this.slots = new ArrayList<>(Collections.nCopies(slots, null));
+    }
+
+    /** The slot of this instant, to count in; one that nobody reads where a newer one has taken its place. */
+    public T at(long nanos) {
+        long index = Math.floorDiv(nanos, slotNanos);
+        int place = Math.floorMod(index, slots.size());
+        Slot<T> slot = slots.get(place);
+        if (slot == null || slot.index() < index) {
+            slots.set(place, new Slot<>(index, empty.get()));
+        }
+        return content(index);
+    }
+
+    /** All slots of the window that ends now, the oldest first. */
+    public List<T> upTo(long nowNanos) {
+        long newest = Math.floorDiv(nowNanos, slotNanos);
+        return LongStream.rangeClosed(newest - slots.size() + 1, newest)
+                .mapToObj(this::content)
+                .toList();
+    }
+
+    private T content(long index) {
+        Slot<T> slot = slots.get(Math.floorMod(index, slots.size()));
+        return slot != null && slot.index() == index ? slot.content() : empty.get();
+    }
+}

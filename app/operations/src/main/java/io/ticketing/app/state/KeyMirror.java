@@ -1,0 +1,59 @@
+package io.ticketing.app.state;
+
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ObservedKey;
+import io.ticketing.protocol.Key;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The keys of a server as last observed, kept up to date from {@link Changes}. One thread at a time. */
+public final class KeyMirror {
+    private final Map<Key, ObservedKey> all = new LinkedHashMap<>();
+    private final Map<Key, ObservedKey> contended = new HashMap<>();
+    private boolean isRead;
+
+    /** Takes what a step changed. */
+    public void apply(Changes changes) {
+        if (changes.replaceAll()) {
+            all.clear();
+            contended.clear();
+            isRead = !changes.newServer();
+        }
+        for (ObservedKey state : changes.keys()) {
+            all.put(state.key(), state);
+            contended.compute(state.key(), (_, _) -> state.waiters() > 0 ? state : null);
+        }
+        changes.gone().forEach(all::remove);
+        changes.gone().forEach(contended::remove);
+    }
+
+    /** Whether there was a snapshot, so that a key that is missing here is one that the server does not have. */
+    public boolean isRead() {
+        return isRead;
+    }
+
+    /** A view of all keys, in the order in which they came. */
+    public Map<Key, ObservedKey> all() {
+        return Collections.unmodifiableMap(all);
+    }
+
+    /** A view of the keys that somebody waits for. */
+    public Map<Key, ObservedKey> contended() {
+        return Collections.unmodifiableMap(contended);
+    }
+
+    /** Who holds this key, or null when nobody is known to. */
+    public @Nullable ObservedHolder holder(Key key) {
+        ObservedKey state = all.get(key);
+        return state == null ? null : state.holder();
+    }
+
+    /** The fencing token that holds this key, unsigned; 0 for none. */
+    public long token(Key key) {
+        ObservedHolder holder = holder(key);
+        return holder == null ? 0 : holder.fencingToken();
+    }
+}
