@@ -1,10 +1,9 @@
 package io.ticketing.server.check;
 
 import io.ticketing.protocol.HostPort;
-import io.ticketing.server.config.ClusterFlags;
 import io.ticketing.server.config.Listener;
 import io.ticketing.server.config.ServerConfig;
-import io.ticketing.server.config.ServerFlags;
+import io.ticketing.server.config.ServerSettings;
 import io.ticketing.server.net.BindProblem;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -28,10 +27,11 @@ final class PortsCheck {
             all.add(check("the " + wire + " listener", listener.address(), "--listen " + wire + "=HOST:PORT"));
         }
         config.observer().ifPresent(at -> all.add(check("the observer port", at, "--observer HOST:PORT")));
-        config.metrics().ifPresent(at -> all.add(check("the metrics port", at, ServerFlags.METRICS + " HOST:PORT")));
+        config.metrics()
+                .ifPresent(at -> all.add(check("the metrics port", at, ServerSettings.METRICS.flag() + " HOST:PORT")));
         config.cluster()
-                .ifPresent(node ->
-                        all.add(check("the log's port", node.self().raft(), ClusterFlags.RAFT + " HOST:PORT,...")));
+                .ifPresent(node -> all.add(
+                        check("the log's port", node.self().raft(), ServerSettings.RAFT.flag() + " HOST:PORT,...")));
         return all;
     }
 

@@ -49,39 +49,6 @@ public record ClusterConfig(
         }
     }
 
-    /** A node that has been there from the beginning, its log in plain text. */
-    public ClusterConfig(
-            int slot,
-            List<ClusterNode> nodes,
-            Path dataDirectory,
-            IdentityFingerprint fingerprint,
-            ClusterTiming timing) {
-        this(slot, nodes, dataDirectory, fingerprint, timing, Optional.empty(), List.of(), false, false);
-    }
-
-    /** The same, waiting to be taken in. */
-    public ClusterConfig joining() {
-        return new ClusterConfig(
-                slot, nodes, dataDirectory, fingerprint, timing, peerTls, logsVia, true, consecutiveTokens);
-    }
-
-    /** The same, counting its fencing tokens without gaps. */
-    public ClusterConfig withConsecutiveTokens() {
-        return new ClusterConfig(slot, nodes, dataDirectory, fingerprint, timing, peerTls, logsVia, joins, true);
-    }
-
-    /** The same with this between the nodes' logs. */
-    public ClusterConfig withPeerTls(Optional<PeerTls> tls) {
-        return new ClusterConfig(
-                slot, nodes, dataDirectory, fingerprint, timing, tls, logsVia, joins, consecutiveTokens);
-    }
-
-    /** The same, reaching the others' logs here. */
-    public ClusterConfig withLogsVia(List<HostPort> addresses) {
-        return new ClusterConfig(
-                slot, nodes, dataDirectory, fingerprint, timing, peerTls, addresses, joins, consecutiveTokens);
-    }
-
     /** Where this node reaches the log of the node at this slot. */
     public HostPort logFromHere(int other) {
         return logsVia.isEmpty() || other == slot ? nodes.get(other).raft() : logsVia.get(other);

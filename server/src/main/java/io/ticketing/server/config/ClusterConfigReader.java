@@ -1,55 +1,168 @@
 package io.ticketing.server.config;
 
+import static io.ticketing.server.config.ServerSettings.CONSECUTIVE_TOKENS;
+import static io.ticketing.server.config.ServerSettings.DATA_DIRECTORY;
+import static io.ticketing.server.config.ServerSettings.IDENTITY;
+import static io.ticketing.server.config.ServerSettings.JOIN;
+import static io.ticketing.server.config.ServerSettings.OBSERVER;
+import static io.ticketing.server.config.ServerSettings.PEERS;
+import static io.ticketing.server.config.ServerSettings.RAFT_VIA;
+import static io.ticketing.server.config.ServerSettings.SELF;
+
+import io.ticketing.file.UserFolders;
+import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.IdentityFingerprint;
+import io.ticketing.protocol.WireVersion;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
-/** Reads which cluster is meant, for whoever looks after one without being a node of it. */
+/** Reads which cluster is meant, and a node's place in it. */
 public final class ClusterConfigReader {
-    private ClusterConfigReader() {}
+    private final ConfigCheck check;
+    private final Map<String, String> environment;
 
-    /** What became of reading. */
-    public sealed interface Outcome {
-        /** The cluster, seen from its first node. */
-        record Valid(ClusterConfig cluster) implements Outcome {}
-
-        /** Everything that was wrong, in the order of its sources; at least one problem. */
-        record Invalid(List<ConfigProblem> problems) implements Outcome {}
+    ClusterConfigReader(ConfigCheck check, Map<String, String> environment) {
+        this.check = check;
+        this.environment = environment;
     }
 
     /**
-     * Flags before the environment, as a node reads them; which node it is does not matter.
+     * For whoever looks after a cluster without being a node of it: the cluster as its first node sees it.
      *
      * @param environment such as {@link System#getenv()}
-     * @param tlsFlags the certificate that is shown to the nodes' logs, if they ask for one
+     * @throws IOException with a line for people for each problem
      */
-    public static Outcome read(Map<String, String> environment, ClusterFlags flags, TlsFlags tlsFlags) {
-        List<ConfigProblem> problems = new ArrayList<>();
-        ClusterStatements merged = FlagSource.cluster(flags).over(EnvironmentSource.cluster(environment));
-        if (merged.peers().isEmpty()) {
-            problems.add(new ConfigProblem(
-                    ClusterFlags.PEERS,
-                    "No cluster is named; name its nodes with " + ClusterFlags.PEERS + " or "
-                            + EnvironmentSource.CLUSTER_PEERS + "."));
-            return new Outcome.Invalid(problems);
+    public static ClusterConfig read(Map<String, String> environment, ServerFlags flags) throws IOException {
+        ConfigCheck check = new ConfigCheck(Optional.empty(), environment, flags);
+        if (!check.isNamed(PEERS)) {
+            throw new IOException(PEERS.flag() + ": No cluster is named; name its nodes with " + names(PEERS) + ".");
         }
-        TlsStatements tls = FlagSource.tls(tlsFlags).over(EnvironmentSource.tls(environment));
-        Optional<IdentityFingerprint> identity = EnvironmentSource.identity(environment, problems);
-        return new ClusterCheck(merged.seenFromTheFirst(), environment, identity, problems)
-                .check(ClusterStatements.NONE)
-                .map(stated -> stated.config().withPeerTls(peerTls(merged, tls, problems)))
-                .filter(_ -> problems.isEmpty())
-                .<Outcome>map(Outcome.Valid::new)
-                .orElseGet(() -> new Outcome.Invalid(List.copyOf(problems)));
+        return new ClusterConfigReader(check, environment)
+                .cluster(_ -> Optional.of(0))
+                .filter(_ -> check.reports() == 0)
+                .orElseThrow(() -> new IOException(
+                        check.problems().stream().map(ConfigProblem::toString).collect(Collectors.joining("\n"))));
     }
 
-    /** A certificate without authorities is of no use here: the environment of a server may well have one. */
-    private static Optional<PeerTls> peerTls(
-            ClusterStatements merged, TlsStatements tls, List<ConfigProblem> problems) {
-        return merged.raftTlsCa().isEmpty()
-                ? Optional.empty()
-                : new PeerTlsCheck(merged.raftTlsCa(), tls, problems).check(new TlsCheck(tls, problems).check());
+    /** Empty in single mode, and where the place cannot be told. */
+    Optional<ClusterConfig> ofThisNode() {
+        if (check.isNamed(SELF) && check.isNamed(PEERS)) {
+            return cluster(this::ownSlot);
+        }
+        if (check.isNamed(SELF)) {
+            check.report(
+                    SELF,
+                    "This node's peers are not named; name the addresses of all nodes, this one too, with "
+                            + names(PEERS) + ".");
+        } else if (check.isNamed(PEERS)) {
+            check.report(
+                    PEERS, "Which of the peers this node is, is not named; name its address with " + names(SELF) + ".");
+        }
+        return Optional.empty();
+    }
+
+    private static String names(Setting<?> setting) {
+        return setting.flag() + " or " + setting.variable();
+    }
+
+    private Optional<ClusterConfig> cluster(Function<List<PeerList>, Optional<Integer>> slotAmongPeers) {
+        ClusterTiming timing = TimingReader.read(check);
+        List<ClusterNode> nodes = NodesReader.read(check);
+        if (nodes.isEmpty()) {
+            return Optional.empty();
+        }
+        List<PeerList> lists = check.all(PEERS).stream().map(Stated::value).toList();
+        PeerList first = lists.getFirst();
+        return slotAmongPeers.apply(lists).flatMap(slot -> dataDirectory(
+                        first.addresses().get(slot))
+                .map(data -> new ClusterConfig(
+                        slot,
+                        withOwnObserver(nodes, slot),
+                        data,
+                        fingerprint(lists),
+                        timing,
+                        new TlsReader(check).betweenPeers(),
+                        NodesReader.logs(check, RAFT_VIA, first),
+                        check.values().get(JOIN),
+                        check.values().get(CONSECUTIVE_TOKENS))));
+    }
+
+    private Optional<Integer> ownSlot(List<PeerList> lists) {
+        return check.one(SELF).map(Stated::value).flatMap(own -> {
+            for (PeerList list : lists) {
+                if (list.addresses().contains(own)) {
+                    return Optional.of(list.addresses().indexOf(own));
+                }
+            }
+            String peers = lists.stream()
+                    .flatMap(list -> list.addresses().stream())
+                    .map(HostPort::toString)
+                    .collect(Collectors.joining(", "));
+            check.report(
+                    SELF, "The address " + own + " is none of the peers " + peers + "; write it as it stands there.");
+            return Optional.empty();
+        });
+    }
+
+    /** With this node's observer port where it really is. */
+    private List<ClusterNode> withOwnObserver(List<ClusterNode> byConvention, int slot) {
+        List<ClusterNode> nodes = new ArrayList<>(byConvention);
+        ClusterNode self = nodes.get(slot);
+        check.one(OBSERVER)
+                .flatMap(Stated::value)
+                .filter(named -> named.port() != 0)
+                .map(named -> self.observer().withPort(named.port()))
+                .ifPresent(observer -> nodes.set(slot, new ClusterNode(self.clients(), self.raft(), observer)));
+        return nodes;
+    }
+
+    private Optional<Path> dataDirectory(HostPort self) {
+        String name = self.host().replaceAll("[^A-Za-z0-9._-]", "_") + "-" + self.port();
+        if (check.isNamed(DATA_DIRECTORY)) {
+            // One script may start several nodes, which then have one environment.
+            boolean isShared = check.values().origin(DATA_DIRECTORY) == Stated.Origin.ENVIRONMENT;
+            return check.one(DATA_DIRECTORY)
+                    .map(named -> named.value().toAbsolutePath())
+                    .map(folder -> isShared ? folder.resolve(name) : folder);
+        }
+        Optional<Path> usual = UserFolders.of(environment).nodeData();
+        if (usual.isEmpty()) {
+            check.report(DATA_DIRECTORY, "This user has no home folder to keep the node's data in; name a directory.");
+        }
+        return usual.map(folder -> folder.resolve(name));
+    }
+
+    /** Clients of wire 0.4 check it. Where there are none, the nodes' addresses tell their cluster from another. */
+    private IdentityFingerprint fingerprint(List<PeerList> lists) {
+        if (!check.isNamed(IDENTITY) && lists.stream().anyMatch(list -> list.wire() == WireVersion.V0_4)) {
+            check.report(
+                    IDENTITY,
+                    "Clients of wire 0.4 know their cluster by its identity fingerprint, and this node has none; make"
+                            + " one with \"openssl rand -hex 32\", and set it for all nodes and clients.");
+        }
+        return check.one(IDENTITY)
+                .map(Stated::value)
+                .orElseGet(() -> ofAddresses(lists.getFirst().addresses()));
+    }
+
+    private static IdentityFingerprint ofAddresses(List<HostPort> nodes) {
+        String text =
+                nodes.stream().map(HostPort::toString).collect(Collectors.joining("\n", "ticketing/cluster\n", ""));
+        try {
+            byte[] digest = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
+            return IdentityFingerprint.parse(HexFormat.of().formatHex(digest));
+        } catch (NoSuchAlgorithmException everyJavaHasIt) {
+            throw new IllegalStateException(everyJavaHasIt);
+        }
     }
 }

@@ -7,7 +7,4 @@ package io.ticketing.server.config;
  * @param electionTimeoutMinMillis a follower that hears nothing for a random time between this
  * @param electionTimeoutMaxMillis and this stands for election
  */
-public record ClusterTiming(int heartbeatMillis, int electionTimeoutMinMillis, int electionTimeoutMaxMillis) {
-    /** Unless somebody says otherwise. */
-    public static final ClusterTiming DEFAULT = new ClusterTiming(100, 300, 600);
-}
+public record ClusterTiming(int heartbeatMillis, int electionTimeoutMinMillis, int electionTimeoutMaxMillis) {}

@@ -5,8 +5,8 @@ import java.util.List;
 /** What became of reading a configuration. */
 public sealed interface ConfigOutcome {
     /** Everything that was said can be followed. */
-    record Valid(ServerConfig config, List<ConfigWarning> warnings) implements ConfigOutcome {}
+    record Valid(ServerConfig config, List<ConfigProblem> warnings) implements ConfigOutcome {}
 
-    /** At least one thing cannot; all of them are named, in the order of their sources. */
+    /** At least one thing cannot; all of them are named. */
     record Invalid(List<ConfigProblem> problems) implements ConfigOutcome {}
 }

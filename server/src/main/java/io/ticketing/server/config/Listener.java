@@ -27,10 +27,6 @@ public record Listener(WireVersion wire, HostPort address, WaitZero waitZero) {
         return new Listener(wire, address.withPort(port), waitZero);
     }
 
-    boolean sharesAddressWith(Listener other) {
-        return address.equals(other.address);
-    }
-
     /** As in the configuration: "0.3=127.0.0.1:5225", or with ",wait-zero=forever". */
     @Override
     public String toString() {

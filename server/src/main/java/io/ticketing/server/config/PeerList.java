@@ -1,17 +1,18 @@
 package io.ticketing.server.config;
 
+import io.ticketing.protocol.AddressText;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.TypedText;
 import io.ticketing.protocol.WireVersion;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * The addresses of a cluster's nodes for the clients of one wire.
  *
  * @param addresses in slot order
- * @param stated as it was written
  */
-record PeerList(WireVersion wire, List<HostPort> addresses, Stated stated) {
+record PeerList(WireVersion wire, List<HostPort> addresses) {
     private static final String EXAMPLE = "write it like 0.4=10.0.0.1:5225,10.0.0.2:5225,10.0.0.3:5225.";
 
     /**
@@ -19,17 +20,47 @@ record PeerList(WireVersion wire, List<HostPort> addresses, Stated stated) {
      *
      * @throws IllegalArgumentException with a sentence for people
      */
-    static PeerList parse(Stated stated) {
-        String text = TypedText.plain(stated.value());
+    static PeerList parse(String typed) {
+        String text = TypedText.plain(typed);
         int equals = text.indexOf('=');
         WireVersion wire = equals < 0
                 ? WireVersion.V0_3
                 : WireText.parse(text.substring(0, equals).trim(), EXAMPLE);
-        return new PeerList(wire, NodeAddresses.clients(text.substring(equals + 1)), stated);
+        List<HostPort> clients = AddressText.splitWithHosts(text.substring(equals + 1)).stream()
+                .map(part -> AddressText.read(part, HostPort.DEFAULT))
+                .toList();
+        return new PeerList(wire, findable(clients));
     }
 
-    /** The node's slot, or -1 if it is none of these. */
-    int slotOf(HostPort self) {
-        return addresses.indexOf(self);
+    /**
+     * Where the logs of these nodes listen: a port alone is on its node's host, a host alone has the conventional port.
+     *
+     * @throws IllegalArgumentException with a sentence for people
+     */
+    List<HostPort> logs(String text) {
+        List<String> parts = AddressText.splitFor(text, addresses.size());
+        if (parts.size() != addresses.size()) {
+            throw new IllegalArgumentException("Here are " + parts.size() + " addresses for " + addresses.size()
+                    + " nodes; name one for each, in the order of the peers.");
+        }
+        return findable(IntStream.range(0, parts.size())
+                .mapToObj(slot -> AddressText.read(parts.get(slot), usualLog(addresses.get(slot))))
+                .toList());
+    }
+
+    private static HostPort usualLog(HostPort client) {
+        int port = client.port() + ClusterNode.RAFT_PORT_OFFSET;
+        return client.withPort(port > 65_535 ? 0 : port);
+    }
+
+    private static List<HostPort> findable(List<HostPort> addresses) {
+        for (HostPort address : addresses) {
+            if (address.port() == 0) {
+                throw new IllegalArgumentException(
+                        "The others cannot find " + address + ", port 0 takes any; name the node's port.");
+            }
+            AddressText.checkWhole(address.host());
+        }
+        return addresses;
     }
 }

@@ -3,9 +3,9 @@ package io.ticketing.server.config;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.HostPort;
-import io.ticketing.protocol.IdentityFingerprint;
 import io.ticketing.protocol.WireVersion;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -15,11 +15,10 @@ import java.util.Optional;
  * @param observer the observer port, or empty for none
  * @param clientToken what clients must know, on every listener
  * @param observerToken what observers must know
- * @param identity of the cluster that this server is a node of, if it was told; single mode has a fixed one
  * @param cluster its place in a cluster, or empty in single mode
  * @param tls the certificate of all ports, or empty for plain text
  * @param metrics where metrics and health are served, in plain HTTP, or empty for nowhere
- * @param debug whether the log tells more
+ * @param settings for those that need no more than their row, and are not among the above
  */
 public record ServerConfig(
         List<Listener> listeners,
@@ -27,11 +26,10 @@ public record ServerConfig(
         LockLimits limits,
         ClientToken clientToken,
         ObserverToken observerToken,
-        Optional<IdentityFingerprint> identity,
         Optional<ClusterConfig> cluster,
         Optional<TlsFiles> tls,
         Optional<HostPort> metrics,
-        boolean debug) {
+        SettingValues settings) {
     /**
      * Copies the list.
      *
@@ -44,13 +42,9 @@ public record ServerConfig(
         }
     }
 
-    /** Without an observer token and an identity, for an observer port on loopback. */
+    /** Without an observer token, for an observer port on loopback. */
     public ServerConfig(
-            List<Listener> listeners,
-            Optional<HostPort> observer,
-            LockLimits limits,
-            ClientToken clientToken,
-            boolean debug) {
+            List<Listener> listeners, Optional<HostPort> observer, LockLimits limits, ClientToken clientToken) {
         this(
                 listeners,
                 observer,
@@ -60,52 +54,37 @@ public record ServerConfig(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty(),
-                debug);
+                SettingValues.of(ServerFlags.NONE, Map.of()));
     }
 
     /** A server for this process alone: free ports on loopback. */
     public static ServerConfig sandbox() {
         HostPort free = new HostPort("127.0.0.1", 0);
         return new ServerConfig(
-                List.of(new Listener(WireVersion.V0_3, free)),
-                Optional.of(free),
-                LockLimits.DEFAULT,
-                ClientToken.NONE,
-                false);
+                List.of(new Listener(WireVersion.V0_3, free)), Optional.of(free), LockLimits.DEFAULT, ClientToken.NONE);
     }
 
     /** The same with other limits. */
     public ServerConfig withLimits(LockLimits otherLimits) {
         return new ServerConfig(
-                listeners, observer, otherLimits, clientToken, observerToken, identity, cluster, tls, metrics, debug);
+                listeners, observer, otherLimits, clientToken, observerToken, cluster, tls, metrics, settings);
     }
 
     /** The same with another client token. */
     public ServerConfig withClientToken(ClientToken otherToken) {
         return new ServerConfig(
-                listeners, observer, limits, otherToken, observerToken, identity, cluster, tls, metrics, debug);
+                listeners, observer, limits, otherToken, observerToken, cluster, tls, metrics, settings);
     }
 
     /** The same with another observer token. */
     public ServerConfig withObserverToken(ObserverToken otherToken) {
-        return new ServerConfig(
-                listeners, observer, limits, clientToken, otherToken, identity, cluster, tls, metrics, debug);
+        return new ServerConfig(listeners, observer, limits, clientToken, otherToken, cluster, tls, metrics, settings);
     }
 
     /** The same as a node of a cluster. */
     public ServerConfig withCluster(ClusterConfig place) {
         return new ServerConfig(
-                listeners,
-                observer,
-                limits,
-                clientToken,
-                observerToken,
-                Optional.of(place.fingerprint()),
-                Optional.of(place),
-                tls,
-                metrics,
-                debug);
+                listeners, observer, limits, clientToken, observerToken, Optional.of(place), tls, metrics, settings);
     }
 
     /** The same with this certificate. */
@@ -116,25 +95,15 @@ public record ServerConfig(
                 limits,
                 clientToken,
                 observerToken,
-                identity,
                 cluster,
                 Optional.of(files),
                 metrics,
-                debug);
+                settings);
     }
 
     /** The same with metrics and health served there. */
     public ServerConfig withMetrics(HostPort address) {
         return new ServerConfig(
-                listeners,
-                observer,
-                limits,
-                clientToken,
-                observerToken,
-                identity,
-                cluster,
-                tls,
-                Optional.of(address),
-                debug);
+                listeners, observer, limits, clientToken, observerToken, cluster, tls, Optional.of(address), settings);
     }
 }

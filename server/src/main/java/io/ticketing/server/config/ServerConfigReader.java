@@ -1,8 +1,14 @@
 package io.ticketing.server.config;
 
+import static io.ticketing.server.config.ServerSettings.PEERS;
+import static io.ticketing.server.config.ServerSettings.SELF;
+
+import io.ticketing.observer.ObserverToken;
+import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.HostPort;
-import io.ticketing.protocol.IdentityFingerprint;
-import io.ticketing.protocol.WireVersion;
+import io.ticketing.secret.SecretFile;
+import io.ticketing.secret.SecretLookup;
+import io.ticketing.secret.SecretName;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,53 +17,94 @@ import java.util.Optional;
 
 /** Reads a server's configuration: flags before the environment, the environment before the file, then the defaults. */
 public final class ServerConfigReader {
-
+    private final ConfigCheck check;
     private final Map<String, String> environment;
-    private final List<ConfigProblem> problems = new ArrayList<>();
-    private final Statements fromFlags;
-    private final Statements fromFile;
+    private final List<ConfigProblem> warnings = new ArrayList<>();
 
-    private ServerConfigReader(Optional<Path> file, Map<String, String> environment, ServerFlags flags) {
+    private ServerConfigReader(ConfigCheck check, Map<String, String> environment) {
+        this.check = check;
         this.environment = environment;
-        this.fromFlags = FlagSource.read(flags);
-        this.fromFile = file.map(path -> FileSource.read(path, problems)).orElse(Statements.NONE);
     }
 
     /**
-     * Merges and checks all sources. A setting is taken whole from the highest source that names it; the listeners are
-     * one setting, and so are a cluster's peers.
+     * Checks each of the {@link ServerSettings} by itself, and against the others.
      *
      * @param file the configuration file, if one was named
      * @param environment such as {@link System#getenv()}
      */
     public static ConfigOutcome read(Optional<Path> file, Map<String, String> environment, ServerFlags flags) {
-        return new ServerConfigReader(file, environment, flags).read();
+        return new ServerConfigReader(new ConfigCheck(file, environment, flags), environment).read();
     }
 
     private ConfigOutcome read() {
-        Optional<IdentityFingerprint> identity = EnvironmentSource.identity(environment, problems);
-        Optional<StatedCluster> cluster = cluster(identity);
-        HostPort own = cluster.map(ServerConfigReader::own03).orElse(HostPort.DEFAULT);
-        Statements merged = fromFlags
-                .over(EnvironmentSource.read(environment, own, problems))
-                .over(fromFile);
-        TokenStatements tokens = TokenStatements.read(merged, environment, problems);
-        return new StatementCheck(merged, tokens, identity, cluster, problems)
-                .check()
-                .<ConfigOutcome>map(config -> new ConfigOutcome.Valid(config, tokens.warnings()))
-                .orElseGet(() -> new ConfigOutcome.Invalid(List.copyOf(problems)));
+        // The file's listeners may give way to two variables, which PortsReader knows.
+        ServerSettings.all().stream()
+                .filter(setting -> !setting.equals(ServerSettings.LISTEN))
+                .forEach(this::checkAlone);
+        Optional<ClusterConfig> cluster = new ClusterConfigReader(check, environment).ofThisNode();
+        Optional<ClientToken> clientToken =
+                token(SecretName.CLIENT_TOKEN, ServerSettings.CLIENT_TOKEN_FILE).map(ClientToken::of);
+        Optional<ObserverToken> observerToken = token(SecretName.OBSERVER_TOKEN, ServerSettings.OBSERVER_TOKEN_FILE)
+                .map(ObserverToken::of);
+        PortsReader ports = new PortsReader(check, cluster);
+        List<Listener> listeners = ports.listeners(clientToken);
+        Optional<HostPort> observer = ports.observer(observerToken);
+        Optional<HostPort> metrics = ports.metrics(observer);
+        Optional<TlsFiles> tls = new TlsReader(check).own();
+        if (check.reports() > 0) {
+            return new ConfigOutcome.Invalid(check.problems());
+        }
+        ServerConfig config = new ServerConfig(
+                listeners,
+                observer,
+                limits(check.values()),
+                clientToken.orElseThrow(),
+                observerToken.orElseThrow(),
+                cluster,
+                tls,
+                metrics,
+                check.values());
+        return new ConfigOutcome.Valid(config, List.copyOf(warnings));
     }
 
-    /** What the environment says of a cluster without naming one may be meant for other servers. */
-    private Optional<StatedCluster> cluster(Optional<IdentityFingerprint> identity) {
-        ClusterStatements merged =
-                fromFlags.cluster().over(EnvironmentSource.cluster(environment)).over(fromFile.cluster());
-        return new ClusterCheck(merged, environment, identity, problems)
-                .check(fromFlags.cluster().over(fromFile.cluster()));
+    private void checkAlone(Setting<?> setting) {
+        // A single server takes the switches of a cluster, and they change nothing.
+        boolean needsCluster =
+                setting.key().startsWith("cluster.") && setting.type().shape() != SettingType.Shape.SWITCH;
+        if (!needsCluster || check.isNamed(SELF) || check.isNamed(PEERS)) {
+            var _ = check.all(setting);
+            return;
+        }
+        // What the environment says of a cluster without naming one may be meant for other servers.
+        check.values().texts(setting).stream()
+                .filter(text -> text.origin() != Stated.Origin.ENVIRONMENT)
+                .forEach(text -> check.report(
+                        text,
+                        "Only a node of a cluster has this; name its cluster with " + SELF.flag() + " and "
+                                + PEERS.flag() + ", or leave it out."));
     }
 
-    private static HostPort own03(StatedCluster cluster) {
-        HostPort own = cluster.config().self().clients().get(WireVersion.V0_3);
-        return own == null ? HostPort.DEFAULT : own;
+    private static LockLimits limits(SettingValues values) {
+        return new LockLimits(
+                values.get(ServerSettings.WAITERS_PER_KEY),
+                values.get(ServerSettings.WAITERS),
+                values.get(ServerSettings.KEYS),
+                values.get(ServerSettings.CONNECTIONS),
+                values.get(ServerSettings.PIPELINED_PER_CONNECTION));
+    }
+
+    /** From the environment or from its file; empty after a problem. */
+    private Optional<String> token(SecretName name, Setting<String> fileSetting) {
+        Optional<SecretFile> file = check.one(fileSetting).map(path -> new SecretFile(path.value(), path.source()));
+        return switch (SecretLookup.of(name, environment, file)) {
+            case SecretLookup.Refused refused -> {
+                check.report(fileSetting, refused.problem().sentence());
+                yield Optional.empty();
+            }
+            case SecretLookup.Found found -> {
+                found.warning().ifPresent(note -> warnings.add(new ConfigProblem(note.source(), note.sentence())));
+                yield Optional.of(found.secret().reveal());
+            }
+        };
     }
 }

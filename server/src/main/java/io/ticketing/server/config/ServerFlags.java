@@ -1,61 +1,29 @@
 package io.ticketing.server.config;
 
-import io.ticketing.secret.SecretName;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/**
- * What the command line says, unchecked.
- *
- * @param listen each {@code --listen}, such as "0.3=127.0.0.1:5225"; empty when none was given
- * @param observer {@code --observer}: host:port or "off"
- * @param metrics {@code --metrics}: port, host:port or "off"
- * @param limits by name, the flags of {@link LimitName#flag}
- * @param tokenFiles {@code --client-token-file} and {@code --observer-token-file}: paths
- * @param tls its certificate
- * @param cluster what makes it a node of a cluster
- */
-public record ServerFlags(
-        List<String> listen,
-        Optional<String> observer,
-        Optional<String> metrics,
-        Map<LimitName, String> limits,
-        Map<SecretName, String> tokenFiles,
-        TlsFlags tls,
-        ClusterFlags cluster) {
+/** What the command line says of each setting, unchecked. Immutable. */
+public record ServerFlags(Map<Setting<?>, List<String>> texts) {
     /** Nothing was said. */
-    public static final ServerFlags NONE = new ServerFlags(List.of(), Optional.empty(), Map.of());
+    public static final ServerFlags NONE = new ServerFlags(Map.of());
 
-    /** The flag of {@link #metrics}. */
-    public static final String METRICS = "--metrics";
-
-    /** Without token files. */
-    public ServerFlags(List<String> listen, Optional<String> observer, Map<LimitName, String> limits) {
-        this(listen, observer, limits, Map.of());
+    /** The same with this flag once for each value. */
+    public ServerFlags with(Setting<?> setting, List<String> values) {
+        Map<Setting<?>, List<String>> more = new HashMap<>(texts);
+        more.put(setting, List.copyOf(values));
+        return new ServerFlags(Map.copyOf(more));
     }
 
-    /** In single mode. */
-    public ServerFlags(
-            List<String> listen,
-            Optional<String> observer,
-            Map<LimitName, String> limits,
-            Map<SecretName, String> tokenFiles) {
-        this(listen, observer, Optional.empty(), limits, tokenFiles, TlsFlags.NONE, ClusterFlags.NONE);
+    /** The same with this flag, or without it for null. */
+    public ServerFlags with(Setting<?> setting, @Nullable String value) {
+        return with(setting, value == null ? List.of() : List.of(value));
     }
 
-    /** The same as a node of a cluster. */
-    public ServerFlags withCluster(ClusterFlags flags) {
-        return new ServerFlags(listen, observer, metrics, limits, tokenFiles, tls, flags);
-    }
-
-    /** The same with this certificate. */
-    public ServerFlags withTls(TlsFlags flags) {
-        return new ServerFlags(listen, observer, metrics, limits, tokenFiles, flags, cluster);
-    }
-
-    /** The same with metrics and health served there. */
-    public ServerFlags withMetrics(Optional<String> address) {
-        return new ServerFlags(listen, observer, address, limits, tokenFiles, tls, cluster);
+    /** Empty if the flag was not given. */
+    public List<String> of(Setting<?> setting) {
+        return texts.getOrDefault(setting, List.of());
     }
 }

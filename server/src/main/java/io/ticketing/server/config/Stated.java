@@ -1,24 +1,20 @@
 package io.ticketing.server.config;
 
-import io.ticketing.protocol.TypedText;
-
 /**
- * A value as somebody wrote it, and where.
+ * A value, and where somebody wrote it.
  *
  * @param source as in {@link ConfigProblem}
  */
-record Stated(String value, String source) {
-    ConfigProblem problem(String sentence) {
-        return new ConfigProblem(source, sentence);
+record Stated<T>(T value, String source, Origin origin) {
+    /** From the one that counts most. */
+    enum Origin {
+        FLAG,
+        ENVIRONMENT,
+        FILE,
+        DEFAULT
     }
 
-    /** Whether it says no, in one of the words that YAML and shells have for it. */
-    boolean isOff() {
-        return TypedText.plain(value).matches("(?i)off|no|false|none");
-    }
-
-    /** Whether it says yes. */
-    boolean isOn() {
-        return TypedText.plain(value).matches("(?i)on|yes|true");
+    <U> Stated<U> with(U other) {
+        return new Stated<>(other, source, origin);
     }
 }

@@ -1,9 +1,9 @@
 package io.ticketing.server.expiry;
 
+import io.ticketing.server.config.CertificatePair;
 import io.ticketing.server.config.ClusterConfig;
 import io.ticketing.server.config.PeerTls;
 import io.ticketing.server.config.ServerConfig;
-import io.ticketing.server.net.CertificatePair;
 import io.ticketing.tls.PemFile;
 import java.io.IOException;
 import java.security.cert.X509Certificate;

@@ -4,6 +4,7 @@ import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
+import io.ticketing.server.config.CertificatePair;
 import io.ticketing.server.config.TlsFiles;
 import io.ticketing.tls.TlsSetup;
 import java.io.IOException;

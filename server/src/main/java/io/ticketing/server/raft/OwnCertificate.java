@@ -1,7 +1,7 @@
 package io.ticketing.server.raft;
 
+import io.ticketing.server.config.CertificatePair;
 import io.ticketing.server.config.TlsFiles;
-import io.ticketing.server.net.CertificatePair;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;

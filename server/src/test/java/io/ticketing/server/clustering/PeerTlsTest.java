@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.netty.pkitesting.CertificateBuilder;
+import io.ticketing.server.config.ClusterConfigs;
 import io.ticketing.server.config.PeerTls;
 import io.ticketing.server.config.TlsFiles;
 import io.ticketing.server.endtoend.LogLines;
@@ -69,13 +70,14 @@ final class PeerTlsTest {
         try (TestCluster cluster = TestCluster.start(directory, List.of(good, good, good))) {
             cluster.awaitLeader();
 
-            try (ClusterAdmin members = ClusterAdmin.of(cluster.placeOf(0).withPeerTls(Optional.empty()))) {
+            try (ClusterAdmin members =
+                    ClusterAdmin.of(ClusterConfigs.withPeerTls(cluster.placeOf(0), Optional.empty()))) {
                 assertThat(members.list()).isEmpty();
                 assertThat(members.whyNobodyAnswers()).contains("--raft-tls-ca");
             }
             assertThat(refusals("comes without TLS")).hasSize(TestCluster.SIZE);
-            try (ClusterAdmin members =
-                    ClusterAdmin.of(cluster.placeOf(0).withPeerTls(Optional.of(ofAnotherAuthority())))) {
+            try (ClusterAdmin members = ClusterAdmin.of(
+                    ClusterConfigs.withPeerTls(cluster.placeOf(0), Optional.of(ofAnotherAuthority())))) {
                 assertThat(members.list()).isEmpty();
                 assertThat(members.whyNobodyAnswers())
                         .startsWith("The node at 127.0.0.1:")

@@ -19,8 +19,8 @@ import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.server.config.ClusterConfig;
+import io.ticketing.server.config.ClusterConfigs;
 import io.ticketing.server.config.ClusterNode;
-import io.ticketing.server.config.ClusterTiming;
 import io.ticketing.server.config.Listener;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.config.PeerTls;
@@ -109,8 +109,7 @@ final class TestCluster implements AutoCloseable {
                                 new Listener(WireVersion.V0_4, clientAddress(slot, WireVersion.V0_4))),
                         Optional.of(node.observer()),
                         LockLimits.DEFAULT,
-                        ClientToken.NONE,
-                        false)
+                        ClientToken.NONE)
                 .withCluster(placeOf(slot));
     }
 
@@ -121,8 +120,7 @@ final class TestCluster implements AutoCloseable {
                         List.of(new Listener(WireVersion.V0_4, free)),
                         Optional.of(free),
                         LockLimits.DEFAULT,
-                        ClientToken.NONE,
-                        false)
+                        ClientToken.NONE)
                 .withCluster(placeOf(slot));
     }
 
@@ -131,8 +129,7 @@ final class TestCluster implements AutoCloseable {
     }
 
     ClusterConfig placeOf(int slot) {
-        return new ClusterConfig(slot, nodes, dataOf(slot), FINGERPRINT, ClusterTiming.DEFAULT)
-                .withPeerTls(tls.get(slot));
+        return ClusterConfigs.withPeerTls(ClusterConfigs.plain(slot, nodes, dataOf(slot), FINGERPRINT), tls.get(slot));
     }
 
     /** Where the node keeps its data. */
@@ -154,9 +151,8 @@ final class TestCluster implements AutoCloseable {
 
     /** Starts a successor of the node, without its data, that waits to be taken in. */
     void startSuccessor(int slot) {
-        ClusterConfig place = new ClusterConfig(
-                slot, nodes, directory.resolve("successor-" + slot), FINGERPRINT, ClusterTiming.DEFAULT);
-        start(slot, configOf(slot).withCluster(place.joining()));
+        ClusterConfig place = ClusterConfigs.plain(slot, nodes, directory.resolve("successor-" + slot), FINGERPRINT);
+        start(slot, configOf(slot).withCluster(ClusterConfigs.joining(place)));
     }
 
     private void start(int slot, ServerConfig config) {

@@ -1,5 +1,12 @@
 package io.ticketing.server.config;
 
+import static io.ticketing.server.config.ServerSettings.DATA_DIRECTORY;
+import static io.ticketing.server.config.ServerSettings.ELECTION_TIMEOUT;
+import static io.ticketing.server.config.ServerSettings.HEARTBEAT;
+import static io.ticketing.server.config.ServerSettings.LISTEN;
+import static io.ticketing.server.config.ServerSettings.OBSERVER;
+import static io.ticketing.server.config.ServerSettings.RAFT;
+import static io.ticketing.server.config.ServerSettings.SELF;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.protocol.HostPort;
@@ -174,14 +181,7 @@ class ClusterConfigReaderTest {
                 + "  heartbeat-ms: 10\n  election-timeout-ms: 100";
         Map<String, String> environment = Map.of(
                 "cluster_self", "127.0.0.1:5226", "TICKETING_DATA_DIR", "/environment", "cluster_heartbeat_ms", "20");
-        ServerFlags flags = ServerFlags.NONE.withCluster(new ClusterFlags(
-                Optional.of("127.0.0.1:5227"),
-                List.of(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.of("/flag"),
-                Optional.empty(),
-                Optional.empty()));
+        ServerFlags flags = ServerFlags.NONE.with(SELF, "127.0.0.1:5227").with(DATA_DIRECTORY, "/flag");
 
         ClusterConfig fromFlags = cluster(read(file, environment, flags));
         ClusterConfig fromEnvironment = cluster(read(file, environment, ServerFlags.NONE));
@@ -195,8 +195,10 @@ class ClusterConfigReaderTest {
 
     @Test
     void aListenerReplacesTheOwnAddressOfItsWireOnly() {
-        ServerFlags flags = new ServerFlags(List.of("0.3=127.0.0.1:7000,wait-zero=forever"), Optional.empty(), Map.of())
-                .withCluster(peers("127.0.0.1:5225", PEERS, PEERS_04));
+        ServerFlags flags = ServerFlags.NONE
+                .with(LISTEN, List.of("0.3=127.0.0.1:7000,wait-zero=forever"))
+                .with(SELF, "127.0.0.1:5225")
+                .with(ServerSettings.PEERS, List.of(PEERS, PEERS_04));
 
         assertThat(valid(read(IDENTIFIED, flags)).listeners())
                 .containsExactly(
@@ -205,8 +207,10 @@ class ClusterConfigReaderTest {
 
     @Test
     void aListenerOnAWireWithoutPeersIsReported() {
-        ServerFlags flags = new ServerFlags(List.of("0.4=127.0.0.1:7000"), Optional.empty(), Map.of())
-                .withCluster(peers("127.0.0.1:5225", PEERS));
+        ServerFlags flags = ServerFlags.NONE
+                .with(LISTEN, List.of("0.4=127.0.0.1:7000"))
+                .with(SELF, "127.0.0.1:5225")
+                .with(ServerSettings.PEERS, List.of(PEERS));
 
         assertThat(onlyProblem(read(IDENTIFIED, flags)))
                 .startsWith("--listen: ")
@@ -215,8 +219,10 @@ class ClusterConfigReaderTest {
 
     @Test
     void theObserverPortThatWasNamedIsWhereTheNodeIsObserved() {
-        ServerFlags flags = new ServerFlags(List.of(), Optional.of("127.0.0.1:7100"), Map.of())
-                .withCluster(peers("127.0.0.1:5225", PEERS));
+        ServerFlags flags = ServerFlags.NONE
+                .with(OBSERVER, "127.0.0.1:7100")
+                .with(SELF, "127.0.0.1:5225")
+                .with(ServerSettings.PEERS, List.of(PEERS));
 
         ServerConfig config = valid(read(IDENTIFIED, flags));
 
@@ -430,8 +436,10 @@ class ClusterConfigReaderTest {
         String open = "10.0.0.1:5225,10.0.0.2:5225,10.0.0.3:5225";
         ServerFlags openPeers = node("10.0.0.1:5225", open);
         ServerFlags openLog = withRaft("127.0.0.1:5225", PEERS, "10.0.0.1:1,10.0.0.1:2,10.0.0.1:3");
-        ServerFlags openListener = new ServerFlags(List.of("0.3=0.0.0.0:5225"), Optional.empty(), Map.of())
-                .withCluster(peers("127.0.0.1:5225", PEERS));
+        ServerFlags openListener = ServerFlags.NONE
+                .with(LISTEN, List.of("0.3=0.0.0.0:5225"))
+                .with(SELF, "127.0.0.1:5225")
+                .with(ServerSettings.PEERS, List.of(PEERS));
 
         assertThat(onlyProblem(read(Map.of(), openPeers))).contains("10.0.0.1:5225", "TICKETING_CLIENT_TOKEN");
         assertThat(onlyProblem(read(Map.of(), openLog))).contains("10.0.0.1:1", "TICKETING_CLIENT_TOKEN");
@@ -451,14 +459,7 @@ class ClusterConfigReaderTest {
 
     @Test
     void whatOnlyANodeHasIsReportedForASingleServerUnlessTheEnvironmentSharesIt() {
-        ServerFlags flags = ServerFlags.NONE.withCluster(new ClusterFlags(
-                Optional.empty(),
-                List.of(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.of("/data"),
-                Optional.of("100"),
-                Optional.empty()));
+        ServerFlags flags = ServerFlags.NONE.with(DATA_DIRECTORY, "/data").with(HEARTBEAT, "100");
 
         assertThat(problems(read(Map.of(), flags))).hasSize(2).allSatisfy(problem -> assertThat(problem)
                 .contains("--self", "--peers"));
@@ -477,53 +478,32 @@ class ClusterConfigReaderTest {
 
     @Test
     void allProblemsOfAClusterAreReportedAtOnce() {
-        ServerFlags flags = ServerFlags.NONE.withCluster(new ClusterFlags(
-                Optional.of("127.0.0.1:1"),
-                List.of(PEERS, PEERS_04 + ",a:1"),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.of("x"),
-                Optional.of("y")));
+        ServerFlags flags = ServerFlags.NONE
+                .with(SELF, "127.0.0.1:1")
+                .with(ServerSettings.PEERS, List.of(PEERS, PEERS_04 + ",a:1"))
+                .with(HEARTBEAT, "x")
+                .with(ELECTION_TIMEOUT, "y");
 
         assertThat(problems(read(Map.of(), flags))).hasSize(3);
     }
 
     private static ServerFlags node(String self, String... peers) {
-        return ServerFlags.NONE.withCluster(peers(self, peers));
-    }
-
-    private static ClusterFlags peers(String self, String... peers) {
-        return new ClusterFlags(
-                Optional.of(self),
-                Arrays.asList(peers),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty());
+        return ServerFlags.NONE.with(SELF, self).with(ServerSettings.PEERS, Arrays.asList(peers));
     }
 
     private static ServerFlags withRaft(String self, String peers, String raft) {
-        return ServerFlags.NONE.withCluster(new ClusterFlags(
-                Optional.of(self),
-                List.of(peers),
-                Optional.of(raft),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty()));
+        return ServerFlags.NONE
+                .with(SELF, self)
+                .with(ServerSettings.PEERS, List.of(peers))
+                .with(RAFT, raft);
     }
 
     private static ServerFlags withTimes(@Nullable String heartbeat, @Nullable String election) {
-        return ServerFlags.NONE.withCluster(new ClusterFlags(
-                Optional.of("127.0.0.1:5225"),
-                List.of(PEERS),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.ofNullable(heartbeat),
-                Optional.ofNullable(election)));
+        return ServerFlags.NONE
+                .with(SELF, "127.0.0.1:5225")
+                .with(ServerSettings.PEERS, List.of(PEERS))
+                .with(HEARTBEAT, heartbeat)
+                .with(ELECTION_TIMEOUT, election);
     }
 
     private static Map<String, String> with(Map<String, String> environment, String... namesAndValues) {

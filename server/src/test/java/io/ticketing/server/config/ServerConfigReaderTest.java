@@ -1,5 +1,11 @@
 package io.ticketing.server.config;
 
+import static io.ticketing.server.config.ServerSettings.CLIENT_TOKEN_FILE;
+import static io.ticketing.server.config.ServerSettings.DEBUG;
+import static io.ticketing.server.config.ServerSettings.IDENTITY;
+import static io.ticketing.server.config.ServerSettings.KEYS;
+import static io.ticketing.server.config.ServerSettings.LISTEN;
+import static io.ticketing.server.config.ServerSettings.OBSERVER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.observer.ObserverToken;
@@ -7,7 +13,6 @@ import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.IdentityFingerprint;
 import io.ticketing.protocol.WireVersion;
-import io.ticketing.secret.SecretName;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -35,7 +40,7 @@ class ServerConfigReaderTest {
         assertThat(config.observer()).contains(new HostPort("127.0.0.1", 5325));
         assertThat(config.limits()).isEqualTo(LockLimits.DEFAULT);
         assertThat(config.clientToken().isNone()).isTrue();
-        assertThat(config.debug()).isFalse();
+        assertThat(config.settings().get(DEBUG)).isFalse();
     }
 
     @Test
@@ -60,7 +65,7 @@ class ServerConfigReaderTest {
         assertThat(config.listeners()).containsExactly(v03("127.0.0.1", 6000), v03("::1", 6001));
         assertThat(config.observer()).contains(new HostPort("localhost", 7000));
         assertThat(config.limits()).isEqualTo(new LockLimits(1, 2, 3, 4, 5));
-        assertThat(config.debug()).isTrue();
+        assertThat(config.settings().get(DEBUG)).isTrue();
     }
 
     @Test
@@ -70,7 +75,7 @@ class ServerConfigReaderTest {
 
         assertThat(config.listeners()).containsExactly(v03("127.0.0.2", 6100));
         assertThat(config.observer()).contains(new HostPort("127.0.0.2", 6200));
-        assertThat(config.debug()).isTrue();
+        assertThat(config.settings().get(DEBUG)).isTrue();
     }
 
     @ParameterizedTest
@@ -98,7 +103,7 @@ class ServerConfigReaderTest {
                 ServerFlags.NONE));
 
         assertThat(config.listeners()).containsExactly(v03("127.0.0.1", 6100));
-        assertThat(config.debug()).isFalse();
+        assertThat(config.settings().get(DEBUG)).isFalse();
         assertThat(config.observer()).isEmpty();
     }
 
@@ -107,8 +112,10 @@ class ServerConfigReaderTest {
         ServerConfig config = valid(read(
                 "listen: 0.3=127.0.0.1:6000\nobserver: off\nlimits: {keys: 7, waiters: 8}",
                 Map.of("server_port", "6100"),
-                new ServerFlags(
-                        List.of("0.3=127.0.0.1:6200"), Optional.of("127.0.0.1:6300"), Map.of(LimitName.KEYS, "9"))));
+                ServerFlags.NONE
+                        .with(LISTEN, List.of("0.3=127.0.0.1:6200"))
+                        .with(OBSERVER, "127.0.0.1:6300")
+                        .with(KEYS, "9")));
 
         assertThat(config.listeners()).containsExactly(v03("127.0.0.1", 6200));
         assertThat(config.observer()).contains(new HostPort("127.0.0.1", 6300));
@@ -213,8 +220,7 @@ class ServerConfigReaderTest {
 
     @Test
     void twoListenersOnOnePortAreReported() {
-        ServerFlags flags =
-                new ServerFlags(List.of("0.3=127.0.0.1:6000", "0.3=127.0.0.1:6000"), Optional.empty(), Map.of());
+        ServerFlags flags = ServerFlags.NONE.with(LISTEN, List.of("0.3=127.0.0.1:6000", "0.3=127.0.0.1:6000"));
 
         assertThat(problems(read("", Map.of(), flags)))
                 .singleElement()
@@ -243,7 +249,7 @@ class ServerConfigReaderTest {
 
     @Test
     void withAnObserverTokenTheObserverPortMayBeOpenToOthers() {
-        ServerFlags flags = new ServerFlags(List.of(), Optional.of("0.0.0.0:5325"), Map.of());
+        ServerFlags flags = ServerFlags.NONE.with(OBSERVER, "0.0.0.0:5325");
 
         ServerConfig config = valid(read("", Map.of("TICKETING_OBSERVER_TOKEN", "secret"), flags));
 
@@ -254,7 +260,7 @@ class ServerConfigReaderTest {
 
     @Test
     void withoutAnObserverTokenAnOpenObserverPortIsRefusedWithTheVariableToSet() {
-        ServerFlags flags = new ServerFlags(List.of(), Optional.of("0.0.0.0:5325"), Map.of());
+        ServerFlags flags = ServerFlags.NONE.with(OBSERVER, "0.0.0.0:5325");
 
         assertThat(problems(read("", Map.of(), flags)))
                 .singleElement()
@@ -282,8 +288,7 @@ class ServerConfigReaderTest {
         Path inFlag = Files.writeString(folder.resolve("flag"), "flag");
         Path inVariable = Files.writeString(folder.resolve("variable"), "variable");
         Map<String, String> environment = Map.of("TICKETING_CLIENT_TOKEN_FILE", inVariable.toString());
-        ServerFlags flags = new ServerFlags(
-                List.of(), Optional.empty(), Map.of(), Map.of(SecretName.CLIENT_TOKEN, inFlag.toString()));
+        ServerFlags flags = ServerFlags.NONE.with(CLIENT_TOKEN_FILE, inFlag.toString());
 
         assertThat(valid(read("client-token-file: none", environment, ServerFlags.NONE))
                         .clientToken())
@@ -329,9 +334,12 @@ class ServerConfigReaderTest {
         String variable = "TICKETING_IDENTITY_FINGERPRINT";
         String digits = "0123456789abcdef".repeat(4);
 
-        assertThat(valid(read("", Map.of(variable, digits), ServerFlags.NONE)).identity())
+        assertThat(valid(read("", Map.of(variable, digits), ServerFlags.NONE))
+                        .settings()
+                        .find(IDENTITY))
                 .contains(IdentityFingerprint.parse(digits));
-        assertThat(valid(read("", Map.of(), ServerFlags.NONE)).identity()).isEmpty();
+        assertThat(valid(read("", Map.of(), ServerFlags.NONE)).settings().find(IDENTITY))
+                .isEmpty();
         assertThat(problems(read("", Map.of(variable, digits.toUpperCase(Locale.ROOT)), ServerFlags.NONE)))
                 .singleElement()
                 .asString()
@@ -356,8 +364,7 @@ class ServerConfigReaderTest {
 
     @Test
     void listenersOfBothWiresStandSideBySide() {
-        ServerFlags flags =
-                new ServerFlags(List.of("0.3=127.0.0.1:6000", "0.4=127.0.0.1:6001"), Optional.empty(), Map.of());
+        ServerFlags flags = ServerFlags.NONE.with(LISTEN, List.of("0.3=127.0.0.1:6000", "0.4=127.0.0.1:6001"));
 
         assertThat(valid(read("", Map.of(), flags)).listeners())
                 .containsExactly(
@@ -381,7 +388,7 @@ class ServerConfigReaderTest {
     @ParameterizedTest
     @ValueSource(strings = {"0.0.0.0:5325", "on", "127.0.0.1:x"})
     void anObserverPortThatCannotBeServedIsReported(String value) {
-        ServerFlags flags = new ServerFlags(List.of(), Optional.of(value), Map.of());
+        ServerFlags flags = ServerFlags.NONE.with(OBSERVER, value);
 
         assertThat(problems(read("", Map.of(), flags)))
                 .singleElement()
@@ -394,7 +401,7 @@ class ServerConfigReaderTest {
     }
 
     private static ServerFlags listening(String value) {
-        return new ServerFlags(List.of(value), Optional.empty(), Map.of());
+        return ServerFlags.NONE.with(LISTEN, List.of(value));
     }
 
     private ConfigOutcome read(String yaml) {

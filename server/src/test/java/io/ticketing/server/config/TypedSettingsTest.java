@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Settings as people write them. Nothing is bound or connected. */
@@ -25,6 +26,32 @@ class TypedSettingsTest {
 
     @TempDir
     Path folder;
+
+    @ParameterizedTest
+    @CsvSource({"1, true", "YES, true", "on, true", "true, true", "0, false", "no, false", "Off, false", "false, false"
+    })
+    void aSwitchReadsTheUsualWordsInTheFileAndInTheEnvironment(String word, boolean isOn) throws IOException {
+        String key = NODE + "  consecutive-tokens: ";
+
+        assertThat(cluster(key + word, Map.of()).consecutiveTokens()).isEqualTo(isOn);
+        assertThat(cluster(key + !isOn, Map.of("TICKETING_CONSECUTIVE_TOKENS", word))
+                        .consecutiveTokens())
+                .isEqualTo(isOn);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"debug_mode", "TICKETING_CONSECUTIVE_TOKENS", "TICKETING_LOG_FORMAT", "TICKETING_LOG_LEVEL"})
+    void aWordThatASettingDoesNotKnowIsReported(String variable) {
+        var outcome = (ConfigOutcome.Invalid)
+                ServerConfigReader.read(Optional.empty(), Map.of(variable, "maybe"), ServerFlags.NONE);
+
+        assertThat(outcome.problems())
+                .singleElement()
+                .asString()
+                .startsWith(variable + ": ")
+                .endsWith("not \"maybe\".");
+    }
 
     @Test
     void aCommaBehindAListenerMeansNothing() throws IOException {
@@ -147,8 +174,7 @@ class TypedSettingsTest {
 
     @Test
     void aPeerWhoseAddressLacksANumberIsNotTakenForAnotherHost() {
-        assertThatThrownBy(() -> NodeAddresses.clients("10.0.0.1,10.0.0.2,10.0.3"))
-                .hasMessageContaining("four numbers");
+        assertThatThrownBy(() -> PeerList.parse("10.0.0.1,10.0.0.2,10.0.3")).hasMessageContaining("four numbers");
     }
 
     private static Path home() {

@@ -52,8 +52,7 @@ final class TestServer implements AutoCloseable {
                 List.of(new Listener(WireVersion.V0_3, free), new Listener(WireVersion.V0_4, free)),
                 Optional.of(free),
                 limits,
-                ClientToken.NONE,
-                false);
+                ClientToken.NONE);
     }
 
     static TestServer start() {
@@ -71,8 +70,8 @@ final class TestServer implements AutoCloseable {
 
     /** Another one on the same ports, which this one must have left. */
     TestServer successor() {
-        return new TestServer(new ServerConfig(
-                server.addresses(), Optional.empty(), config.limits(), config.clientToken(), config.debug()));
+        return new TestServer(
+                new ServerConfig(server.addresses(), Optional.empty(), config.limits(), config.clientToken()));
     }
 
     /** Where clients of this wire connect. */

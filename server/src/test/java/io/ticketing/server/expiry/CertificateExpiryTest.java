@@ -13,8 +13,8 @@ import io.ticketing.server.check.Checked;
 import io.ticketing.server.check.StartCheck;
 import io.ticketing.server.clustering.FreePorts;
 import io.ticketing.server.config.ClusterConfig;
+import io.ticketing.server.config.ClusterConfigs;
 import io.ticketing.server.config.ClusterNode;
-import io.ticketing.server.config.ClusterTiming;
 import io.ticketing.server.config.PeerTls;
 import io.ticketing.server.config.ServerConfig;
 import io.ticketing.server.config.TlsFiles;
@@ -152,9 +152,9 @@ class CertificateExpiryTest {
                         new ClusterNode(Map.of(WireVersion.V0_3, FreePorts.next()), FreePorts.next(), FreePorts.next()))
                 .limit(3)
                 .toList();
-        ClusterConfig place = new ClusterConfig(
-                0, nodes, directory.resolve("data"), IdentityFingerprint.parse("ab".repeat(32)), ClusterTiming.DEFAULT);
-        return single().withCluster(place.withPeerTls(Optional.of(new PeerTls(pki.caFile(), files))));
+        ClusterConfig place =
+                ClusterConfigs.plain(0, nodes, directory.resolve("data"), IdentityFingerprint.parse("ab".repeat(32)));
+        return single().withCluster(ClusterConfigs.withPeerTls(place, Optional.of(new PeerTls(pki.caFile(), files))));
     }
 
     private TicketingServer start(ServerConfig config) {

@@ -119,8 +119,8 @@ class ObserverEndToEndTest {
 
     private TicketingServer restartedOnTheSamePorts() {
         ServerConfig config = ServerConfig.sandbox();
-        ServerConfig same = new ServerConfig(
-                server.addresses(), server.observerAddress(), config.limits(), config.clientToken(), false);
+        ServerConfig same =
+                new ServerConfig(server.addresses(), server.observerAddress(), config.limits(), config.clientToken());
         return ((StartOutcome.Started) TicketingServer.start(same)).server();
     }
 

@@ -7,8 +7,8 @@ import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.IdentityFingerprint;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.config.ClusterConfig;
+import io.ticketing.server.config.ClusterConfigs;
 import io.ticketing.server.config.ClusterNode;
-import io.ticketing.server.config.ClusterTiming;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,12 +24,8 @@ class DataDirectoryTest {
     private ClusterConfig node(int slot) {
         HostPort port = new HostPort("127.0.0.1", 1);
         ClusterNode node = new ClusterNode(Map.of(WireVersion.V0_4, port), port, port);
-        return new ClusterConfig(
-                slot,
-                List.of(node, node, node),
-                directory,
-                IdentityFingerprint.parse("ef".repeat(32)),
-                ClusterTiming.DEFAULT);
+        return ClusterConfigs.plain(
+                slot, List.of(node, node, node), directory, IdentityFingerprint.parse("ef".repeat(32)));
     }
 
     @Test

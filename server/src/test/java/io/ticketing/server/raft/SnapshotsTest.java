@@ -11,8 +11,8 @@ import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.clustering.FreePorts;
 import io.ticketing.server.config.ClusterConfig;
+import io.ticketing.server.config.ClusterConfigs;
 import io.ticketing.server.config.ClusterNode;
-import io.ticketing.server.config.ClusterTiming;
 import io.ticketing.server.raft.rpc.PeerSecurity;
 import io.ticketing.server.raft.rpc.SocketRpcType;
 import io.ticketing.server.raft.rpc.SocketSettings;
@@ -78,7 +78,7 @@ class SnapshotsTest {
 
     private ClusterConfig configOf(int slot) {
         IdentityFingerprint fingerprint = IdentityFingerprint.parse("ef".repeat(32));
-        return new ClusterConfig(slot, nodes, directory.resolve("node-" + slot), fingerprint, ClusterTiming.DEFAULT);
+        return ClusterConfigs.plain(slot, nodes, directory.resolve("node-" + slot), fingerprint);
     }
 
     private RaftNode start(int slot, Replica replica) throws IOException {

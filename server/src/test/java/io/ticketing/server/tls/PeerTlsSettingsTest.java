@@ -1,16 +1,20 @@
 package io.ticketing.server.tls;
 
+import static io.ticketing.server.config.ServerSettings.RAFT_TLS_CA;
+import static io.ticketing.server.config.ServerSettings.TLS_CERTIFICATE;
+import static io.ticketing.server.config.ServerSettings.TLS_KEY;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ticketing.server.config.ClusterConfigReader;
-import io.ticketing.server.config.ClusterFlags;
 import io.ticketing.server.config.ConfigOutcome;
 import io.ticketing.server.config.ConfigProblem;
 import io.ticketing.server.config.PeerTls;
 import io.ticketing.server.config.ServerConfigReader;
 import io.ticketing.server.config.ServerFlags;
+import io.ticketing.server.config.ServerSettings;
 import io.ticketing.server.config.TlsFiles;
-import io.ticketing.server.config.TlsFlags;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -49,7 +53,7 @@ final class PeerTlsSettingsTest {
 
         assertThat(tlsOf(read(Optional.of(yaml), Map.of(), ServerFlags.NONE))).contains(expected);
         assertThat(tlsOf(read(Optional.empty(), environment, ServerFlags.NONE))).contains(expected);
-        assertThat(tlsOf(read(Optional.empty(), environment(), flags(pki.caFile(), TlsFlags.NONE))))
+        assertThat(tlsOf(read(Optional.empty(), environment(), flags(pki.caFile(), ServerFlags.NONE))))
                 .contains(expected);
         assertThat(tlsOf(read(Optional.empty(), environment(), ServerFlags.NONE)))
                 .isEmpty();
@@ -59,7 +63,7 @@ final class PeerTlsSettingsTest {
     void withoutAnOwnCertificateItIsAProblemOfTheOption() {
         Map<String, String> environment = Map.of("cluster_self", "127.0.0.1:5225", "cluster_peers", PEERS);
 
-        assertThat(problem(read(Optional.empty(), environment, flags(pki.caFile(), TlsFlags.NONE))))
+        assertThat(problem(read(Optional.empty(), environment, flags(pki.caFile(), ServerFlags.NONE))))
                 .startsWith("--raft-tls-ca: ")
                 .contains("no own one is named", "--tls-certificate", "leave this out on all nodes");
     }
@@ -71,7 +75,7 @@ final class PeerTlsSettingsTest {
                 "expired",
                 pki.issue(Pki.ofLoopback().notBefore(Pki.daysFromNow(-9)).notAfter(Pki.daysFromNow(-2))));
 
-        assertThat(problem(read(Optional.empty(), environment(), flags(other.caFile(), TlsFlags.NONE))))
+        assertThat(problem(read(Optional.empty(), environment(), flags(other.caFile(), ServerFlags.NONE))))
                 .startsWith("--raft-tls-ca: The other nodes would refuse this one: " + files.certificate())
                 .contains("an authority that is not trusted here, CN=Test authority");
         assertThat(problem(read(Optional.empty(), environment(), flags(pki.caFile(), flagsOf(expired)))))
@@ -82,10 +86,10 @@ final class PeerTlsSettingsTest {
     void aCaFileThatIsNoneIsAProblem() {
         Path missing = directory.resolve("missing.pem");
 
-        assertThat(problem(read(Optional.empty(), environment(), flags(missing, TlsFlags.NONE))))
+        assertThat(problem(read(Optional.empty(), environment(), flags(missing, ServerFlags.NONE))))
                 .startsWith("--raft-tls-ca: ")
                 .contains("missing.pem does not exist");
-        assertThat(problem(read(Optional.empty(), environment(), flags(files.key(), TlsFlags.NONE))))
+        assertThat(problem(read(Optional.empty(), environment(), flags(files.key(), ServerFlags.NONE))))
                 .contains("holds no certificates in PEM form");
     }
 
@@ -99,20 +103,16 @@ final class PeerTlsSettingsTest {
     }
 
     @Test
-    void whoLooksAfterTheNodesIsToldTheSame() {
-        ClusterFlags flags = ClusterFlags.ofPeers(
-                List.of(PEERS), Optional.empty(), Optional.of(pki.caFile().toString()));
+    void whoLooksAfterTheNodesIsToldTheSame() throws IOException {
+        ServerFlags flags = ServerFlags.NONE
+                .with(ServerSettings.PEERS, List.of(PEERS))
+                .with(RAFT_TLS_CA, pki.caFile().toString());
 
-        assertThat(ClusterConfigReader.read(Map.of(), flags, flagsOf(files)))
-                .isInstanceOfSatisfying(
-                        ClusterConfigReader.Outcome.Valid.class,
-                        valid -> assertThat(valid.cluster().peerTls()).contains(new PeerTls(pki.caFile(), files)));
-        assertThat(ClusterConfigReader.read(Map.of(), flags, TlsFlags.NONE))
-                .isInstanceOfSatisfying(
-                        ClusterConfigReader.Outcome.Invalid.class, invalid -> assertThat(invalid.problems())
-                                .singleElement()
-                                .extracting(ConfigProblem::source)
-                                .isEqualTo("--raft-tls-ca"));
+        ServerFlags withOwn = flags.with(TLS_CERTIFICATE, files.certificate().toString())
+                .with(TLS_KEY, files.key().toString());
+        assertThat(ClusterConfigReader.read(Map.of(), withOwn).peerTls()).contains(new PeerTls(pki.caFile(), files));
+        assertThatThrownBy(() -> ClusterConfigReader.read(Map.of(), flags))
+                .hasMessageMatching("--raft-tls-ca: .*no own one is named.*");
     }
 
     private static ConfigOutcome read(Optional<Path> yaml, Map<String, String> environment, ServerFlags flags) {
@@ -128,16 +128,14 @@ final class PeerTlsSettingsTest {
         return environment;
     }
 
-    private static ServerFlags flags(Path authorities, TlsFlags tls) {
-        return ServerFlags.NONE
-                .withTls(tls)
-                .withCluster(ClusterFlags.ofPeers(List.of(), Optional.empty(), Optional.of(authorities.toString())));
+    private static ServerFlags flags(Path authorities, ServerFlags tls) {
+        return tls.with(RAFT_TLS_CA, authorities.toString());
     }
 
-    private static TlsFlags flagsOf(TlsFiles files) {
-        return new TlsFlags(
-                Optional.of(files.certificate().toString()),
-                Optional.of(files.key().toString()));
+    private static ServerFlags flagsOf(TlsFiles files) {
+        return ServerFlags.NONE
+                .with(TLS_CERTIFICATE, files.certificate().toString())
+                .with(TLS_KEY, files.key().toString());
     }
 
     private static Optional<PeerTls> tlsOf(ConfigOutcome outcome) {

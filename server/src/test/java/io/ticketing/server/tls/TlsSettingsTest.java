@@ -1,12 +1,13 @@
 package io.ticketing.server.tls;
 
+import static io.ticketing.server.config.ServerSettings.TLS_CERTIFICATE;
+import static io.ticketing.server.config.ServerSettings.TLS_KEY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.server.config.ConfigOutcome;
 import io.ticketing.server.config.ServerConfigReader;
 import io.ticketing.server.config.ServerFlags;
 import io.ticketing.server.config.TlsFiles;
-import io.ticketing.server.config.TlsFlags;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -52,16 +53,16 @@ final class TlsSettingsTest {
     void aFileThatHoldsBothIsEnough() throws Exception {
         Path both = Files.writeString(
                 directory.resolve("both.pem"), Files.readString(files.key()) + Files.readString(files.certificate()));
-        TlsFlags one = new TlsFlags(Optional.of(both.toString()), Optional.empty());
-        assertThat(tlsOf(read(Optional.empty(), Map.of(), ServerFlags.NONE.withTls(one))))
-                .contains(new TlsFiles(both, both));
+        ServerFlags one = ServerFlags.NONE.with(TLS_CERTIFICATE, both.toString());
+        assertThat(tlsOf(read(Optional.empty(), Map.of(), one))).contains(new TlsFiles(both, both));
     }
 
     @Test
     void oneWithoutTheOtherIsAProblem() {
-        TlsFlags half = new TlsFlags(Optional.of(files.certificate().toString()), Optional.empty());
+        ServerFlags half =
+                ServerFlags.NONE.with(TLS_CERTIFICATE, files.certificate().toString());
 
-        assertThat(problem(read(Optional.empty(), Map.of(), ServerFlags.NONE.withTls(half))))
+        assertThat(problem(read(Optional.empty(), Map.of(), half)))
                 .startsWith("--tls-certificate: ")
                 .contains("name the files of both");
     }
@@ -89,9 +90,9 @@ final class TlsSettingsTest {
     }
 
     private static ServerFlags flags(TlsFiles files) {
-        return ServerFlags.NONE.withTls(new TlsFlags(
-                Optional.of(files.certificate().toString()),
-                Optional.of(files.key().toString())));
+        return ServerFlags.NONE
+                .with(TLS_CERTIFICATE, files.certificate().toString())
+                .with(TLS_KEY, files.key().toString());
     }
 
     private static Map<String, String> environment(TlsFiles files) {

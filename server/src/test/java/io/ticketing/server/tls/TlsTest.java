@@ -403,8 +403,7 @@ final class TlsTest {
                 List.of(new Listener(WireVersion.V0_3, free), new Listener(WireVersion.V0_4, free)),
                 Optional.of(free),
                 LockLimits.DEFAULT,
-                ClientToken.NONE,
-                false);
+                ClientToken.NONE);
     }
 
     private void start(ServerConfig config) {

@@ -40,8 +40,7 @@ class WaitZeroTest {
                 List.of(new Listener(WireVersion.V0_3, FREE), new Listener(WireVersion.V0_3, FREE, WaitZero.FOREVER)),
                 Optional.empty(),
                 LockLimits.DEFAULT,
-                ClientToken.NONE,
-                false);
+                ClientToken.NONE);
         server = ((StartOutcome.Started) TicketingServer.start(config)).server();
         specified = open(0);
         patient = open(1);

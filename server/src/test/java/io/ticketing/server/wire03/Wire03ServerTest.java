@@ -82,7 +82,7 @@ class Wire03ServerTest {
     @Test
     void severalListenersShareOneTable() throws IOException {
         Listener free = new Listener(WireVersion.V0_3, new HostPort("127.0.0.1", 0));
-        restart(new ServerConfig(List.of(free, free), Optional.empty(), LockLimits.DEFAULT, ClientToken.NONE, false));
+        restart(new ServerConfig(List.of(free, free), Optional.empty(), LockLimits.DEFAULT, ClientToken.NONE));
         try (RawClient holder = RawClient.connect(server.addresses().get(0).address());
                 RawClient waiter = RawClient.connect(server.addresses().get(1).address())) {
             holder.acquire("order-1", 1, 0, 30);
@@ -171,7 +171,7 @@ class Wire03ServerTest {
     @Test
     void aPortInUseFailsWithTheAddressAndTheNextMove() {
         ServerConfig same =
-                new ServerConfig(server.addresses(), Optional.empty(), LockLimits.DEFAULT, ClientToken.NONE, false);
+                new ServerConfig(server.addresses(), Optional.empty(), LockLimits.DEFAULT, ClientToken.NONE);
 
         assertThat(TicketingServer.start(same))
                 .isInstanceOfSatisfying(StartOutcome.Failed.class, failed -> assertThat(failed.problem())
@@ -185,8 +185,7 @@ class Wire03ServerTest {
                 List.of(new Listener(WireVersion.V0_3, new HostPort(host, 0))),
                 Optional.empty(),
                 LockLimits.DEFAULT,
-                ClientToken.NONE,
-                false);
+                ClientToken.NONE);
 
         assertThat(TicketingServer.start(elsewhere))
                 .isInstanceOfSatisfying(StartOutcome.Failed.class, failed -> assertThat(failed.problem())

@@ -6,11 +6,10 @@ import io.ticketing.app.state.Target;
 import io.ticketing.app.state.Tokens;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.protocol.HostPort;
-import io.ticketing.server.config.ClusterFlags;
+import io.ticketing.server.config.ServerFlags;
+import io.ticketing.server.config.ServerSettings;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -32,7 +31,7 @@ final class AttachOption {
     private List<HostPort> clients = new ArrayList<>();
 
     @Option(
-            names = ClusterFlags.RAFT,
+            names = "--raft",
             paramLabel = "HOST:PORT,...",
             description =
                     "With --attach and --fault transfer: where the nodes' logs listen (default: client port + 200).")
@@ -60,11 +59,7 @@ final class AttachOption {
                 .withWire(target.wire());
     }
 
-    Transfers transfers(CertificateOption certificate) {
-        String peers = clients.stream().map(HostPort::toString).collect(Collectors.joining(","));
-        return new Transfers(
-                ClusterFlags.ofPeers(List.of(peers), Optional.ofNullable(raft), certificate.raftTlsCa()),
-                certificate.tls(),
-                System.getenv());
+    Transfers transfers(ServerFlags certificate) {
+        return Transfers.among(clients, certificate.with(ServerSettings.RAFT, raft));
     }
 }

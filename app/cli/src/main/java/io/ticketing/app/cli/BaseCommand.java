@@ -1,5 +1,6 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.server.config.ServerFlags;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -21,6 +22,11 @@ abstract class BaseCommand implements Callable<Integer> {
 
     final TokenOption environmentTokens() {
         return new TokenOption(spec);
+    }
+
+    /** What was typed for its {@link SettingOptions}. */
+    final ServerFlags serverFlags() {
+        return SettingOptions.given(spec);
     }
 
     /** Whether this option stands on the command line. */

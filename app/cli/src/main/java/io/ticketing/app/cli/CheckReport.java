@@ -3,7 +3,7 @@ package io.ticketing.app.cli;
 import io.ticketing.server.check.Checked;
 import io.ticketing.server.check.Checked.Verdict;
 import io.ticketing.server.config.ConfigOutcome;
-import io.ticketing.server.config.ConfigWarning;
+import io.ticketing.server.config.ConfigProblem;
 import java.util.List;
 
 /** What a check of a server's start found, a line for each thing. */
@@ -22,7 +22,7 @@ final class CheckReport {
         return end(invalid.problems().size());
     }
 
-    ExitCode print(List<ConfigWarning> warnings, List<Checked> checked) {
+    ExitCode print(List<ConfigProblem> warnings, List<Checked> checked) {
         line("ok", "settings", "flags, environment and file can be followed");
         warnings.forEach(warning -> line("warn", "settings", warning.toString()));
         checked.forEach(one -> line(mark(one.verdict()), one.what(), one.sentence()));

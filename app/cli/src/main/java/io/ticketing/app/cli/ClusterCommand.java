@@ -16,6 +16,7 @@ import picocli.CommandLine.Mixin;
 /** {@code ticketing cluster}. */
 @CommandLine.Command(
         name = "cluster",
+        modelTransformer = CertificateOptions.class,
         description = "Run a cluster on this machine, each node a process, until Ctrl-C or SIGTERM stops them all.",
         footerHeading = "%nExamples:%n",
         footer = {"  ticketing cluster", "  ticketing cluster --nodes 5 --wire 0.3,0.4 --port 6000 --data-dir ./data"})
@@ -23,15 +24,12 @@ final class ClusterCommand extends BaseCommand {
     @Mixin
     private LocalClusterOption option = new LocalClusterOption();
 
-    @Mixin
-    private CertificateOption certificate = new CertificateOption();
-
     private final AtomicBoolean stopping = new AtomicBoolean();
 
     @Override
     ExitCode run() throws InterruptedException {
         Optional<IdentityFingerprint> given = environmentTokens().identity();
-        ClusterPlan plan = option.plan(given).withTls(certificate.ofOwnNodes(System.getenv()), certificate.flags());
+        ClusterPlan plan = CertificateOptions.applyTo(option.plan(given), serverFlags());
         CountDownLatch living = new CountDownLatch(plan.size());
         LocalCluster cluster = new LocalCluster(plan, new Teller(living));
         try {

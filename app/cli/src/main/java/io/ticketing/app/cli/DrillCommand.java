@@ -41,6 +41,7 @@ import picocli.CommandLine.Option;
 /** {@code ticketing drill}. */
 @CommandLine.Command(
         name = "drill",
+        modelTransformer = CertificateOptions.class,
         description = "Put load on a cluster, do something to its leader, and measure what clients see of it.",
         footerHeading = "%nExamples:%n",
         footer = {
@@ -110,9 +111,6 @@ final class DrillCommand extends BaseCommand {
     private LocalClusterOption local = new LocalClusterOption();
 
     @Mixin
-    private CertificateOption certificate = new CertificateOption();
-
-    @Mixin
     private TokenOption tokens = new TokenOption();
 
     @Override
@@ -168,13 +166,12 @@ final class DrillCommand extends BaseCommand {
     }
 
     private ClusterPlan planFor(Fault what) {
-        ClusterPlan plan =
-                local.plan(tokens.identity()).withTls(certificate.ofOwnNodes(System.getenv()), certificate.flags());
+        ClusterPlan plan = CertificateOptions.applyTo(local.plan(tokens.identity()), serverFlags());
         return what.isCut() ? plan.withCuts() : plan;
     }
 
     private FaultInjector faultsOf(LocalCluster cluster, Fault what) {
-        Transfers transfers = Transfers.in(cluster.plan(), certificate.tls(), certificate.raftTlsCa());
+        Transfers transfers = Transfers.in(cluster.plan(), serverFlags());
         return what == Fault.BY_HAND ? new FaultsByHand(this::askForIt) : new LocalFaults(cluster, transfers::awayFrom);
     }
 
@@ -197,7 +194,7 @@ final class DrillCommand extends BaseCommand {
         FaultInjector faults =
                 switch (what) {
                     case BY_HAND -> new FaultsByHand(this::askForIt);
-                    case TRANSFER -> new TransferAsked(this::mayTransfer, attach.transfers(certificate)::awayFrom);
+                    case TRANSFER -> new TransferAsked(this::mayTransfer, attach.transfers(serverFlags())::awayFrom);
                     default ->
                         throw wrong("--fault " + what.label() + " is for a cluster that the drill started itself:"
                                 + " nodes that run already cannot be stopped or cut off from here. Leave --fault out and do"

@@ -1,11 +1,9 @@
 package io.ticketing.app.cli;
 
 import ch.qos.logback.classic.Level;
-import java.util.List;
-import java.util.Locale;
+import io.ticketing.server.config.ServerSettings;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.TypeConversionException;
 
 /** How much goes into the log. */
 final class LogLevelOption {
@@ -24,15 +22,10 @@ final class LogLevelOption {
 
     /** One of the four words, in any case. */
     static final class Argument implements ITypeConverter<Level> {
-        private static final List<Level> LEVELS = List.of(Level.ERROR, Level.WARN, Level.INFO, Level.DEBUG);
 
         @Override
         public Level convert(String value) {
-            return LEVELS.stream()
-                    .filter(level -> level.toString().equals(value.strip().toUpperCase(Locale.ROOT)))
-                    .findFirst()
-                    .orElseThrow(() -> new TypeConversionException(
-                            "a log level is error, warn, info or debug, not \"" + value + "\""));
+            return Level.toLevel(SettingOptions.read(ServerSettings.LOG_LEVEL, value));
         }
     }
 }

@@ -4,27 +4,24 @@ import io.ticketing.protocol.AddressText;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.server.config.ClusterConfig;
 import io.ticketing.server.config.ClusterConfigReader;
-import io.ticketing.server.config.ClusterFlags;
-import io.ticketing.server.config.TlsFlags;
+import io.ticketing.server.config.ServerSettings;
 import io.ticketing.server.raft.ClusterAdmin;
 import io.ticketing.server.raft.Member;
 import io.ticketing.server.raft.MembershipOutcome;
 import io.ticketing.server.raft.RaftStatus.Role;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code ticketing members}: who belongs to a cluster, and who leads it. */
 @CommandLine.Command(
         name = "members",
+        modelTransformer = MembersCommand.Options.class,
         subcommands = {MembersFoundCommand.class, MembersRecoverCommand.class},
         description =
                 "Look after the nodes of a cluster: list them, hand leadership over, take a node out, take one in.",
@@ -36,22 +33,17 @@ import picocli.CommandLine.Parameters;
             "  ticketing members add 2 10.0.0.9:5425"
         })
 final class MembersCommand extends BaseCommand {
-    @Option(
-            names = ClusterFlags.PEERS,
-            paramLabel = "[WIRE=]HOST:PORT,...",
-            scope = CommandLine.ScopeType.INHERIT,
-            description = "The client addresses of all nodes, as the nodes have them (default: cluster_peers).")
-    private List<String> peers = new ArrayList<>();
-
-    @Option(
-            names = ClusterFlags.RAFT,
-            paramLabel = "HOST:PORT,...",
-            scope = CommandLine.ScopeType.INHERIT,
-            description = "Where their logs listen (default: client port + 200 of the first --peers).")
-    private @Nullable String raft;
-
-    @Mixin
-    private CertificateOption certificate = new CertificateOption();
+    /** Those from the table of settings. */
+    static final class Options extends SettingOptions {
+        Options() {
+            super(List.of(
+                    ServerSettings.PEERS,
+                    ServerSettings.RAFT,
+                    ServerSettings.TLS_CERTIFICATE,
+                    ServerSettings.TLS_KEY,
+                    ServerSettings.RAFT_TLS_CA));
+        }
+    }
 
     @Override
     ExitCode run() {
@@ -61,11 +53,11 @@ final class MembersCommand extends BaseCommand {
 
     @CommandLine.Command(name = "list", description = "Show the nodes with their part, as the cluster itself has them.")
     int list() {
-        return with(membership -> {
-            List<Member> members = membership.list();
+        return with((_, admin) -> {
+            List<Member> members = admin.list();
             members.forEach(
                     member -> words().line("slot " + member.slot() + "  " + member.raft() + "  " + roleOf(member)));
-            return members.isEmpty() ? fail(ExitCode.NO_CONNECTION, membership.whyNobodyAnswers()) : ExitCode.OK;
+            return members.isEmpty() ? fail(ExitCode.NO_CONNECTION, admin.whyNobodyAnswers()) : ExitCode.OK;
         });
     }
 
@@ -77,16 +69,16 @@ final class MembersCommand extends BaseCommand {
 
     @CommandLine.Command(name = "transfer", description = "Hand leadership to the node at SLOT, or to any follower.")
     int transfer(@Parameters(paramLabel = "SLOT", arity = "0..1", description = "0..4") @Nullable Integer slot) {
-        return with(membership -> {
-            Optional<Integer> heir = Optional.ofNullable(slot).or(() -> anyFollower(membership));
-            return heir.isEmpty()
+        return with((_, admin) -> {
+            Optional<Integer> successor = Optional.ofNullable(slot).or(() -> anyFollower(admin));
+            return successor.isEmpty()
                     ? fail(ExitCode.NO_CONNECTION, "There is no follower that answers and could lead.")
-                    : tell(membership.transferTo(heir.get()), "The node at slot " + heir.get() + " leads now.");
+                    : tell(admin.transferTo(successor.get()), "The node at slot " + successor.get() + " leads now.");
         });
     }
 
-    private static Optional<Integer> anyFollower(ClusterAdmin membership) {
-        return membership.list().stream()
+    private static Optional<Integer> anyFollower(ClusterAdmin admin) {
+        return admin.list().stream()
                 .filter(member -> member.votes() && member.role().equals(Optional.of(Role.FOLLOWER)))
                 .map(Member::slot)
                 .findFirst();
@@ -94,8 +86,8 @@ final class MembersCommand extends BaseCommand {
 
     @CommandLine.Command(name = "remove", description = "Take the node at SLOT out for good; it stops by itself.")
     int remove(@Parameters(paramLabel = "SLOT", description = "0..4") int slot) {
-        return with(membership -> tell(
-                membership.remove(slot), "The node at slot " + slot + " does not belong to the cluster any more."));
+        return with((_, admin) ->
+                tell(admin.remove(slot), "The node at slot " + slot + " does not belong to the cluster any more."));
     }
 
     @CommandLine.Command(
@@ -104,11 +96,9 @@ final class MembersCommand extends BaseCommand {
     int add(
             @Parameters(paramLabel = "SLOT", description = "0..4") int slot,
             @Parameters(paramLabel = "HOST:PORT") String address) {
-        return withCluster(cluster -> with(
-                cluster,
-                membership -> tell(
-                        membership.add(slot, logAddress(address, slot, cluster)),
-                        "The node at slot " + slot + " belongs to the cluster now.")));
+        return with((cluster, admin) -> tell(
+                admin.add(slot, logAddress(address, slot, cluster)),
+                "The node at slot " + slot + " belongs to the cluster now."));
     }
 
     /** A host or a port alone is completed from that slot among the peers, or else from the last of them. */
@@ -124,43 +114,15 @@ final class MembersCommand extends BaseCommand {
         }
     }
 
-    ClusterFlags flags(Optional<String> self, Optional<String> dataDirectory) {
-        return new ClusterFlags(
-                self,
-                peers,
-                Optional.ofNullable(raft),
-                certificate.raftTlsCa(),
-                dataDirectory,
-                Optional.empty(),
-                Optional.empty());
-    }
-
-    TlsFlags tls() {
-        return certificate.tls();
-    }
-
-    private int with(Function<ClusterAdmin, ExitCode> task) {
-        return withCluster(cluster -> with(cluster, task));
-    }
-
-    private int withCluster(Function<ClusterConfig, ExitCode> task) {
-        ClusterFlags flags = flags(Optional.empty(), Optional.empty());
-        ExitCode code =
-                switch (ClusterConfigReader.read(System.getenv(), flags, tls())) {
-                    case ClusterConfigReader.Outcome.Invalid invalid -> {
-                        invalid.problems().forEach(problem -> errors().line("ticketing: " + problem));
-                        yield ExitCode.USAGE;
-                    }
-                    case ClusterConfigReader.Outcome.Valid(ClusterConfig cluster) -> task.apply(cluster);
-                };
-        return code.number();
-    }
-
-    private ExitCode with(ClusterConfig cluster, Function<ClusterAdmin, ExitCode> task) {
-        try (ClusterAdmin membership = ClusterAdmin.of(cluster)) {
-            return task.apply(membership);
+    private int with(BiFunction<ClusterConfig, ClusterAdmin, ExitCode> task) {
+        try {
+            ClusterConfig cluster = ClusterConfigReader.read(System.getenv(), serverFlags());
+            try (ClusterAdmin admin = ClusterAdmin.of(cluster)) {
+                return task.apply(cluster, admin).number();
+            }
         } catch (IOException unusable) {
-            return fail(ExitCode.USAGE, String.valueOf(unusable.getMessage()));
+            String.valueOf(unusable.getMessage()).lines().forEach(problem -> errors().line("ticketing: " + problem));
+            return ExitCode.USAGE.number();
         }
     }
 

@@ -2,38 +2,25 @@ package io.ticketing.app.cli;
 
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.server.config.ClusterConfig;
-import io.ticketing.server.config.ClusterFlags;
 import io.ticketing.server.config.ConfigOutcome;
 import io.ticketing.server.config.ServerConfigReader;
-import io.ticketing.server.config.ServerFlags;
+import io.ticketing.server.config.ServerSettings;
 import io.ticketing.server.lock.Held;
 import io.ticketing.server.raft.NewGeneration;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Mixin;
+import picocli.CommandLine;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParentCommand;
 
 /** What {@code members found} and {@code members recover} share: they run on a stopped node, name what is lost, and ask. */
+@CommandLine.Command(modelTransformer = NewGenerationCommand.Options.class)
 abstract class NewGenerationCommand extends BaseCommand {
-    @ParentCommand
-    private MembersCommand members = new MembersCommand();
 
     @Option(names = "--config", paramLabel = "FILE", description = "The node's YAML file, as for serve.")
     private @Nullable Path config;
-
-    @Option(
-            names = ClusterFlags.SELF,
-            paramLabel = "HOST:PORT",
-            description = "The node's client address, as for serve.")
-    private @Nullable String self;
-
-    @Option(names = ClusterFlags.DATA_DIRECTORY, paramLabel = "DIR", description = "The node's data, as for serve.")
-    private @Nullable String dataDirectory;
 
     @Option(
             names = "--above",
@@ -47,8 +34,16 @@ abstract class NewGenerationCommand extends BaseCommand {
     @Option(names = "--yes", description = "Do not ask.")
     private boolean yes;
 
-    @Mixin
-    private TokenOption tokens = new TokenOption();
+    /** Those from the table of settings. */
+    static final class Options extends SettingOptions {
+        Options() {
+            super(List.of(
+                    ServerSettings.SELF,
+                    ServerSettings.DATA_DIRECTORY,
+                    ServerSettings.CLIENT_TOKEN_FILE,
+                    ServerSettings.OBSERVER_TOKEN_FILE));
+        }
+    }
 
     /** Does it for this node, which has this observer token; the exception has a sentence for people. */
     abstract ExitCode run(ClusterConfig node, ObserverToken token) throws IOException, InterruptedException;
@@ -58,11 +53,9 @@ abstract class NewGenerationCommand extends BaseCommand {
         if (aboveToken < 0) {
             throw wrong("--above leaves too few fencing tokens; name one below 2^63.");
         }
-        ServerFlags flags = new ServerFlags(List.of(), Optional.empty(), Map.of(), tokens.files())
-                .withTls(members.tls())
-                .withCluster(members.flags(Optional.ofNullable(self), Optional.ofNullable(dataDirectory)));
+
         try {
-            return switch (ServerConfigReader.read(Optional.ofNullable(config), System.getenv(), flags)) {
+            return switch (ServerConfigReader.read(Optional.ofNullable(config), System.getenv(), serverFlags())) {
                 case ConfigOutcome.Invalid invalid -> {
                     invalid.problems().forEach(problem -> errors().line("ticketing: " + problem));
                     yield ExitCode.USAGE;

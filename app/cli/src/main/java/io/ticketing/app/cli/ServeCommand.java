@@ -1,37 +1,30 @@
 package io.ticketing.app.cli;
 
 import ch.qos.logback.classic.Level;
-import io.ticketing.app.log.LogFormat;
 import io.ticketing.app.log.LogSetup;
 import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.server.check.StartCheck;
 import io.ticketing.server.config.ConfigOutcome;
-import io.ticketing.server.config.LimitName;
 import io.ticketing.server.config.ServerConfigReader;
-import io.ticketing.server.config.ServerFlags;
+import io.ticketing.server.config.ServerSettings;
+import io.ticketing.server.config.SettingValues;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
-import java.util.EnumMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code ticketing serve}. */
 @CommandLine.Command(
         name = "serve",
+        modelTransformer = ServeCommand.Options.class,
         description = "Run a server, single or a node of a cluster, until SIGTERM or Ctrl-C, which stop it cleanly.",
         footerHeading = "%nExamples:%n",
         footer = {
@@ -47,43 +40,8 @@ final class ServeCommand extends BaseCommand {
     /** A log that is broken, or a disk that hangs, may never close. */
     private static final Duration LONGEST_STOP = Duration.ofSeconds(20);
 
-    @Option(
-            names = "--listen",
-            paramLabel = "WIRE=HOST:PORT",
-            description = "A client port; may be repeated (default: 0.3=127.0.0.1:5225; of a cluster's node: its"
-                    + " address on each wire).")
-    private List<String> listen = new ArrayList<>();
-
-    @Option(
-            names = "--observer",
-            paramLabel = "HOST:PORT|off",
-            description = "The observer port (default: the first client port + 100, on loopback).")
-    private @Nullable String observer;
-
-    @Option(
-            names = ServerFlags.METRICS,
-            paramLabel = "[HOST:]PORT|off",
-            description = "Serve Prometheus metrics and health here, in plain HTTP; a port alone is on loopback"
-                    + " (default: $TICKETING_METRICS, or off).")
-    private @Nullable String metrics;
-
     @Option(names = "--config", paramLabel = "FILE", description = "A YAML file; see docs/configuration.md.")
     private @Nullable Path config;
-
-    @Option(
-            names = "--limit",
-            paramLabel = "NAME=COUNT",
-            description = "A limit beyond which the answer is B: ${COMPLETION-CANDIDATES}.")
-    private Map<LimitName, String> limits = new EnumMap<>(LimitName.class);
-
-    @Option(
-            names = "--log-format",
-            paramLabel = "text|json",
-            description = "How lines of the log look, on standard error (default: $TICKETING_LOG_FORMAT, or text).")
-    private @Nullable String logFormat;
-
-    @Mixin
-    private LogLevelOption logLevel = new LogLevelOption();
 
     @Option(
             names = "--check",
@@ -97,52 +55,46 @@ final class ServeCommand extends BaseCommand {
             description = "Stop when standard input ends: for a parent that may be killed.")
     private boolean stopWithStdin;
 
-    @Mixin
-    private TokenOption tokens = new TokenOption();
-
-    @Mixin
-    private CertificateOption certificate = new CertificateOption();
-
-    @Mixin
-    private NodeOption node = new NodeOption();
+    /** Those from the table of settings. */
+    static final class Options extends SettingOptions {
+        Options() {
+            super(ServerSettings.all());
+        }
+    }
 
     @Override
-    ExitCode run() throws InterruptedException {
-        if (logFormat() == LogFormat.JSON) {
+    ExitCode run() {
+        if (logsJson()) {
             LogSetup.writeJson();
         }
-        ServerFlags flags = new ServerFlags(List.copyOf(listen), Optional.ofNullable(observer), limits, tokens.files())
-                .withMetrics(Optional.ofNullable(metrics))
-                .withTls(certificate.tls())
-                .withCluster(node.flags(certificate.raftTlsCa()));
-        return switch (ServerConfigReader.read(Optional.ofNullable(config), System.getenv(), flags)) {
+
+        return switch (ServerConfigReader.read(Optional.ofNullable(config), System.getenv(), serverFlags())) {
             case ConfigOutcome.Invalid invalid when check -> checkReport().print(invalid);
             case ConfigOutcome.Valid valid
             when check ->
-                checkReport()
-                        .print(
-                                valid.warnings(),
-                                new StartCheck(node.applyTo(valid.config()), InstantSource.system()).check());
+                checkReport().print(valid.warnings(), new StartCheck(valid.config(), InstantSource.system()).check());
             case ConfigOutcome.Invalid invalid -> {
                 invalid.problems().forEach(problem -> complain(problem.toString()));
                 yield ExitCode.USAGE;
             }
             case ConfigOutcome.Valid valid -> {
                 valid.warnings().forEach(warning -> complain("warning: " + warning));
-                logEvents(valid.config().debug() ? Level.DEBUG : logLevel.level());
-                yield start(TicketingServer.start(node.applyTo(valid.config())));
+                logEvents(valid.config().settings());
+                yield start(TicketingServer.start(valid.config()));
             }
         };
     }
 
-    private LogFormat logFormat() {
-        String named = logFormat == null ? System.getenv().getOrDefault(LogFormat.VARIABLE, "text") : logFormat;
-        return LogFormat.of(named).orElseThrow(() -> wrong("A log format is text or json, not \"" + named + "\"."));
+    /** Known even where the other settings cannot be followed. */
+    private boolean logsJson() {
+        return SettingValues.of(serverFlags(), System.getenv())
+                .get(ServerSettings.LOG_FORMAT)
+                .equals("json");
     }
 
     /** On standard error there is one kind of lines. */
     private void complain(String problem) {
-        if (logFormat() == LogFormat.JSON) {
+        if (logsJson()) {
             LOG.error(problem);
         } else {
             errors().line("ticketing: " + problem);
@@ -153,13 +105,14 @@ final class ServeCommand extends BaseCommand {
         return new CheckReport(words());
     }
 
-    private static void logEvents(Level level) {
+    private static void logEvents(SettingValues settings) {
         if (LoggerFactory.getLogger("io.ticketing.server") instanceof ch.qos.logback.classic.Logger logger) {
-            logger.setLevel(level);
+            Level named = Level.toLevel(settings.get(ServerSettings.LOG_LEVEL));
+            logger.setLevel(settings.get(ServerSettings.DEBUG) ? Level.DEBUG : named);
         }
     }
 
-    private ExitCode start(StartOutcome outcome) throws InterruptedException {
+    private ExitCode start(StartOutcome outcome) {
         return switch (outcome) {
             case StartOutcome.Failed(String problem) -> {
                 complain(problem);
@@ -176,7 +129,7 @@ final class ServeCommand extends BaseCommand {
         server.metricsAddress().ifPresent(address -> words().line("metrics and health on http://" + address));
     }
 
-    private ExitCode serve(TicketingServer server) throws InterruptedException {
+    private ExitCode serve(TicketingServer server) {
         // The hook ends the process itself: a stop that was asked for is a success, and not 128 + the signal.
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server, ExitCode.OK, "stopped"), "ticketing-stop"));
         if (!server.broken().toCompletableFuture().isDone()) {
@@ -185,7 +138,7 @@ final class ServeCommand extends BaseCommand {
         if (stopWithStdin) {
             Thread.ofPlatform().daemon().name("ticketing-stdin").start(ServeCommand::stopWhenStdinEnds);
         }
-        String problem = await(server.broken());
+        String problem = server.broken().toCompletableFuture().join();
         complain(problem);
         stop(server, ExitCode.BROKEN, "stopped: " + problem);
         return ExitCode.BROKEN;
@@ -199,14 +152,6 @@ final class ServeCommand extends BaseCommand {
             // That is an end too.
         }
         Runtime.getRuntime().exit(ExitCode.OK.number());
-    }
-
-    private static String await(CompletionStage<String> broken) throws InterruptedException {
-        try {
-            return broken.toCompletableFuture().get();
-        } catch (ExecutionException impossible) {
-            throw new IllegalStateException(impossible);
-        }
     }
 
     /** The last words say why once more: what the log has to say in between may be long. */

@@ -9,7 +9,6 @@ import io.ticketing.secret.SecretLookup;
 import io.ticketing.secret.SecretName;
 import io.ticketing.secret.SecretNote;
 import io.ticketing.secret.SecretText;
-import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -46,18 +45,6 @@ final class TokenOption {
         this.command = command;
     }
 
-    /** What the options say, for a server, which looks at its other sources itself. */
-    Map<SecretName, String> files() {
-        Map<SecretName, String> files = new EnumMap<>(SecretName.class);
-        if (clientTokenFile != null) {
-            files.put(SecretName.CLIENT_TOKEN, clientTokenFile);
-        }
-        if (observerTokenFile != null) {
-            files.put(SecretName.OBSERVER_TOKEN, observerTokenFile);
-        }
-        return files;
-    }
-
     /** All of them, for the console. */
     ConsoleSecrets consoleSecrets() {
         return new ConsoleSecrets(new Tokens(clientToken(), observerToken()), identity());
@@ -65,17 +52,17 @@ final class TokenOption {
 
     /** The client token, or none where none is given. */
     ClientToken clientToken() {
-        return ClientToken.of(secret(SecretName.CLIENT_TOKEN));
+        return ClientToken.of(secret(SecretName.CLIENT_TOKEN, clientTokenFile));
     }
 
     /** The observer token, or none where none is given. */
     ObserverToken observerToken() {
-        return ObserverToken.of(secret(SecretName.OBSERVER_TOKEN));
+        return ObserverToken.of(secret(SecretName.OBSERVER_TOKEN, observerTokenFile));
     }
 
-    private String secret(SecretName name) {
+    private String secret(SecretName name, @Nullable String file) {
         Map<String, String> environment = System.getenv();
-        Optional<String> option = Optional.ofNullable(files().get(name));
+        Optional<String> option = Optional.ofNullable(file);
         return switch (SecretLookup.of(name, environment, SecretLookup.fileOf(name, option, environment))) {
             case SecretLookup.Refused(SecretNote problem) -> throw wrong(problem.toString());
             case SecretLookup.Found(SecretText secret, Optional<SecretNote> warning) -> {

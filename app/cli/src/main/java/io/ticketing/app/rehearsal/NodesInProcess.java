@@ -7,11 +7,11 @@ import io.ticketing.protocol.IdentityFingerprint;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
-import io.ticketing.server.config.ClusterFlags;
 import io.ticketing.server.config.ConfigOutcome;
 import io.ticketing.server.config.ServerConfig;
 import io.ticketing.server.config.ServerConfigReader;
 import io.ticketing.server.config.ServerFlags;
+import io.ticketing.server.config.ServerSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -56,17 +56,15 @@ final class NodesInProcess implements AutoCloseable {
     }
 
     private ServerConfig configOf(int slot) throws IOException {
-        ClusterFlags cluster = new ClusterFlags(
-                Optional.of(plan.client(slot).toString()),
-                plan.peers(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.of(plan.directory().resolve("node-" + slot).toString()),
-                Optional.empty(),
-                Optional.empty());
+        ServerFlags flags = ServerFlags.NONE
+                .with(ServerSettings.SELF, plan.client(slot).toString())
+                .with(ServerSettings.PEERS, plan.peers())
+                .with(
+                        ServerSettings.DATA_DIRECTORY,
+                        plan.directory().resolve("node-" + slot).toString());
         Map<String, String> identity =
                 Map.of(IdentityFingerprint.VARIABLE, plan.fingerprint().toString());
-        return switch (ServerConfigReader.read(Optional.empty(), identity, ServerFlags.NONE.withCluster(cluster))) {
+        return switch (ServerConfigReader.read(Optional.empty(), identity, flags)) {
             case ConfigOutcome.Valid valid -> valid.config();
             case ConfigOutcome.Invalid invalid ->
                 throw new IOException(invalid.problems().getFirst().toString());

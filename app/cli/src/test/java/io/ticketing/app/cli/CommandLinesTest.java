@@ -260,8 +260,7 @@ class CommandLinesTest {
                 List.of(new Listener(WireVersion.V0_4, free), new Listener(WireVersion.V0_3, free)),
                 Optional.of(free),
                 sandbox.limits(),
-                sandbox.clientToken(),
-                false);
+                sandbox.clientToken());
         return ((StartOutcome.Started) TicketingServer.start(config)).server();
     }
 

@@ -3,11 +3,11 @@ package io.ticketing.app.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import io.ticketing.server.config.LimitName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Help and manual against the commands as they are. Nothing is carried out here; {@link ExamplesTest} does that. */
 class HelpTest {
@@ -87,9 +88,9 @@ class HelpTest {
     }
 
     @ParameterizedTest
-    @EnumSource
-    void aWrongLimitIsNamedByAFlagThatCanBeTyped(LimitName limit) {
-        for (String name : List.of(limit.text(), limit.name())) {
+    @ValueSource(strings = {"waiters-per-key", "waiters", "keys", "connections", "pipelined-per-connection"})
+    void aWrongLimitIsNamedByAFlagThatCanBeTyped(String limit) {
+        for (String name : List.of(limit, limit.toUpperCase(Locale.ROOT).replace('-', '_'))) {
             assertThat(new RunningCommand(
                                     "serve",
                                     "--check",
@@ -100,8 +101,7 @@ class HelpTest {
                                     "--limit",
                                     name + "=many")
                             .endedWith(2))
-                    .satisfies(
-                            ended -> assertThat(ended.out() + ended.err()).contains("--limit " + limit.text() + ":"));
+                    .satisfies(ended -> assertThat(ended.out() + ended.err()).contains("--limit " + limit + ":"));
         }
     }
 }

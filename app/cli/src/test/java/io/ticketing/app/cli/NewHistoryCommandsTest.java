@@ -1,5 +1,7 @@
 package io.ticketing.app.cli;
 
+import static io.ticketing.server.config.ServerSettings.DATA_DIRECTORY;
+import static io.ticketing.server.config.ServerSettings.SELF;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
@@ -22,13 +24,13 @@ import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
-import io.ticketing.server.config.ClusterFlags;
 import io.ticketing.server.config.ConfigOutcome;
 import io.ticketing.server.config.Listener;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.config.ServerConfig;
 import io.ticketing.server.config.ServerConfigReader;
 import io.ticketing.server.config.ServerFlags;
+import io.ticketing.server.config.ServerSettings;
 import io.ticketing.server.config.TlsFiles;
 import io.ticketing.server.lock.Held;
 import io.ticketing.server.lock.KeyView;
@@ -231,8 +233,7 @@ final class NewHistoryCommandsTest {
                         List.of(new Listener(WireVersion.V0_4, free)),
                         Optional.of(free),
                         LockLimits.DEFAULT,
-                        ClientToken.NONE,
-                        false)
+                        ClientToken.NONE)
                 .withObserverToken(ObserverToken.of(observerToken));
         long startNanos = System.nanoTime();
         Clocks clocks = new Clocks(() -> System.nanoTime() - startNanos + jumpedNanos.get(), InstantSource.system());
@@ -266,16 +267,11 @@ final class NewHistoryCommandsTest {
     }
 
     private Replica.Copy written() throws IOException {
-        ClusterFlags node = new ClusterFlags(
-                Optional.of(self()),
-                List.of(plan.addressList()),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.of(directory.toString()),
-                Optional.empty(),
-                Optional.empty());
-        var read = (ConfigOutcome.Valid)
-                ServerConfigReader.read(Optional.empty(), System.getenv(), ServerFlags.NONE.withCluster(node));
+        ServerFlags node = ServerFlags.NONE
+                .with(SELF, self())
+                .with(ServerSettings.PEERS, List.of(plan.addressList()))
+                .with(DATA_DIRECTORY, directory.toString());
+        var read = (ConfigOutcome.Valid) ServerConfigReader.read(Optional.empty(), System.getenv(), node);
         try (NewGeneration history =
                 NewGeneration.recovering(read.config().cluster().orElseThrow())) {
             return history.known();

@@ -39,8 +39,7 @@ class RustClientInteropTest {
                 List.of(new Listener(WireVersion.V0_4, free), new Listener(WireVersion.V0_3, free)),
                 Optional.of(free),
                 new LockLimits(64, 4_096, 10_000, 1_000, 4_096),
-                sandbox.clientToken(),
-                false);
+                sandbox.clientToken());
         server = ((StartOutcome.Started) TicketingServer.start(config)).server();
         watcher = new Watcher(server.observerAddress().orElseThrow());
         await().until(watcher::isConnected);

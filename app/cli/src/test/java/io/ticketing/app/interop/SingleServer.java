@@ -21,8 +21,7 @@ final class SingleServer implements AutoCloseable {
                 List.of(new Listener(wire, new HostPort("127.0.0.1", 0))),
                 Optional.empty(),
                 LockLimits.DEFAULT,
-                ClientToken.NONE,
-                false);
+                ClientToken.NONE);
         server = ((StartOutcome.Started)
                         TicketingServer.start(tls.map(plain::withTls).orElse(plain)))
                 .server();

@@ -6,6 +6,7 @@ import io.ticketing.app.localcluster.Transfers;
 import io.ticketing.app.state.Safeguards;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.observer.ObserverToken;
+import io.ticketing.server.config.ServerFlags;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
@@ -74,7 +75,7 @@ public final class DrillDesk implements Drills {
                     "A drill puts load on a cluster, which this one is marked to be spared as production or"
                             + " read-only. Nothing was sent.");
         }
-        Transfers transfers = Transfers.among(there.clients().addresses());
+        Transfers transfers = Transfers.among(there.clients().addresses(), ServerFlags.NONE);
         FaultInjector faults =
                 switch (order.fault()) {
                     case BY_HAND -> new FaultsByHand(leader -> awaitSign(leader, listener));

@@ -2,10 +2,9 @@ package io.ticketing.app.localcluster;
 
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.IdentityFingerprint;
-import io.ticketing.server.config.ClusterConfig;
 import io.ticketing.server.config.ClusterConfigReader;
-import io.ticketing.server.config.ClusterFlags;
-import io.ticketing.server.config.TlsFlags;
+import io.ticketing.server.config.ServerFlags;
+import io.ticketing.server.config.ServerSettings;
 import io.ticketing.server.raft.ClusterAdmin;
 import io.ticketing.server.raft.Member;
 import io.ticketing.server.raft.MembershipOutcome;
@@ -21,46 +20,35 @@ import java.util.stream.Collectors;
 
 /** Hands leadership over in a cluster, as an operator does: through its nodes' logs. Used by one thread. */
 public final class Transfers {
-    private final ClusterFlags cluster;
-    private final TlsFlags tls;
+    private final ServerFlags flags;
     private final Map<String, String> environment;
 
-    /**
-     * In the cluster that these name.
-     *
-     * @param environment such as {@link System#getenv()}
-     */
-    public Transfers(ClusterFlags cluster, TlsFlags tls, Map<String, String> environment) {
-        this.cluster = cluster;
-        this.tls = tls;
+    private Transfers(ServerFlags flags, Map<String, String> environment) {
+        this.flags = flags;
         this.environment = Map.copyOf(environment);
     }
 
     /**
      * In a cluster of this machine.
      *
-     * @param tls the certificate that its nodes were given, if they were
-     * @param raftTlsCa who vouches for its nodes
+     * @param tls the certificates that its nodes were given, if they were
      */
-    public static Transfers in(ClusterPlan plan, TlsFlags tls, Optional<String> raftTlsCa) {
+    public static Transfers in(ClusterPlan plan, ServerFlags tls) {
         Map<String, String> environment = new HashMap<>(System.getenv());
         environment.keySet().removeAll(Program.NOT_INHERITED);
         environment.put(IdentityFingerprint.VARIABLE, plan.fingerprint().toString());
-        return new Transfers(ClusterFlags.ofPeers(plan.peers(), Optional.empty(), raftTlsCa), tls, environment);
+        return new Transfers(tls.with(ServerSettings.PEERS, plan.peers()), environment);
     }
 
     /** In a cluster of this machine whose nodes were given no certificate of their own. */
     public static Transfers in(ClusterPlan plan) {
-        return in(plan, TlsFlags.NONE, Optional.empty());
+        return in(plan, ServerFlags.NONE);
     }
 
-    /** In the cluster with these client addresses, its logs where convention puts them; the rest as the environment says. */
-    public static Transfers among(List<HostPort> clients) {
+    /** In the cluster with these client addresses; the rest as the flags and the environment say. */
+    public static Transfers among(List<HostPort> clients, ServerFlags flags) {
         String peers = clients.stream().map(HostPort::toString).collect(Collectors.joining(","));
-        return new Transfers(
-                ClusterFlags.ofPeers(List.of(peers), Optional.empty(), Optional.empty()),
-                TlsFlags.NONE,
-                System.getenv());
+        return new Transfers(flags.with(ServerSettings.PEERS, peers), System.getenv());
     }
 
     /**
@@ -70,15 +58,15 @@ public final class Transfers {
      * @throws IOException with a sentence for people, if it was not done
      */
     public long awayFrom(int leaderSlot) throws IOException {
-        try (ClusterAdmin membership = ClusterAdmin.of(config())) {
-            List<Member> members = membership.list();
-            int heir = heir(members, leaderSlot)
+        try (ClusterAdmin admin = ClusterAdmin.of(ClusterConfigReader.read(environment, flags))) {
+            List<Member> members = admin.list();
+            int successor = successor(members, leaderSlot)
                     .orElseThrow(() -> new IOException(
                             members.isEmpty()
-                                    ? membership.whyNobodyAnswers()
+                                    ? admin.whyNobodyAnswers()
                                     : "There is no follower that answers and could lead."));
             List<Long> askedNanos = new ArrayList<>();
-            if (membership.transferTo(heir, () -> askedNanos.add(System.nanoTime()))
+            if (admin.transferTo(successor, () -> askedNanos.add(System.nanoTime()))
                     instanceof MembershipOutcome.Failed(String sentence)) {
                 throw new IOException(sentence);
             }
@@ -86,19 +74,11 @@ public final class Transfers {
         }
     }
 
-    private static Optional<Integer> heir(List<Member> members, int leaderSlot) {
+    private static Optional<Integer> successor(List<Member> members, int leaderSlot) {
         return members.stream()
                 .filter(member -> member.role().equals(Optional.of(Role.FOLLOWER)))
                 .map(Member::slot)
                 .min(Comparator.comparingInt((Integer slot) -> slot < leaderSlot ? 1 : 0)
                         .thenComparing(Comparator.naturalOrder()));
-    }
-
-    private ClusterConfig config() throws IOException {
-        return switch (ClusterConfigReader.read(environment, cluster, tls)) {
-            case ClusterConfigReader.Outcome.Valid(ClusterConfig config) -> config;
-            case ClusterConfigReader.Outcome.Invalid invalid ->
-                throw new IOException(invalid.problems().getFirst().toString());
-        };
     }
 }

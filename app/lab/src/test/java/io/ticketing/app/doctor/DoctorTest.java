@@ -61,7 +61,7 @@ class DoctorTest {
 
     private static ServerConfig on(WireVersion wire, ClientToken token) {
         HostPort free = new HostPort("127.0.0.1", 0);
-        return new ServerConfig(List.of(new Listener(wire, free)), Optional.of(free), LockLimits.DEFAULT, token, false);
+        return new ServerConfig(List.of(new Listener(wire, free)), Optional.of(free), LockLimits.DEFAULT, token);
     }
 
     private static HostPort clientPort(TicketingServer server) {

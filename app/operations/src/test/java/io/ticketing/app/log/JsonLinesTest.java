@@ -38,11 +38,4 @@ class JsonLinesTest {
         JsonNode node = new ObjectMapper().readTree(line("it broke", new IllegalStateException("why")));
         assertThat(node.get("error").asString()).contains("IllegalStateException: why", "at io.ticketing.app.log");
     }
-
-    @Test
-    void formatsHaveNamesInAnyCase() {
-        assertThat(LogFormat.of("json")).contains(LogFormat.JSON);
-        assertThat(LogFormat.of(" Text ")).contains(LogFormat.TEXT);
-        assertThat(LogFormat.of("xml")).isEmpty();
-    }
 }

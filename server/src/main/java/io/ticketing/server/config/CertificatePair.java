@@ -1,7 +1,6 @@
-package io.ticketing.server.net;
+package io.ticketing.server.config;
 
 import io.ticketing.protocol.KeyText;
-import io.ticketing.server.config.TlsFiles;
 import io.ticketing.tls.PemFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

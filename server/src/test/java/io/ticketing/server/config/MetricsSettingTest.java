@@ -1,5 +1,6 @@
 package io.ticketing.server.config;
 
+import static io.ticketing.server.config.ServerSettings.METRICS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.protocol.HostPort;
@@ -10,13 +11,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class MetricsCheckTest {
+class MetricsSettingTest {
     private static ConfigOutcome read(Map<String, String> environment) {
         return ServerConfigReader.read(Optional.empty(), environment, ServerFlags.NONE);
     }
 
     private static ConfigOutcome read(String flag, Map<String, String> environment) {
-        return ServerConfigReader.read(Optional.empty(), environment, ServerFlags.NONE.withMetrics(Optional.of(flag)));
+        return ServerConfigReader.read(Optional.empty(), environment, ServerFlags.NONE.with(METRICS, flag));
     }
 
     private static Optional<HostPort> address(ConfigOutcome outcome) {

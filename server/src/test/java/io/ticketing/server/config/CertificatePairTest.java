@@ -1,4 +1,4 @@
-package io.ticketing.server.net;
+package io.ticketing.server.config;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
-import io.ticketing.server.config.TlsFiles;
 import io.ticketing.server.tls.Pki;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,5 +1,7 @@
 package io.ticketing.server.config;
 
+import static io.ticketing.server.config.ServerSettings.TLS_CERTIFICATE;
+import static io.ticketing.server.config.ServerSettings.TLS_KEY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
@@ -9,7 +11,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class TlsCheckTest {
+class TlsReaderTest {
     @TempDir
     private Path directory;
 
@@ -17,9 +19,10 @@ class TlsCheckTest {
     void aKeyThatCannotBeReadIsNamedWithTheSourceOfTheKey() throws Exception {
         Path certificate = Files.writeString(directory.resolve("cert.pem"), "whatever");
         Path missing = directory.resolve("missing.pem");
-        TlsFlags flags = new TlsFlags(Optional.of(certificate.toString()), Optional.of(missing.toString()));
+        ServerFlags flags =
+                ServerFlags.NONE.with(TLS_CERTIFICATE, certificate.toString()).with(TLS_KEY, missing.toString());
 
-        assertThat(ServerConfigReader.read(Optional.empty(), Map.of(), ServerFlags.NONE.withTls(flags)))
+        assertThat(ServerConfigReader.read(Optional.empty(), Map.of(), flags))
                 .isInstanceOfSatisfying(ConfigOutcome.Invalid.class, invalid -> assertThat(invalid.problems())
                         .singleElement()
                         .hasToString(

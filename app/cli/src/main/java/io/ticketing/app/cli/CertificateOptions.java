@@ -1,0 +1,31 @@
+package io.ticketing.app.cli;
+
+import io.ticketing.app.localcluster.ClusterPlan;
+import io.ticketing.server.config.ServerFlags;
+import io.ticketing.server.config.ServerSettings;
+import io.ticketing.server.config.Setting;
+import io.ticketing.server.config.SettingValues;
+import io.ticketing.tls.ClientTls;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The certificate that the nodes of a cluster show, and who vouches for them. */
+final class CertificateOptions extends SettingOptions {
+    private static final List<Setting<?>> ROWS =
+            List.of(ServerSettings.TLS_CERTIFICATE, ServerSettings.TLS_KEY, ServerSettings.RAFT_TLS_CA);
+
+    CertificateOptions() {
+        super(ROWS);
+    }
+
+    /** The nodes get the same flags, and have the environment anyway; their clients trust the certificate itself. */
+    static ClusterPlan applyTo(ClusterPlan plan, ServerFlags flags) {
+        ClientTls clients = SettingValues.of(flags, System.getenv())
+                .find(ServerSettings.TLS_CERTIFICATE)
+                .<ClientTls>map(ClientTls.CaFile::new)
+                .orElseGet(ClientTls.Off::new);
+        List<String> arguments = new ArrayList<>();
+        ROWS.forEach(row -> flags.of(row).forEach(value -> arguments.addAll(List.of(row.flag(), value))));
+        return plan.withTls(clients, arguments);
+    }
+}

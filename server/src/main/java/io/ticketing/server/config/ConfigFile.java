@@ -1,0 +1,190 @@
+package io.ticketing.server.config;
+
+import io.ticketing.file.PathText;
+import io.ticketing.file.TextFile;
+import io.ticketing.file.UnreadableText;
+import io.ticketing.protocol.AddressText;
+import io.ticketing.protocol.WireVersion;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.api.lowlevel.Compose;
+import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.nodes.MappingNode;
+import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.NodeTuple;
+import org.snakeyaml.engine.v2.nodes.ScalarNode;
+import org.snakeyaml.engine.v2.nodes.SequenceNode;
+
+/** The configuration file as a source: YAML, read strictly, every problem with its line. */
+final class ConfigFile {
+    private static final int MAX_BYTES = 1 << 20;
+    private static final Pattern BEFORE_VALUE = Pattern.compile("(?m)^[\\p{Zs}-]*+(?:[\\w.-]+\\p{Zs}*:\\p{Zs}*)?");
+    private static final List<String> WIRE_NAMES =
+            Stream.of(WireVersion.values()).map(WireVersion::label).toList();
+
+    private final String fileName;
+    private final List<ConfigProblem> problems;
+    private final Map<Setting<?>, List<Stated<String>>> texts = new HashMap<>();
+
+    private ConfigFile(String fileName, List<ConfigProblem> problems) {
+        this.fileName = fileName;
+        this.problems = problems;
+    }
+
+    /** What the file says; what cannot be read is added to the problems. */
+    static Map<Setting<?>, List<Stated<String>>> read(Path file, List<ConfigProblem> problems) {
+        ConfigFile source = new ConfigFile(file.toString(), problems);
+        try {
+            source.readText(TextFile.read(file, MAX_BYTES));
+        } catch (UnreadableText unreadable) {
+            source.problem(unreadable.sentence("The file"));
+        }
+        return source.texts;
+    }
+
+    private void readText(String text) {
+        try {
+            new Compose(LoadSettings.builder().setLabel(fileName).build())
+                    .composeString(withPlainBlanks(text))
+                    .ifPresent(root -> readSection(root, ""));
+        } catch (MarkedYamlEngineException notYaml) {
+            int line = notYaml.getProblemMark().map(mark -> mark.getLine() + 1).orElse(1);
+            problems.add(new ConfigProblem(
+                    fileName + ":" + line, "This is not YAML (" + notYaml.getProblem() + "); correct the line."));
+        } catch (YamlEngineException notYaml) {
+            problem("This is not YAML (" + notYaml.getMessage() + "); correct the file.");
+        }
+    }
+
+    /** Text from a web page has no-break spaces, which YAML takes for letters. Those within a value stay. */
+    private static String withPlainBlanks(String text) {
+        return BEFORE_VALUE.matcher(text).replaceAll(start -> start.group().replaceAll("\\p{Zs}", " "));
+    }
+
+    private void readSection(Node section, String prefix) {
+        List<String> names = ServerSettings.all().stream()
+                .map(Setting::key)
+                .filter(key -> !key.isEmpty() && key.startsWith(prefix))
+                .map(key -> key.substring(prefix.length()).replaceFirst("\\..*", ""))
+                .distinct()
+                .toList();
+        eachOf(section, names, (name, value) -> ServerSettings.all().stream()
+                .filter(setting -> setting.key().equals(prefix + name))
+                .findFirst()
+                .ifPresentOrElse(
+                        setting -> texts.put(
+                                setting, textsOf(value, setting.type()).toList()),
+                        () -> readSection(value, prefix + name + ".")));
+    }
+
+    /** As flags would have them. */
+    private Stream<Stated<String>> textsOf(Node value, SettingType<?> type) {
+        return switch (type.shape()) {
+            case TEXT, SWITCH -> scalar(value, type);
+            case FILE -> scalar(value, type).map(path -> resolved(path, (text, in) -> in.resolve(PathText.read(text))));
+            case DIRECTORY -> scalar(value, type).map(path -> resolved(path, PathText::readDataDirectory));
+            case REPEATED -> elements(value).flatMap(one -> scalar(one, type));
+            case ADDRESSES -> addresses(value, type);
+            case ADDRESSES_BY_WIRE -> addressesByWire(value, type);
+        };
+    }
+
+    /** A path that is not absolute starts where this file stands, from wherever the server is started. */
+    private Stated<String> resolved(Stated<String> path, BiFunction<String, Path, Path> reader) {
+        try {
+            Path folder = Path.of(fileName).resolveSibling("");
+            return path.with(reader.apply(path.value(), folder).toString());
+        } catch (InvalidPathException toBeReportedByItsReader) {
+            return path;
+        }
+    }
+
+    /** A list has an entry for each node, or one for each wire; under the name of a wire stand its nodes. */
+    private Stream<Stated<String>> addressesByWire(Node value, SettingType<?> type) {
+        if (value instanceof MappingNode) {
+            List<Stated<String>> lists = new ArrayList<>();
+            eachOf(value, WIRE_NAMES, (wire, nodes) -> addresses(nodes, type)
+                    .forEach(list -> lists.add(list.with(wire + "=" + list.value()))));
+            return lists.stream();
+        }
+        return elements(value).allMatch(ConfigFile::isOneAddress)
+                ? addresses(value, type)
+                : elements(value).flatMap(entry -> addresses(entry, type));
+    }
+
+    private static boolean isOneAddress(Node node) {
+        return node instanceof ScalarNode scalar
+                && !scalar.getValue().contains("=")
+                && AddressText.split(scalar.getValue()).size() == 1;
+    }
+
+    private Stream<Stated<String>> addresses(Node value, SettingType<?> type) {
+        int before = problems.size();
+        String list = elements(value)
+                .flatMap(one -> scalar(one, type))
+                .flatMap(text -> AddressText.split(text.value()).stream())
+                .collect(Collectors.joining(","));
+        return problems.size() > before ? Stream.empty() : stated(list, value);
+    }
+
+    private static Stream<Node> elements(Node value) {
+        return value instanceof SequenceNode sequence ? sequence.getValue().stream() : Stream.of(value);
+    }
+
+    /** Calls back with each known name; unknown and repeated ones are problems. */
+    private void eachOf(Node node, List<String> known, BiConsumer<String, Node> entry) {
+        if (!(node instanceof MappingNode mapping)) {
+            problem(node, "Here stand names with values, one a line, such as \"" + known.getFirst() + ": …\".");
+            return;
+        }
+        Set<String> seen = new HashSet<>();
+        for (NodeTuple tuple : mapping.getValue()) {
+            String name = tuple.getKeyNode() instanceof ScalarNode scalar ? scalar.getValue() : "";
+            if (!known.contains(name)) {
+                problem(tuple.getKeyNode(), "The name \"" + name + "\" is not known; " + NearName.hint(name, known));
+            } else if (!seen.add(name)) {
+                problem(tuple.getKeyNode(), "The name \"" + name + "\" stands here twice; keep one of them.");
+            } else {
+                entry.accept(name, tuple.getValueNode());
+            }
+        }
+    }
+
+    private Stream<Stated<String>> scalar(Node node, SettingType<?> type) {
+        if (node instanceof ScalarNode scalar && !scalar.getValue().isEmpty()) {
+            return stated(scalar.getValue(), node);
+        }
+        problem(node, "Here stands " + type.expected() + ".");
+        return Stream.empty();
+    }
+
+    private Stream<Stated<String>> stated(String text, Node node) {
+        return Stream.of(new Stated<>(text, place(node), Stated.Origin.FILE));
+    }
+
+    private String place(Node node) {
+        return fileName + ":"
+                + node.getStartMark().map(mark -> mark.getLine() + 1).orElse(1);
+    }
+
+    private void problem(Node node, String sentence) {
+        problems.add(new ConfigProblem(place(node), sentence));
+    }
+
+    private void problem(String sentence) {
+        problems.add(new ConfigProblem(fileName, sentence));
+    }
+}

@@ -1,0 +1,181 @@
+package io.ticketing.server.config;
+
+import static io.ticketing.server.config.ServerSettings.BIND;
+import static io.ticketing.server.config.ServerSettings.LISTEN;
+import static io.ticketing.server.config.ServerSettings.METRICS;
+import static io.ticketing.server.config.ServerSettings.OBSERVER;
+import static io.ticketing.server.config.ServerSettings.PEERS;
+import static io.ticketing.server.config.ServerSettings.PORT;
+import static io.ticketing.server.config.ServerSettings.SELF;
+
+import io.ticketing.observer.ObserverToken;
+import io.ticketing.protocol.AddressText;
+import io.ticketing.protocol.ClientToken;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.WireVersion;
+import io.ticketing.secret.SecretName;
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Reads where a server listens, and checks that no port without a token is open to other machines. */
+final class PortsReader {
+    /** Of wire 0.4. Source: {@code docs/wire.md}. */
+    private static final int SHORTEST_TOKEN_BYTES = 16;
+
+    private final ConfigCheck check;
+    private final Optional<ClusterConfig> cluster;
+    private final List<Stated<Listener>> listeners;
+
+    PortsReader(ConfigCheck check, Optional<ClusterConfig> cluster) {
+        this.check = check;
+        this.cluster = cluster;
+        Optional<Stated<Listener>> ofEnvironment =
+                ofEnvironment().filter(_ -> check.values().origin(LISTEN) != Stated.Origin.FLAG);
+        listeners = new ArrayList<>(ofEnvironment.map(List::of).orElseGet(() -> check.all(LISTEN)));
+        if (cluster.isPresent()) {
+            addOwnAddresses(cluster.get());
+        } else if (listeners.isEmpty() && !check.isNamed(LISTEN)) {
+            listeners.add(new Stated<>(LISTEN.defaultValue(), "the default", Stated.Origin.DEFAULT));
+        }
+    }
+
+    /** The two variables of deployed 0.3 servers name one listener together; the one that is missing has its default. */
+    private Optional<Stated<Listener>> ofEnvironment() {
+        HostPort own =
+                cluster.map(node -> node.self().clients().get(WireVersion.V0_3)).orElse(HostPort.DEFAULT);
+        // As a host, 0 is short for 0.0.0.0.
+        HostPort bound = check.one(BIND)
+                .flatMap(
+                        bind -> check.convert(bind, host -> AddressText.read(host.equals("0") ? "0.0.0.0" : host, own)))
+                .map(Stated::value)
+                .orElse(own);
+        HostPort address =
+                check.one(PORT).map(Stated::value).map(bound::withPort).orElse(bound);
+        return Stream.of(BIND, PORT)
+                .filter(check::isNamed)
+                .map(Setting::variable)
+                .reduce((bind, port) -> bind + " and " + port)
+                .map(source ->
+                        new Stated<>(new Listener(WireVersion.V0_3, address), source, Stated.Origin.ENVIRONMENT));
+    }
+
+    /** A node listens at its own address on every wire of its cluster, unless it is told another one for that wire. */
+    private void addOwnAddresses(ClusterConfig node) {
+        for (Stated<Listener> named : listeners) {
+            WireVersion wire = named.value().wire();
+            if (!node.self().clients().containsKey(wire)) {
+                check.report(
+                        named,
+                        "The peers are not named for clients of wire " + wire.label() + "; add " + PEERS.flag() + " "
+                                + wire.label() + "=..., or leave the listener out.");
+            }
+        }
+        for (Stated<PeerList> stated : check.all(PEERS)) {
+            PeerList list = stated.value();
+            if (listeners.stream().noneMatch(named -> named.value().wire() == list.wire())) {
+                listeners.add(
+                        stated.with(new Listener(list.wire(), list.addresses().get(node.slot()))));
+            }
+        }
+    }
+
+    /** The client ports; the token is empty where it could not be taken, which is a problem of its own. */
+    List<Listener> listeners(Optional<ClientToken> token) {
+        Set<HostPort> seen = new HashSet<>();
+        for (Stated<Listener> listener : listeners) {
+            token.ifPresent(known -> checkToken(known, listener));
+            HostPort address = listener.value().address();
+            if (address.port() != 0 && !seen.add(address)) {
+                check.report(listener, "The address " + address + " is named twice; give each listener its own port.");
+            }
+        }
+        token.filter(ClientToken::isNone).flatMap(_ -> cluster).ifPresent(node -> checkLoopback(node.self()));
+        return listeners.stream().map(Stated::value).toList();
+    }
+
+    private void checkToken(ClientToken token, Stated<Listener> stated) {
+        Listener listener = stated.value();
+        if (cluster.isEmpty() && token.isNone() && !isLoopback(listener.address())) {
+            check.report(
+                    stated,
+                    "Without a client token only this machine may connect, and " + listener.address()
+                            + " is open to others; listen on 127.0.0.1, or " + howToGive(SecretName.CLIENT_TOKEN));
+        }
+        if (listener.wire() == WireVersion.V0_4 && !token.isNone() && token.bytes().length < SHORTEST_TOKEN_BYTES) {
+            check.report(
+                    stated,
+                    "Clients of wire 0.4 refuse a client token of less than " + SHORTEST_TOKEN_BYTES
+                            + " bytes; give a longer one.");
+        }
+    }
+
+    /** Its peers are as close as its clients: the log's port knows no token. */
+    private void checkLoopback(ClusterNode self) {
+        Stream.concat(clientPorts(), Stream.concat(self.clients().values().stream(), Stream.of(self.raft())))
+                .filter(address -> !isLoopback(address))
+                .findFirst()
+                .ifPresent(open -> check.report(
+                        SELF,
+                        "Without a client token a cluster is for this machine only, and " + open
+                                + " of this node is open to others; use loopback addresses, or "
+                                + howToGive(SecretName.CLIENT_TOKEN)));
+    }
+
+    Optional<HostPort> observer(Optional<ObserverToken> token) {
+        if (!check.isNamed(OBSERVER)) {
+            return cluster.map(node -> check.values().get(PEERS).addresses().get(node.slot()))
+                    .or(() -> clientPorts().findFirst())
+                    .map(PortsReader::observerBeside);
+        }
+        Optional<HostPort> named = check.one(OBSERVER).flatMap(Stated::value);
+        if (named.isPresent()
+                && !isLoopback(named.get())
+                && token.filter(ObserverToken::isNone).isPresent()) {
+            check.report(
+                    OBSERVER,
+                    "Without an observer token only this machine may look, and " + named.get()
+                            + " is open to others; name 127.0.0.1:"
+                            + named.get().port() + " or off, or " + howToGive(SecretName.OBSERVER_TOKEN));
+        }
+        return named;
+    }
+
+    /** The convention, on loopback: a client port that others reach does not open the observer port to them. */
+    private static HostPort observerBeside(HostPort client) {
+        HostPort local = isLoopback(client) ? client : new HostPort("127.0.0.1", client.port());
+        boolean isFree = client.port() == 0 || client.port() + HostPort.OBSERVER_PORT_OFFSET > 65_535;
+        return isFree ? local.withPort(0) : local.observerByConvention();
+    }
+
+    /** Metrics tell nothing of keys, tokens, owners and clients, so an address that is open to others needs no token. */
+    Optional<HostPort> metrics(Optional<HostPort> observer) {
+        Optional<HostPort> metrics = check.values().get(METRICS);
+        metrics.filter(address -> address.port() != 0)
+                .filter(address -> metrics.equals(observer) || clientPorts().anyMatch(address::equals))
+                .ifPresent(taken ->
+                        check.report(METRICS, "The address " + taken + " is another port's already; name one more."));
+        return metrics;
+    }
+
+    private Stream<HostPort> clientPorts() {
+        return listeners.stream().map(listener -> listener.value().address());
+    }
+
+    private static String howToGive(SecretName name) {
+        return "set " + name.variable() + " or " + name.fileOption() + ".";
+    }
+
+    /** No name but "localhost" is looked up or trusted. */
+    private static boolean isLoopback(HostPort address) {
+        try {
+            return InetAddress.ofLiteral(address.host()).isLoopbackAddress();
+        } catch (IllegalArgumentException notALiteral) {
+            return address.host().equalsIgnoreCase("localhost");
+        }
+    }
+}

@@ -1,0 +1,77 @@
+package io.ticketing.server.config;
+
+import static io.ticketing.server.config.ServerSettings.ELECTION_TIMEOUT;
+import static io.ticketing.server.config.ServerSettings.HEARTBEAT;
+
+import io.ticketing.protocol.DurationText;
+import io.ticketing.protocol.TypedText;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+
+/** Reads a cluster's times. Where only one of the two is said, the other one keeps its distance. */
+final class TimingReader {
+    private static final int LONGEST_MILLIS = 600_000;
+    /** The election time-out is at least this many heartbeats, or one late heartbeat would cost the leader its place. */
+    private static final int FEWEST_HEARTBEATS = 2;
+
+    private static final int USUAL_HEARTBEATS = 3;
+
+    record Range(int min, int max) {
+        /** Nodes that stand for election at different times elect somebody: the longest wait is twice the shortest. */
+        static Range from(int min) {
+            return new Range(min, 2 * min);
+        }
+    }
+
+    private TimingReader() {}
+
+    static ClusterTiming read(ConfigCheck check) {
+        Optional<Integer> named = check.one(HEARTBEAT).map(Stated::value);
+        int wanted = named.orElseGet(HEARTBEAT::defaultValue);
+        Range usual = ELECTION_TIMEOUT.defaultValue();
+        Range range = check.one(ELECTION_TIMEOUT)
+                .map(Stated::value)
+                .orElse(USUAL_HEARTBEATS * wanted > usual.min() ? Range.from(USUAL_HEARTBEATS * wanted) : usual);
+        int heartbeat = named.orElse(Math.clamp(range.min() / USUAL_HEARTBEATS, 1, wanted));
+        if (heartbeat * FEWEST_HEARTBEATS > range.min()) {
+            check.report(
+                    named.isPresent() ? HEARTBEAT : ELECTION_TIMEOUT,
+                    "A heartbeat every " + heartbeat + " ms is not well below the election time-out of " + range.min()
+                            + " ms; take at most " + range.min() / FEWEST_HEARTBEATS + " ms, or a time-out of at least "
+                            + heartbeat * FEWEST_HEARTBEATS + " ms.");
+        }
+        return new ClusterTiming(heartbeat, range.min(), range.max());
+    }
+
+    static int heartbeat(String text) {
+        return millis(text)
+                .orElseThrow(
+                        () -> new IllegalArgumentException("A heartbeat is a whole number of milliseconds from 1 to "
+                                + LONGEST_MILLIS + ", not \"" + text + "\"."));
+    }
+
+    static Range electionTimeout(String text) {
+        return range(text)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "An election time-out is MIN or MIN..MAX in whole milliseconds from 1 to " + LONGEST_MILLIS
+                                + " with MAX over MIN, such as 300..600, not \"" + text + "\"."));
+    }
+
+    private static Optional<Range> range(String text) {
+        String[] ends = TypedText.plain(text).split("\\.\\.|[-–]", 2);
+        if (ends.length == 1) {
+            return millis(text).map(Range::from);
+        }
+        Optional<Integer> max = millis(ends[1]);
+        // In 1..2s the unit is that of both ends.
+        String unit = ends[0].chars().anyMatch(Character::isLetter) ? "" : ends[1].replaceAll("\\P{L}", "");
+        return millis(ends[0] + unit)
+                .flatMap(min -> max.filter(end -> end > min).map(end -> new Range(min, end)));
+    }
+
+    private static Optional<Integer> millis(String text) {
+        return DurationText.wholeInRange(text, ChronoUnit.MILLIS, 1, LONGEST_MILLIS).stream()
+                .boxed()
+                .findFirst();
+    }
+}

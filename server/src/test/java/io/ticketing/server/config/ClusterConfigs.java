@@ -1,0 +1,41 @@
+package io.ticketing.server.config;
+
+import io.ticketing.protocol.IdentityFingerprint;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Nodes' configurations for tests that do not read them from settings. */
+public final class ClusterConfigs {
+    private ClusterConfigs() {}
+
+    /** A node that has been there from the beginning, with the usual times, its log in plain text. */
+    public static ClusterConfig plain(int slot, List<ClusterNode> nodes, Path data, IdentityFingerprint fingerprint) {
+        ClusterTiming timing = TimingReader.read(new ConfigCheck(Optional.empty(), Map.of(), ServerFlags.NONE));
+        return new ClusterConfig(slot, nodes, data, fingerprint, timing, Optional.empty(), List.of(), false, false);
+    }
+
+    /** The same, waiting to be taken in. */
+    public static ClusterConfig joining(ClusterConfig node) {
+        return copy(node, node.peerTls(), true);
+    }
+
+    /** The same with this between the nodes' logs. */
+    public static ClusterConfig withPeerTls(ClusterConfig node, Optional<PeerTls> tls) {
+        return copy(node, tls, node.joins());
+    }
+
+    private static ClusterConfig copy(ClusterConfig node, Optional<PeerTls> tls, boolean joins) {
+        return new ClusterConfig(
+                node.slot(),
+                node.nodes(),
+                node.dataDirectory(),
+                node.fingerprint(),
+                node.timing(),
+                tls,
+                node.logsVia(),
+                joins,
+                node.consecutiveTokens());
+    }
+}

@@ -1,0 +1,101 @@
+package io.ticketing.server.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The reference in the manual and the sample file are made from the table of settings. */
+class SettingsReferenceTest {
+    private static final String COMMAND = "REWRITE=1 ./test SettingsReferenceTest";
+    private static final String HEAD =
+            "| flag | environment | file | value | default | meaning |\n|---|---|---|---|---|---|\n";
+
+    @Test
+    void theManualListsTheSettingsAsTheyAre() throws IOException {
+        Path page = Path.of("../docs/configuration.md");
+        String text = Files.readString(page).replace("\r\n", "\n");
+        assertThat(text).contains(HEAD);
+        String rows =
+                ServerSettings.all().stream().map(SettingsReferenceTest::row).collect(Collectors.joining());
+
+        assertCurrent(
+                page, text.replaceFirst(Pattern.quote(HEAD) + "(\\|.*\n)*", Matcher.quoteReplacement(HEAD + rows)));
+    }
+
+    @Test
+    void theSampleFileListsTheSettingsAsTheyAre() throws IOException {
+        assertCurrent(Path.of("../installer/linux/server.yaml"), sample());
+    }
+
+    @Test
+    void theSampleSaysNothingAndWithoutItsCommentSignsNamesEveryKey(@TempDir Path folder) throws IOException {
+        Path file = folder.resolve("server.yaml");
+        List<ConfigProblem> problems = new ArrayList<>();
+
+        assertThat(ConfigFile.read(Files.writeString(file, sample()), problems)).isEmpty();
+        assertThat(ConfigFile.read(Files.writeString(file, sample().replaceAll("#(?=\\w)", "")), problems))
+                .containsOnlyKeys(ofTheFile());
+        assertThat(problems).isEmpty();
+    }
+
+    private static void assertCurrent(Path file, String expected) throws IOException {
+        if ("1".equals(System.getenv("REWRITE"))) {
+            Files.writeString(file, expected);
+        }
+        assertThat(Files.readString(file))
+                .as("%s is behind ServerSettings; rewrite it with: %s", file, COMMAND)
+                .isEqualToNormalizingNewlines(expected);
+    }
+
+    private static String row(Setting<?> setting) {
+        return Stream.of(
+                        setting.flag(),
+                        setting.variable(),
+                        setting.key(),
+                        setting.type().label(),
+                        setting.byDefault())
+                .map(cell -> cell.isEmpty() ? "" : "`" + cell.replace("|", "`, `") + "`")
+                .collect(Collectors.joining(" | ", "| ", " | " + setting.help() + ". |\n"));
+    }
+
+    private static List<Setting<?>> ofTheFile() {
+        return ServerSettings.all().stream()
+                .filter(setting -> !setting.key().isEmpty())
+                .toList();
+    }
+
+    private static String sample() {
+        StringBuilder text = new StringBuilder(
+                """
+                # Settings of a Ticketing server. Flags and the environment count before this file.
+                # To set one, remove the # before it and before its section. Words in capitals stand for
+                # your own value; other values are the defaults. A relative path starts at this file's folder.
+                # Try it with: ticketing serve --config FILE --check
+                """);
+        String last = "";
+        for (Setting<?> setting : ofTheFile()) {
+            int dot = setting.key().indexOf('.');
+            String section = setting.key().substring(0, Math.max(dot, 0));
+            String indent = section.isEmpty() ? "" : "  ";
+            // YAML would take the brackets around an optional part for a list.
+            String value = setting.byDefault().isEmpty()
+                    ? setting.type().label().replaceAll("[\\[\\]]|\\|.*", "")
+                    : setting.byDefault();
+            text.append(section.isEmpty() || section.equals(last) ? "\n" : "\n#" + section + ":\n");
+            text.append(indent + "# " + setting.help() + ".\n");
+            text.append(indent + "#" + setting.key().substring(dot + 1) + ": " + value + "\n");
+            last = section;
+        }
+        return text.toString();
+    }
+}
