@@ -51,8 +51,8 @@ class StringsTest {
     @MethodSource("bundles")
     void everyStringThatIsAskedForExists(Path bundle) throws IOException {
         TreeSet<String> missing = new TreeSet<>();
-        Matcher asked =
-                Pattern.compile("texts\\.text\\(\\s*\"([^\"]+)\"\\s*[,)]").matcher(codeBeside(bundle));
+        Matcher asked = Pattern.compile("texts(?:\\(\\))?\\.text\\(\\s*\"([^\"]+)\"\\s*[,)]")
+                .matcher(codeBeside(bundle));
         while (asked.find()) {
             if (!names(bundle).contains(asked.group(1))) {
                 missing.add(asked.group(1));
@@ -106,7 +106,7 @@ class StringsTest {
     @MethodSource("bundles")
     void noStringIsPutTogetherFromPieces(Path bundle) throws IOException {
         String code = codeBeside(bundle);
-        Matcher asked = Pattern.compile("texts\\.text\\(").matcher(code);
+        Matcher asked = Pattern.compile("texts(?:\\(\\))?\\.text\\(").matcher(code);
         while (asked.find()) {
             String before = code.substring(0, asked.start()).stripTrailing();
             String after = code.substring(endOfCall(code, asked.end())).stripLeading();
@@ -138,7 +138,8 @@ class StringsTest {
 
     /** By its whole name, or by a literal that a value is added to, as in "kind." + kind. */
     private static boolean isUsed(String name, String code) {
-        if (code.contains("\"" + name + "\"")) {
+        // The title of a column is asked for by its id.
+        if (code.contains("\"" + name.replaceFirst("^column\\.", "") + "\"")) {
             return true;
         }
         for (int dot = name.indexOf('.'); dot >= 0; dot = name.indexOf('.', dot + 1)) {

@@ -4,8 +4,8 @@ import io.ticketing.app.compare.AlignedMoment;
 import io.ticketing.app.compare.KeyFigures;
 import io.ticketing.app.compare.KeyPair;
 import io.ticketing.app.compare.RecordingTotals;
-import io.ticketing.app.export.KeySheet;
 import io.ticketing.app.insight.Totals;
+import io.ticketing.app.table.KeyColumns;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
@@ -153,8 +153,8 @@ final class ComparisonReport {
         keys.forEach(key -> out.line(sides(
                 keyColumns,
                 KeyText.escaped(key.key()),
-                side(key.first(), then.firstNanos()),
-                side(key.second(), then.secondNanos()),
+                side(key.first(), then.first().nowNanos()),
+                side(key.second(), then.second().nowNanos()),
                 String.join(", ", differences(key)))));
     }
 
@@ -178,7 +178,7 @@ final class ComparisonReport {
                     String token = there.holder() == null
                             ? "-"
                             : Long.toUnsignedString(there.holder().fencingToken());
-                    return KeySheet.state(there, nowNanos) + " " + token + ", " + there.waiters() + " waiting";
+                    return KeyColumns.state(there, nowNanos) + " " + token + ", " + there.waiters() + " waiting";
                 })
                 .orElse("-");
     }
@@ -187,8 +187,8 @@ final class ComparisonReport {
         Map<String, Object> object = new LinkedHashMap<>();
         object.put("key", key.key().text());
         object.put("differs", differences(key));
-        key.first().ifPresent(there -> object.put("first", KeyTable.json(there, then.firstNanos())));
-        key.second().ifPresent(there -> object.put("second", KeyTable.json(there, then.secondNanos())));
+        key.first().ifPresent(there -> object.put("first", KeyColumns.ALL.json(there, then.first())));
+        key.second().ifPresent(there -> object.put("second", KeyColumns.ALL.json(there, then.second())));
         return object;
     }
 }

@@ -2,10 +2,11 @@ package io.ticketing.app.cli;
 
 import io.ticketing.app.archive.EventLine;
 import io.ticketing.app.export.Csv;
-import io.ticketing.app.export.EventSheet;
 import io.ticketing.app.export.Instants;
-import io.ticketing.app.export.KeySheet;
+import io.ticketing.app.export.Rows;
 import io.ticketing.app.export.Sheet;
+import io.ticketing.app.table.EventColumns;
+import io.ticketing.app.table.KeyColumns;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObserverSignal;
@@ -28,7 +29,7 @@ final class CsvPrinter {
     }
 
     void keys(List<ObservedKey> keys, Instants now) {
-        print(KeySheet.of(keys, now));
+        print(KeyColumns.ALL.sheet(keys, now));
     }
 
     /** Those of the events that pass, and how many are missing before them. */
@@ -39,7 +40,7 @@ final class CsvPrinter {
             lines.add(new EventLine.Gap(batch.missed(), next));
         }
         batch.events().stream().filter(passes).forEach(event -> lines.add(new EventLine.Happened(event, node)));
-        print(EventSheet.of(lines));
+        print(EventColumns.LIVE.sheet(Rows.of(lines)));
     }
 
     private void print(Sheet<?> sheet) {

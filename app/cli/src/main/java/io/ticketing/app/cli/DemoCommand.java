@@ -59,7 +59,7 @@ final class DemoCommand extends BaseCommand {
                 + target.observer() + ".");
         try (ObservedTable look = ObservedTable.at(target, filter.subscription(!table))) {
             return table
-                    ? new LiveTable(look, filter, errors()).run(endAfter.seconds())
+                    ? new TerminalWatch(look, filter, errors()).run(endAfter.seconds())
                     : new EventPrinter(look, filter.checkedKeys(), words(), errors()).run(endAfter.seconds());
         }
     }

@@ -1,12 +1,10 @@
 package io.ticketing.app.cli;
 
 import io.ticketing.app.archive.EventWords;
+import io.ticketing.app.table.EventColumns;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.protocol.Key;
-import java.time.Instant;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -52,53 +50,26 @@ final class EventPrinter {
     }
 
     private void print(ObservedTable.Told told) {
-        table.ifPresentOrElse(csv -> csv.events(told.batch(), this::passes, told.node()), () -> print(told.batch()));
+        table.ifPresentOrElse(
+                csv -> csv.events(told.batch(), this::passes, told.node()), () -> print(told.batch(), told.node()));
     }
 
     private boolean passes(ObservedEvent event) {
         return event.keys().stream().anyMatch(passes);
     }
 
-    private void print(ObserverSignal.Events batch) {
+    private void print(ObserverSignal.Events batch, String node) {
         if (batch.missed() > 0) {
             out.print(batch.missed() + " events not seen", "missed", batch.missed());
         }
-        batch.events().stream().filter(this::passes).forEach(this::print);
+        batch.events().stream().filter(this::passes).forEach(event -> print(event, node));
     }
 
-    private void print(ObservedEvent event) {
+    private void print(ObservedEvent event, String node) {
         if (out.isJson()) {
-            out.document(json(event));
+            out.document(EventColumns.json(event, node));
         } else {
             out.line(words.line(event));
-        }
-    }
-
-    static Map<String, Object> json(ObservedEvent event) {
-        Map<String, Object> object = new LinkedHashMap<>();
-        object.put("sequence", event.sequence());
-        object.put("time", Instant.ofEpochMilli(event.wallMillis()).toString());
-        object.put("event", event.kind().name());
-        if (event.row() != null) {
-            object.put("row", event.row().name());
-        }
-        if (event.cause() != null) {
-            object.put("cause", event.cause().name());
-        }
-        object.put("keys", event.keys().stream().map(Key::text).toList());
-        putUnsigned(object, "owner", event.owner());
-        putUnsigned(object, "fencingToken", event.fencingToken());
-        putUnsigned(object, "previousToken", event.previousToken());
-        putUnsigned(object, "currentToken", event.currentToken());
-        object.put("address", event.address());
-        object.put("waitedMillis", event.waitedMillis());
-        object.put("heldMillis", event.heldMillis());
-        return object;
-    }
-
-    private static void putUnsigned(Map<String, Object> object, String name, long number) {
-        if (number != 0) {
-            object.put(name, Long.toUnsignedString(number));
         }
     }
 }

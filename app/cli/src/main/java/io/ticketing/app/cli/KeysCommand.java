@@ -1,6 +1,7 @@
 package io.ticketing.app.cli;
 
 import io.ticketing.app.export.Instants;
+import io.ticketing.app.table.KeyColumns;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObserverSubscription;
 import java.util.List;
@@ -55,15 +56,17 @@ final class KeysCommand extends BaseCommand {
     }
 
     private void print(List<ObservedKey> keys) {
-        long now = System.nanoTime();
+        Instants now = new Instants(System.nanoTime(), System.currentTimeMillis());
         if (csv) {
-            new CsvPrinter(out()).keys(keys, new Instants(now, System.currentTimeMillis()));
+            new CsvPrinter(out()).keys(keys, now);
             return;
         }
         if (json) {
-            words().document(keys.stream().map(key -> KeyTable.json(key, now)).toList());
+            words().document(keys.stream()
+                    .map(key -> KeyColumns.ALL.json(key, now))
+                    .toList());
             return;
         }
-        KeyTable.print(words(), keys, now);
+        KeyTable.print(words(), keys, now.nowNanos());
     }
 }

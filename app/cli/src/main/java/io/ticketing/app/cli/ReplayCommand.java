@@ -11,6 +11,8 @@ import io.ticketing.app.recording.NoRecording;
 import io.ticketing.app.recording.RecordedSignal;
 import io.ticketing.app.recording.Recording;
 import io.ticketing.app.replay.StoreSeeker;
+import io.ticketing.app.table.EventColumns;
+import io.ticketing.app.table.KeyColumns;
 import io.ticketing.app.time.TimeText;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedKey;
@@ -24,9 +26,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
@@ -150,10 +150,10 @@ final class ReplayCommand extends BaseCommand {
         List<KeyPair> keys = then.keys().stream()
                 .filter(key -> wanted.test(key.key()))
                 .filter(key -> key.first()
-                                .filter(filter.subscribedAt(then.firstNanos()))
+                                .filter(filter.subscribedAt(then.first().nowNanos()))
                                 .isPresent()
                         || key.second()
-                                .filter(filter.subscribedAt(then.secondNanos()))
+                                .filter(filter.subscribedAt(then.second().nowNanos()))
                                 .isPresent())
                 .filter(key -> !key.differences().isEmpty())
                 .toList();
@@ -195,9 +195,7 @@ final class ReplayCommand extends BaseCommand {
         }
         batch.events().stream().filter(this::passes).forEach(event -> {
             if (json) {
-                Map<String, Object> object = new LinkedHashMap<>(EventPrinter.json(event));
-                object.put("node", entry.node().toString());
-                out.document(object);
+                out.document(EventColumns.json(event, entry.node().toString()));
             } else {
                 out.line(eventWords.line(event));
             }
@@ -238,13 +236,14 @@ final class ReplayCommand extends BaseCommand {
                 .keysAt(atNanos).values().stream()
                         .filter(filter.subscribedAt(atNanos))
                         .toList());
+        Instants then = new Instants(atNanos, recording.wallMillis(atNanos));
         if (csv) {
-            new CsvPrinter(out()).keys(keys, new Instants(atNanos, recording.wallMillis(atNanos)));
+            new CsvPrinter(out()).keys(keys, then);
             return;
         }
         if (json) {
             words().document(keys.stream()
-                    .map(key -> KeyTable.json(key, atNanos))
+                    .map(key -> KeyColumns.ALL.json(key, then))
                     .toList());
             return;
         }

@@ -70,7 +70,7 @@ final class WatchCommand extends BaseCommand {
         try (ObservedTable look = ObservedTable.at(server.observedTarget(), filter.subscription(asLines))) {
             return asLines
                     ? eventPrinter(look).run(endAfter.seconds())
-                    : new LiveTable(look, filter, errors()).run(endAfter.seconds());
+                    : new TerminalWatch(look, filter, errors()).run(endAfter.seconds());
         }
     }
 

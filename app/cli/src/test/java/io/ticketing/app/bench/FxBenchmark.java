@@ -20,7 +20,6 @@ import io.ticketing.app.state.Tokens;
 import io.ticketing.app.threshold.AlarmFeed;
 import io.ticketing.app.ui.connect.ConnectViewModel;
 import io.ticketing.app.ui.drill.DrillViewModel;
-import io.ticketing.app.ui.keys.KeyColumn;
 import io.ticketing.app.ui.kit.WindowClocks;
 import io.ticketing.app.ui.recordings.RecordingsViewModel;
 import io.ticketing.app.ui.shell.ConsoleServices;
@@ -133,7 +132,7 @@ public final class FxBenchmark extends Application {
         stage.setScene(scene);
         stage.show();
         window.open("keys");
-        window.keys().sortBy(KeyColumn.REMAINING, true);
+        window.keys().sortBy("REMAINING", true);
         begin();
     }
 

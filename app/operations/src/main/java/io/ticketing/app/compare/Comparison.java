@@ -1,5 +1,6 @@
 package io.ticketing.app.compare;
 
+import io.ticketing.app.export.Instants;
 import io.ticketing.app.recording.Flaw;
 import io.ticketing.app.recording.Recording;
 import io.ticketing.app.replay.StoreSeeker;
@@ -94,7 +95,10 @@ public final class Comparison implements AutoCloseable {
         List<KeyPair> keys = all.stream()
                 .map(key -> new KeyPair(key, Optional.ofNullable(one.get(key)), Optional.ofNullable(other.get(key))))
                 .toList();
-        return new AlignedMoment(firstNanos, secondNanos, keys);
+        return new AlignedMoment(
+                new Instants(firstNanos, first.wallMillis(firstNanos)),
+                new Instants(secondNanos, second.wallMillis(secondNanos)),
+                keys);
     }
 
     private static long instantIn(Recording recording, long offsetNanos) {

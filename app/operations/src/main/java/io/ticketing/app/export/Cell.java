@@ -1,5 +1,6 @@
 package io.ticketing.app.export;
 
+import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.OptionalLong;
 
@@ -13,6 +14,19 @@ public sealed interface Cell {
 
     /** Words, or a name as it is. */
     record Text(String text) implements Cell {}
+
+    /** Nothing, in a field that JSON always has: there it is this text. */
+    record Blank(String inJson) implements Cell {}
+
+    /** A key: exact in a file, escaped for the eye. */
+    record OfKey(Key key) implements Cell {}
+
+    /** A duration; whole milliseconds in a file. */
+    record Span(long nanos) implements Cell {
+        long millis() {
+            return nanos / 1_000_000;
+        }
+    }
 
     /** Several names. */
     record Texts(List<String> texts) implements Cell {}
@@ -45,5 +59,10 @@ public sealed interface Cell {
     /** A whole number, if there is one. */
     static Cell whole(OptionalLong number) {
         return number.isPresent() ? new Whole(number.getAsLong()) : NOTHING;
+    }
+
+    /** The names of these keys. */
+    static Cell keys(List<Key> keys) {
+        return new Texts(keys.stream().map(Key::text).toList());
     }
 }

@@ -1,5 +1,6 @@
 package io.ticketing.app.export;
 
+import io.ticketing.protocol.Key;
 import java.io.IOException;
 import java.io.Writer;
 import java.time.ZoneId;
@@ -38,7 +39,9 @@ public final class Csv {
 
     private String cell(Cell cell) {
         return switch (cell) {
-            case Cell.Nothing _ -> "";
+            case Cell.Nothing _, Cell.Blank _ -> "";
+            case Cell.OfKey(Key key) -> field(harmless(key.text()));
+            case Cell.Span span -> Long.toString(span.millis());
             case Cell.Text(String text) -> field(harmless(text));
             case Cell.Texts(List<String> texts) -> field(harmless(String.join(" ", texts)));
             case Cell.Whole(long number) -> Long.toString(number);

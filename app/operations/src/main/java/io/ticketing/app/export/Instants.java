@@ -16,11 +16,11 @@ public record Instants(long nowNanos, long nowWallMillis) {
 
     /** Milliseconds from that instant until now, at least 0. */
     public Cell millisSince(long nanos) {
-        return new Cell.Whole(Math.max(0, nowNanos - nanos) / NANOS_PER_MILLI);
+        return new Cell.Span(Math.max(0, nowNanos - nanos));
     }
 
     /** Milliseconds from now until that instant, at least 0. */
     public Cell millisUntil(long nanos) {
-        return new Cell.Whole(Math.max(0, nanos - nowNanos) / NANOS_PER_MILLI);
+        return new Cell.Span(Math.max(0, nanos - nowNanos));
     }
 }

@@ -1,5 +1,6 @@
 package io.ticketing.app.export;
 
+import io.ticketing.protocol.Key;
 import java.io.IOException;
 import java.io.Writer;
 import java.math.BigDecimal;
@@ -11,34 +12,33 @@ import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Writes a table as JSON, an object a line; what is nothing is left out. */
-final class JsonRows {
+public final class JsonRows {
     private static final ObjectMapper JSON = JsonMapper.builder().build();
 
     private final IsoTimes zoned;
 
-    JsonRows(ZoneId zone) {
+    /** @param zone of all times */
+    public JsonRows(ZoneId zone) {
         this.zoned = new IsoTimes(zone);
     }
 
-    void write(Sheet<?> sheet, Writer to) throws IOException {
-        List<String> names = sheet.names();
-        sheet.forEach(row -> {
-            to.write(JSON.writeValueAsString(object(names, row)));
-            to.write('\n');
-        });
+    <R> void write(Sheet<R> sheet, Writer to) throws IOException {
+        sheet.rows().forEach(row -> to.write(JSON.writeValueAsString(object(sheet, row)) + "\n"));
     }
 
-    private Map<String, Object> object(List<String> names, List<Cell> cells) {
+    /** A row with the fields of this table, in their order. */
+    public <R> Map<String, Object> object(Sheet<R> sheet, R row) {
         Map<String, Object> object = new LinkedHashMap<>();
-        for (int i = 0; i < cells.size(); i++) {
-            put(object, names.get(i), cells.get(i));
-        }
+        sheet.fields().forEach(field -> put(object, field.name(), field.value().apply(row)));
         return object;
     }
 
     private void put(Map<String, Object> object, String name, Cell cell) {
         switch (cell) {
             case Cell.Nothing _ -> {}
+            case Cell.Blank(String inJson) -> object.put(name, inJson);
+            case Cell.OfKey(Key key) -> object.put(name, key.text());
+            case Cell.Span span -> object.put(name, span.millis());
             case Cell.Text(String text) -> object.put(name, text);
             case Cell.Texts(List<String> texts) -> object.put(name, texts);
             case Cell.Whole(long number) -> object.put(name, number);

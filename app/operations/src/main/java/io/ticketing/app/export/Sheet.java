@@ -9,17 +9,17 @@ import java.util.function.Function;
  *
  * @param <R> what a row is of
  */
-public record Sheet<R>(List<Column<R>> columns, Rows<R> rows) implements TableSnapshot {
+public record Sheet<R>(List<Field<R>> fields, Rows<R> rows) implements TableSnapshot {
     /**
-     * A column.
+     * A field.
      *
      * @param name the same in every format and language, so that scripts can rely on it
      */
-    public record Column<R>(String name, Function<R, Cell> value) {}
+    public record Field<R>(String name, Function<R, Cell> value) {}
 
-    /** Of these columns and rows. */
+    /** Of these fields and rows. */
     public Sheet {
-        columns = List.copyOf(columns);
+        fields = List.copyOf(fields);
     }
 
     @Override
@@ -29,7 +29,7 @@ public record Sheet<R>(List<Column<R>> columns, Rows<R> rows) implements TableSn
 
     /** The same; each row is counted before it is written. */
     Sheet<R> countedBy(RowCount count) {
-        return new Sheet<>(columns, taker -> rows.forEach(new Counted<>(count, taker)));
+        return new Sheet<>(fields, taker -> rows.forEach(new Counted<>(count, taker)));
     }
 
     /** Counts what another one takes. */
@@ -52,12 +52,12 @@ public record Sheet<R>(List<Column<R>> columns, Rows<R> rows) implements TableSn
     }
 
     List<String> names() {
-        return columns.stream().map(Column::name).toList();
+        return fields.stream().map(Field::name).toList();
     }
 
     /** Hands on the cells of each row, in order. */
     void forEach(Rows.Taker<List<Cell>> taker) throws IOException {
         rows.forEach(row -> taker.take(
-                columns.stream().map(column -> column.value().apply(row)).toList()));
+                fields.stream().map(field -> field.value().apply(row)).toList()));
     }
 }

@@ -85,4 +85,9 @@ public final class Formats {
     public static String hex(byte[] bytes) {
         return HexFormat.ofDelimiter(" ").formatHex(bytes);
     }
+
+    /** A duration of nanoseconds, below a second in milliseconds; below zero counts as zero. */
+    public static String duration(long nanos) {
+        return nanos < NANOS_PER_SECOND ? millis(Math.max(0, nanos)) : seconds(nanos);
+    }
 }

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ExporterTest {
     private static final int ROWS = 100_000;
-    private static final Sheet<String> MANY =
-            new Columns<String>().with("key", Cell.Text::new).over(Collections.nCopies(ROWS, "order:2026-1042"));
+    private static final Sheet<String> MANY = new Sheet<String>(
+            List.of(new Sheet.Field<>("key", Cell.Text::new)), Rows.of(Collections.nCopies(ROWS, "order:2026-1042")));
 
     @TempDir
     private Path folder;
@@ -92,7 +92,7 @@ class ExporterTest {
     }
 
     private static Sheet<String> sheet(Rows<String> rows) {
-        return new Columns<String>().with("key", Cell.Text::new).over(rows);
+        return new Sheet<String>(List.of(new Sheet.Field<>("key", Cell.Text::new)), rows);
     }
 
     /** Has enough once so many rows are written. */

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.Observed;
 import io.ticketing.app.archive.EventLine;
+import io.ticketing.app.table.EventColumns;
+import io.ticketing.app.table.KeyColumns;
 import io.ticketing.observer.ObservedEvent;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -14,7 +16,7 @@ class KeyAndEventSheetTest {
 
     @Test
     void aKeySaysWhoHoldsItAndUntilWhen() {
-        Sheet<?> sheet = KeySheet.of(
+        Sheet<?> sheet = KeyColumns.ALL.sheet(
                 List.of(Observed.held("@a", -1, 40 * SECOND, List.of(Observed.waiter(9, 18 * SECOND)))),
                 new Instants(20 * SECOND, WALL_MILLIS));
 
@@ -29,10 +31,10 @@ class KeyAndEventSheetTest {
     @Test
     void aGapIsARowWithItsSize() {
         ObservedEvent event = Observed.granted(18, "k", 5);
-        assertThat(Written.csv(EventSheet.of(List.of(
+        assertThat(Written.csv(EventColumns.LIVE.sheet(Rows.of(List.of(
                         new EventLine.Gap(17, event.wallMillis()),
                         new EventLine.Source("n2", event.wallMillis()),
-                        new EventLine.Happened(event, "n2")))))
+                        new EventLine.Happened(event, "n2"))))))
                 .containsExactly(
                         "time,event,row,cause,keys,owner,fencingToken,previousToken,currentToken,connection,address,"
                                 + "waitSeconds,leaseSeconds,waitedMillis,heldMillis,sequence,node,missed",

@@ -16,10 +16,11 @@ class SheetsTest {
     private static final long SUMMER_MILLIS = 1_782_907_445_007L;
 
     private static Sheet<Cell> sheet(Cell... cells) {
-        return new Columns<Cell>()
-                .with("value", cell -> cell)
-                .with("second, \"quoted\"", _ -> new Cell.Whole(2))
-                .over(List.of(cells));
+        return new Sheet<Cell>(
+                List.of(
+                        new Sheet.Field<>("value", cell -> cell),
+                        new Sheet.Field<>("second, \"quoted\"", _ -> new Cell.Whole(2))),
+                Rows.of(List.of(cells)));
     }
 
     private static String csv(String zone, Cell... cells) throws IOException {

@@ -1,9 +1,12 @@
 package io.ticketing.app.ui.alarms;
 
 import io.ticketing.app.export.Exportable;
+import io.ticketing.app.export.Rows;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.threshold.Alarm;
 import io.ticketing.app.ui.kit.EmptyView;
+import io.ticketing.app.ui.kit.LiveRow;
+import io.ticketing.app.ui.kit.LiveTable;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import java.util.List;
@@ -15,6 +18,7 @@ import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignB;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
 /** What is wrong, and since when? The alarms, and what they start at. */
 public final class AlarmsView extends BorderPane {
@@ -22,7 +26,8 @@ public final class AlarmsView extends BorderPane {
     private final AlarmsViewModel model;
     private final ThresholdsForm form;
     private final ThresholdsStrip strip;
-    private final AlarmsTable table;
+    private final AlarmColumns columns = new AlarmColumns();
+    private final LiveTable<LiveRow<Alarm>> table;
     private final Label leftOut = new Label();
     private final EmptyView empty;
 
@@ -37,7 +42,7 @@ public final class AlarmsView extends BorderPane {
         this.model = model;
         this.form = form;
         this.strip = new ThresholdsStrip(form);
-        this.table = new AlarmsTable(model, nanoTime, texts, open);
+        this.table = new LiveTable<>("alarms-table", columns, model.shown(), LiveRow::value, nanoTime);
         this.empty = new EmptyView(MaterialDesignB.BELL_OUTLINE, texts.text("empty.button"), connect);
         getStyleClass().add("alarms-view");
         Label title = new Label(texts.text("title"));
@@ -46,6 +51,12 @@ public final class AlarmsView extends BorderPane {
         FlowPane bar = new FlowPane(12, 6, title, leftOut);
         bar.getStyleClass().add("filter-bar");
         bar.setAlignment(Pos.CENTER_LEFT);
+        table.fillWidth(0.58);
+        table.onOpen(row -> open.accept(row.value()));
+        table.decorate("STATE", (cell, row) -> {
+            boolean stands = row.value().stands();
+            cell.icon(stands ? MaterialDesignB.BELL_RING : MaterialDesignC.CHECK, stands ? "mark-alarm" : "plain");
+        });
         table.setPlaceholder(empty);
         table.setAccessibleText(texts.text("title"));
         setTop(new VBox(bar, strip));
@@ -55,9 +66,7 @@ public final class AlarmsView extends BorderPane {
 
     /** The alarms as they are shown, to be exported. */
     public List<Exportable> exports() {
-        return List.of(new Exportable.Table(
-                "alarms",
-                () -> AlarmSheet.of(model.shown().stream().map(AlarmRow::alarm).toList())));
+        return List.of(new Exportable.Table("alarms", () -> columns.sheet(Rows.of(LiveRow.values(model.shown())))));
     }
 
     /** Shows what happened since the last frame. */
@@ -75,7 +84,14 @@ public final class AlarmsView extends BorderPane {
     /** Lets alarms come, go and last. */
     public void tick(long nowNanos) {
         form.follow();
-        table.tick(nowNanos);
+        LiveRow<Alarm> chosen = table.getSelectionModel().getSelectedItem();
+        model.tick();
+        if (table.getSelectionModel().getSelectedItem() != chosen) {
+            // The selection stays with its alarm.
+            table.getSelectionModel().clearSelection();
+            table.getSelectionModel().select(model.shown().indexOf(chosen));
+        }
+        table.render(nowNanos);
         leftOut.setText(leftOut());
     }
 

@@ -3,20 +3,19 @@ package io.ticketing.app.ui.alarms;
 import io.ticketing.app.threshold.Alarm;
 import io.ticketing.app.threshold.Alarms;
 import io.ticketing.app.threshold.AlarmsSnapshot;
+import io.ticketing.app.ui.kit.LiveRow;
+import io.ticketing.app.ui.kit.ShownLists;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
-import org.jspecify.annotations.Nullable;
 
 /** The alarms in their order: those that go on before those that ended, the newest first. On the JavaFX thread. */
 public final class AlarmsViewModel {
     private final Alarms alarms;
-    private final ObservableList<AlarmRow> shown = FXCollections.observableArrayList();
-    private Map<Long, AlarmRow> rows = Map.of();
+    private final ObservableList<LiveRow<Alarm>> shown = FXCollections.observableArrayList();
+
     private AlarmsSnapshot newest = AlarmsSnapshot.NONE;
 
     /** Shows none yet. */
@@ -25,7 +24,7 @@ public final class AlarmsViewModel {
     }
 
     /** The rows in their order; a row is the same as long as its alarm is known. */
-    public ObservableList<AlarmRow> shown() {
+    public ObservableList<LiveRow<Alarm>> shown() {
         return shown;
     }
 
@@ -35,6 +34,7 @@ public final class AlarmsViewModel {
     }
 
     /** Takes what is new. */
+    @SuppressWarnings("ReferenceEquality") // An unchanged value is the same object, and a large one.
     public void tick() {
         AlarmsSnapshot next = alarms.newest();
         if (next != newest) {
@@ -47,21 +47,6 @@ public final class AlarmsViewModel {
         List<Alarm> ordered = new ArrayList<>(next.current());
         ordered.sort(Comparator.comparingLong(Alarm::number).reversed());
         ordered.addAll(next.ended());
-        Map<Long, AlarmRow> known = rows;
-        rows = new HashMap<>();
-        ordered.forEach(alarm -> rows.put(alarm.number(), rowOf(known.get(alarm.number()), alarm)));
-        List<AlarmRow> order =
-                ordered.stream().map(alarm -> rows.get(alarm.number())).toList();
-        if (!order.equals(shown)) {
-            shown.setAll(order);
-        }
-    }
-
-    private static AlarmRow rowOf(@Nullable AlarmRow known, Alarm alarm) {
-        if (known == null) {
-            return new AlarmRow(alarm);
-        }
-        known.update(alarm);
-        return known;
+        ShownLists.update(shown, LiveRow.updated(shown, ordered, Alarm::number));
     }
 }

@@ -77,7 +77,8 @@ public final class AuditViewModel {
 
     /** All that the file says by the time that this is written, to be exported. */
     TableSnapshot captured() {
-        return AuditSheet.of(taker -> Rows.of(rowsOr(taker::leaveOut)).forEach(taker));
+        return new AuditColumns()
+                .sheet(taker -> Rows.of(rowsOr(taker::leaveOut)).forEach(taker));
     }
 
     private List<AuditRow> rowsOr(Consumer<String> problem) {

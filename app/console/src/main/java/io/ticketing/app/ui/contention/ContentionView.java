@@ -4,20 +4,24 @@ import io.ticketing.app.drawing.Drawing;
 import io.ticketing.app.export.Exportable;
 import io.ticketing.app.export.Instants;
 import io.ticketing.app.fx.Frame;
+import io.ticketing.app.insight.Figures;
 import io.ticketing.app.insight.Grouping;
 import io.ticketing.app.insight.Subject;
 import io.ticketing.app.insight.Window;
 import io.ticketing.app.ui.kit.Charts;
 import io.ticketing.app.ui.kit.Choice;
 import io.ticketing.app.ui.kit.EmptyView;
+import io.ticketing.app.ui.kit.LiveRow;
+import io.ticketing.app.ui.kit.LiveTable;
+import io.ticketing.app.ui.kit.ThemeColours;
 import io.ticketing.app.ui.kit.WindowClocks;
 import io.ticketing.app.words.Texts;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import javafx.css.PseudoClass;
 import javafx.geometry.Pos;
 import javafx.scene.control.Label;
+import javafx.scene.control.Tooltip;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.Region;
@@ -25,12 +29,12 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
 /** Which keys hurt, and whom? */
 public final class ContentionView extends BorderPane {
-    private static final PseudoClass STALE = PseudoClass.getPseudoClass("stale");
 
     private final Texts texts = Texts.beside(ContentionView.class);
     private final ContentionWords words = new ContentionWords(texts);
     private final ContentionViewModel model;
-    private final ContentionTable table;
+    private final LiveTable<LiveRow<Figures>> table;
+    private final ThemeColours inks = new ThemeColours();
     private final Label leftOut = new Label();
     private final EmptyView empty;
     private final WindowClocks clocks;
@@ -46,14 +50,36 @@ public final class ContentionView extends BorderPane {
         this.model = model;
         this.clocks = clocks;
         this.connect = connect;
-        this.table = new ContentionTable(model, clocks, texts, open);
+        this.table =
+                new LiveTable<>("contention-table", model.columns(), model.shown(), LiveRow::value, clocks.shown());
         this.empty = new EmptyView(MaterialDesignC.CHART_BAR, texts.text("empty.button"), connect);
         getStyleClass().add("contention-view");
         table.setPlaceholder(empty);
         table.setAccessibleText(texts.text("title"));
+        prepareTable(open);
         setTop(bar());
         setCenter(table);
         explain(false);
+    }
+
+    private void prepareTable(Consumer<Subject> open) {
+        table.fillWidth(0.75);
+        table.sortBy(model::sortBy, "WAITING", false);
+        table.onOpen(row -> open.accept(row.value().subject()));
+        table.onTouch(() -> model.touch(clocks.paceNanos()));
+        table.draw("TREND", cell -> {
+            Sparkline sparkline = new Sparkline(inks);
+            return (row, _) -> {
+                cell.setGraphic(sparkline);
+                sparkline.show(row.value().trend());
+            };
+        });
+        table.getColumns().forEach(column -> {
+            Label heading = new Label(column.getText());
+            heading.setTooltip(new Tooltip(texts.text("hint." + column.getId())));
+            column.setText("");
+            column.setGraphic(heading);
+        });
     }
 
     private FlowPane bar() {
@@ -62,8 +88,7 @@ public final class ContentionView extends BorderPane {
         title.setMinWidth(Region.USE_PREF_SIZE);
         leftOut.getStyleClass().add("warning-text");
         // In lines below each other where one has no room for all.
-        FlowPane bar = new FlowPane(
-                12, 6, title, groupings(), windows(), leftOut, table.inks().node());
+        FlowPane bar = new FlowPane(12, 6, title, groupings(), windows(), leftOut, inks.node());
         bar.getStyleClass().add("filter-bar");
         bar.setAlignment(Pos.CENTER_LEFT);
         return bar;
@@ -86,24 +111,18 @@ public final class ContentionView extends BorderPane {
     public List<Exportable> exports(Supplier<Instants> now) {
         return List.of(
                 new Exportable.Table(
-                        "contention",
-                        () -> ContentionSheet.of(
-                                model.shown().stream()
-                                        .map(ContentionRow::figures)
-                                        .toList(),
-                                now.get())),
+                        "contention", () -> model.columns().sheet(LiveRow.values(model.shown()), now.get())),
                 new Exportable.Chart("contention-chart", () -> drawing(now.get())));
     }
 
     private Drawing drawing(Instants now) {
-        ContentionChart chart = new ContentionChart(texts, model.shown(), now.nowNanos());
+        ContentionChart chart = new ContentionChart(model.columns(), LiveRow.values(model.shown()), now.nowNanos());
         return Charts.at(texts.text("title"), now.nowWallMillis(), Charts.WIDTH, chart.height(Charts.EM), chart::draw);
     }
 
     /** Shows what happened since the last frame. */
     public void accept(Frame frame) {
-        table.pseudoClassStateChanged(
-                STALE, !frame.state().link().isLive() && !model.shown().isEmpty());
+        table.setStale(!frame.state().link().isLive() && !model.shown().isEmpty());
         explain(frame.state().target().isPresent());
     }
 

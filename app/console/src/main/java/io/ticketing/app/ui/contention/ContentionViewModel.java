@@ -5,13 +5,15 @@ import io.ticketing.app.insight.Grouping;
 import io.ticketing.app.insight.InsightSnapshot;
 import io.ticketing.app.insight.Insights;
 import io.ticketing.app.insight.Subject;
+import io.ticketing.app.insight.Subjects;
 import io.ticketing.app.insight.Window;
+import io.ticketing.app.ui.kit.LiveRow;
+import io.ticketing.app.ui.kit.ShownLists;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.collections.FXCollections;
@@ -25,12 +27,14 @@ public final class ContentionViewModel {
     private static final long HOLD_NANOS = 1_000_000_000L;
 
     private final Insights insights;
-    private final ObservableList<ContentionRow> shown = FXCollections.observableArrayList();
-    private final Map<Subject, ContentionRow> rows = new HashMap<>();
+    private final ObservableList<LiveRow<Figures>> shown = FXCollections.observableArrayList();
+    private final ContentionColumns columns =
+            new ContentionColumns(() -> newest().look().window());
     private final ObjectProperty<Grouping> grouping = new SimpleObjectProperty<>(Grouping.KEY);
     private final ObjectProperty<Window> window = new SimpleObjectProperty<>(Window.FIVE_MINUTES);
     private InsightSnapshot newest = InsightSnapshot.NONE;
-    private ContentionColumn column = ContentionColumn.WAITING;
+    private List<LiveRow<Figures>> rows = List.of();
+    private String column = "WAITING";
     private boolean ascending;
     private boolean isHeld;
     private long heldUntilNanos;
@@ -43,8 +47,12 @@ public final class ContentionViewModel {
     }
 
     /** The rows in their order. */
-    public ObservableList<ContentionRow> shown() {
+    public ObservableList<LiveRow<Figures>> shown() {
         return shown;
+    }
+
+    ContentionColumns columns() {
+        return columns;
     }
 
     /** Of what the rows are. */
@@ -63,7 +71,7 @@ public final class ContentionViewModel {
     }
 
     /** Sorts by another column, at once. */
-    void sortBy(ContentionColumn next, boolean isAscending) {
+    void sortBy(String next, boolean isAscending) {
         column = next;
         ascending = isAscending;
         order();
@@ -92,22 +100,20 @@ public final class ContentionViewModel {
     }
 
     private void take(List<Figures> figures) {
-        Set<Subject> there = new HashSet<>();
-        for (Figures each : figures) {
-            there.add(each.subject());
-            rows.computeIfAbsent(each.subject(), _ -> new ContentionRow(each)).update(each);
-        }
-        rows.keySet().retainAll(there);
+        rows = LiveRow.updated(rows, figures, Figures::subject);
         if (!isHeld) {
             order();
         }
     }
 
+    /** Rows of one value by their names, so that they keep their places. */
     private void order() {
-        List<ContentionRow> next = new ArrayList<>(rows.values());
-        next.sort(column.order(ascending));
-        if (!next.equals(shown)) {
-            shown.setAll(next);
-        }
+        List<LiveRow<Figures>> next = new ArrayList<>(rows);
+        Map<Subject, String> names = new HashMap<>();
+        Comparator<Figures> order = columns.get(column)
+                .order(ascending, newest.figuresNanos())
+                .thenComparing(row -> names.computeIfAbsent(row.subject(), Subjects::name));
+        next.sort(Comparator.comparing(LiveRow::value, order));
+        ShownLists.update(shown, next);
     }
 }

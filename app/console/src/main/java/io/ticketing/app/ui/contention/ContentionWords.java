@@ -12,31 +12,11 @@ import java.util.stream.Stream;
 
 /** Figures in words; what is nothing is left empty, so that what hurts stands out. */
 final class ContentionWords {
-    private static final long SECOND = 1_000_000_000L;
 
     private final Texts texts;
 
     ContentionWords(Texts texts) {
         this.texts = texts;
-    }
-
-    /** What a cell says. */
-    String of(ContentionColumn column, ContentionRow row, long nowNanos) {
-        Figures figures = row.figures();
-        return switch (column) {
-            case SUBJECT -> row.name();
-            case TREND -> "";
-            case WAITING -> count(figures.waiting());
-            case LONGEST -> figures.waiting() == 0 ? "" : Formats.seconds(nowNanos - figures.longestSinceNanos());
-            case WAIT_P50 -> duration(figures.waits(), figures.waitP50());
-            case WAIT_P99 -> duration(figures.waits(), figures.waitP99());
-            case HOLD_P50 -> duration(figures.holds(), figures.holdP50());
-            case HOLD_P99 -> duration(figures.holds(), figures.holdP99());
-            case TIME_OUTS -> rate(figures, figures.timeOuts());
-            case BUSY -> rate(figures, figures.busy());
-            case EXPIRIES -> count(figures.expiries());
-            case HAND_OVERS -> rate(figures, figures.handOvers());
-        };
     }
 
     /** The numbers that a trend is drawn from. */
@@ -45,18 +25,11 @@ final class ContentionWords {
         return texts.text("trend", String.valueOf(window.seconds() / Window.SLOTS), numbers);
     }
 
-    private static String count(long count) {
+    static String count(long count) {
         return count == 0 ? "" : Formats.count(count);
     }
 
-    private static String duration(long samples, long nanos) {
-        if (samples == 0) {
-            return "";
-        }
-        return nanos < SECOND ? Formats.millis(nanos) : Formats.seconds(nanos);
-    }
-
-    private static String rate(Figures figures, long count) {
+    static String rate(Figures figures, long count) {
         double rate = figures.perSecond(count);
         if (count == 0) {
             return "";

@@ -87,7 +87,7 @@ public final class DetailsView extends StackPane {
             events.show(details.lastEvents());
         }
         if (holder != null) {
-            facts.tick(holder, details.standing(), nowNanos);
+            facts.tick(holder, details.status(), nowNanos);
         }
         queue.show(state == null ? List.of() : state.queue(), state == null ? 0 : state.waiters(), nowNanos);
     }

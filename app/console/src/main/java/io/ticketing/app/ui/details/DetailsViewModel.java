@@ -41,6 +41,6 @@ public final class DetailsViewModel {
     }
 
     private KeyDetails ofRow(KeyRow row, long nowNanos) {
-        return new KeyDetails(row.key(), row.state(), row.standing(nowNanos), row.isOurs(), events.lastOf(row.key()));
+        return new KeyDetails(row.key(), row.state(), row.status(nowNanos), row.isOurs(), events.lastOf(row.key()));
     }
 }

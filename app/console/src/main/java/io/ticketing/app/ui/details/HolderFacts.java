@@ -79,9 +79,9 @@ final class HolderFacts extends GridPane {
                         : state.setKeys().stream().map(KeyText::escaped).collect(Collectors.joining(", ")));
     }
 
-    void tick(ObservedHolder holder, KeyStatus standing, long nowNanos) {
+    void tick(ObservedHolder holder, KeyStatus status, long nowNanos) {
         long leftNanos = holder.leaseEndsNanos() - nowNanos;
-        boolean expired = standing == KeyStatus.EXPIRED;
+        boolean expired = status == KeyStatus.EXPIRED;
         leaseBar.setShare(expired ? 0 : leftNanos / (holder.leaseMillis() * 1e6));
         lease.setText(
                 expired

@@ -14,4 +14,4 @@ import org.jspecify.annotations.Nullable;
  * @param lastEvents newest first
  */
 public record KeyDetails(
-        Key key, @Nullable ObservedKey state, KeyStatus standing, boolean ours, List<ObservedEvent> lastEvents) {}
+        Key key, @Nullable ObservedKey state, KeyStatus status, boolean ours, List<ObservedEvent> lastEvents) {}

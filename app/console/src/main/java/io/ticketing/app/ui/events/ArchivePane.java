@@ -1,6 +1,7 @@
 package io.ticketing.app.ui.events;
 
 import io.ticketing.app.archive.Archive;
+import io.ticketing.app.table.EventColumns;
 import io.ticketing.app.ui.kit.EmptyView;
 import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.ui.kit.Retranslation;
@@ -37,7 +38,7 @@ final class ArchivePane extends BorderPane {
     ArchivePane(Texts texts, ArchiveViewModel model, EventsViewModel events) {
         this.texts = texts;
         this.model = model;
-        this.table = new EventTable(model.shown(), 205, Formats::dayAndTime).withNodes();
+        this.table = new EventTable(EventColumns.ARCHIVED, model.shown());
         table.setId("archive-table");
         table.setPlaceholder(empty);
         this.older = button("older", MaterialDesignA.ARROW_UP, this::showOlder);

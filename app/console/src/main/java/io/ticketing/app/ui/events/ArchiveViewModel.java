@@ -2,11 +2,11 @@ package io.ticketing.app.ui.events;
 
 import io.ticketing.app.archive.Archive;
 import io.ticketing.app.archive.EventLine;
-import io.ticketing.app.export.EventSheet;
 import io.ticketing.app.export.TableSnapshot;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.NodeState;
+import io.ticketing.app.table.EventColumns;
 import io.ticketing.protocol.HostPort;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -105,7 +105,7 @@ final class ArchiveViewModel {
     /** All that is on disk of what is looked for now, to be exported. */
     TableSnapshot captured() {
         Archive.Question question = question(form.filterProperty().get());
-        return EventSheet.of(
+        return EventColumns.LIVE.sheet(
                 taker -> archive.read(question, taker::take, taker::goOn).forEach(taker::leaveOut));
     }
 

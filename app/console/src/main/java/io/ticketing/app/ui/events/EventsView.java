@@ -1,6 +1,7 @@
 package io.ticketing.app.ui.events;
 
 import io.ticketing.app.archive.EventLine;
+import io.ticketing.app.table.EventColumns;
 import io.ticketing.app.ui.kit.EmptyView;
 import io.ticketing.app.ui.kit.Ems;
 import io.ticketing.app.ui.kit.Icons;
@@ -41,7 +42,7 @@ public final class EventsView extends BorderPane {
     /** The view of this model. */
     public EventsView(EventsViewModel model) {
         this.model = model;
-        this.table = new EventTable(model.shown(), 116, Formats::timeOfDay);
+        this.table = new EventTable(EventColumns.LIVE, model.shown());
         getStyleClass().add("events-view");
         setTop(bar());
         setCenter(table());

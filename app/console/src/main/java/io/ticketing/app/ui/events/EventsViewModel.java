@@ -1,10 +1,11 @@
 package io.ticketing.app.ui.events;
 
 import io.ticketing.app.archive.EventLine;
-import io.ticketing.app.export.EventSheet;
+import io.ticketing.app.export.Rows;
 import io.ticketing.app.export.TableSnapshot;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.settings.Settings.EventLimits;
+import io.ticketing.app.table.EventColumns;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
@@ -105,7 +106,7 @@ public final class EventsViewModel {
     TableSnapshot captured() {
         List<EventLine> lines = ring.all();
         EventFilter wanted = form.filterProperty().get();
-        return () -> EventSheet.of(RecentEvents.newest(lines, wanted, Long.MAX_VALUE));
+        return () -> EventColumns.LIVE.sheet(Rows.of(RecentEvents.newest(lines, wanted, Long.MAX_VALUE)));
     }
 
     /** Takes what happened since the last frame. */

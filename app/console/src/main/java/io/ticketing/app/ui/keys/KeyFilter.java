@@ -39,7 +39,7 @@ public record KeyFilter(String text, boolean contendedOnly, boolean expiredOnly,
     Predicate<RowFacts> at(long nowNanos) {
         Predicate<String> matcher = matcher();
         return facts -> (!contendedOnly || facts.state().waiters() > 0)
-                && (!expiredOnly || facts.standing(nowNanos) == KeyStatus.EXPIRED)
+                && (!expiredOnly || facts.status(nowNanos) == KeyStatus.EXPIRED)
                 && (!oursOnly || facts.ours())
                 && matches(facts, matcher);
     }

@@ -1,6 +1,5 @@
 package io.ticketing.app.ui.keys;
 
-import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
 
 /** How a key stands, as far as the server has told. A countdown at 0 says so, and leaves the verdict to the server. */
@@ -18,11 +17,9 @@ public enum KeyStatus {
         if (gone) {
             return RELEASED;
         }
-        ObservedHolder holder = state.holder();
-        if (holder == null) {
+        if (state.holder() == null) {
             return FREE;
         }
-        boolean expired = state.holding() == ObservedKey.Holding.EXPIRED || nowNanos - holder.leaseEndsNanos() >= 0;
-        return expired ? EXPIRED : HELD;
+        return state.isExpiredAt(nowNanos) ? EXPIRED : HELD;
     }
 }

@@ -1,68 +1,44 @@
 package io.ticketing.app.ui.keys;
 
-import io.ticketing.app.ui.kit.LiveCells;
+import io.ticketing.app.settings.Layout;
+import io.ticketing.app.table.KeyColumns;
+import io.ticketing.app.ui.kit.LiveTable;
 import io.ticketing.app.ui.kit.WholeNumbers;
-import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.Key;
-import java.util.List;
 import java.util.function.LongSupplier;
 import javafx.collections.ListChangeListener;
-import javafx.css.PseudoClass;
 import javafx.scene.control.TableColumn;
-import javafx.scene.control.TableRow;
-import javafx.scene.control.TableView;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseEvent;
 import org.jspecify.annotations.Nullable;
 
 /** The table of keys: selection belongs to the key, sorting to the model. */
-final class KeysTable extends TableView<KeyRow> {
-    private static final double ROW_HEIGHT = 24;
+final class KeysTable extends LiveTable<KeyRow> {
 
     private final KeysViewModel model;
-    private final LiveCells cells;
+
     private boolean restoring;
     private boolean restoreDue;
 
-    KeysTable(KeysViewModel model, LongSupplier nanoTime, Texts texts, ColumnChoice choice) {
+    KeysTable(KeysViewModel model, LongSupplier nanoTime, ColumnChoice choice) {
+        super("keys-table", KeyColumns.ALL, model.shown(), KeyRow::state, nanoTime);
         this.model = model;
-        this.cells = new LiveCells(nanoTime);
-        getStyleClass().addAll("keys-table", "dense");
-        setFixedCellSize(ROW_HEIGHT);
         setTableMenuButtonVisible(true);
-        setItems(model.shown());
-        setRowFactory(_ -> new KeyTableRow());
-        addColumns(new Cells(cells, texts), texts, choice);
-        // The model sorts, on a worker; the table only says by what.
-        setSortPolicy(_ -> {
-            sortModel();
-            return true;
-        });
+        new KeyCells().addTo(this);
+        arrange(choice, 1);
+        getColumns().forEach(column -> saveChanges(column, choice));
+        sortBy(model::sortBy, KeysViewModel.BY_KEY, true);
         followSelection();
-        noteHands();
+        holdOrderWhileUsed();
     }
 
-    private void addColumns(Cells factory, Texts texts, ColumnChoice choice) {
-        for (KeyColumn column : KeyColumn.values()) {
-            TableColumn<KeyRow, KeyRow> tableColumn = new TableColumn<>(texts.text("column." + column));
-            tableColumn.setId(column.name());
-            tableColumn.setUserData(column);
-            tableColumn.setPrefWidth(choice.width(column));
-            tableColumn.setVisible(choice.isVisible(column));
-            tableColumn.setCellValueFactory(features -> features.getValue().self());
-            tableColumn.setCellFactory(_ -> factory.of(column));
-            tableColumn.setComparator((_, _) -> 0);
-            tableColumn.visibleProperty().addListener((_, _, visible) -> choice.setVisible(column, visible));
-            tableColumn.widthProperty().addListener((_, _, width) -> {
-                if (!WholeNumbers.isFitted(tableColumn)) {
-                    choice.setWidth(column, width.doubleValue());
-                }
-            });
-            if (column == KeyColumn.TOKEN) {
-                WholeNumbers.fit(this, tableColumn);
+    private static void saveChanges(TableColumn<KeyRow, ?> column, ColumnChoice choice) {
+        column.visibleProperty().addListener((_, _, visible) -> choice.setVisible(column.getId(), visible));
+        column.widthProperty().addListener((_, _, width) -> {
+            if (!WholeNumbers.isFitted(column)) {
+                choice.setWidth(column.getId(), width.doubleValue());
             }
-            getColumns().add(tableColumn);
-        }
+        });
     }
 
     /**
@@ -72,21 +48,10 @@ final class KeysTable extends TableView<KeyRow> {
      */
     void arrange(ColumnChoice choice, double ratio) {
         getColumns().forEach(column -> {
-            KeyColumn what = (KeyColumn) column.getUserData();
-            boolean isVisible = choice.isVisible(what);
-            column.setPrefWidth(choice.width(what) * ratio);
-            column.setVisible(isVisible);
+            Layout.Column chosen = choice.of(column.getId());
+            column.setPrefWidth(chosen.width() * ratio);
+            column.setVisible(chosen.visible());
         });
-    }
-
-    private void sortModel() {
-        List<TableColumn<KeyRow, ?>> order = getSortOrder();
-        if (order.isEmpty()) {
-            model.sortBy(KeyColumn.KEY, true);
-        } else {
-            TableColumn<KeyRow, ?> first = order.getFirst();
-            model.sortBy((KeyColumn) first.getUserData(), first.getSortType() == TableColumn.SortType.ASCENDING);
-        }
     }
 
     private void followSelection() {
@@ -144,32 +109,15 @@ final class KeysTable extends TableView<KeyRow> {
         return -1;
     }
 
-    private void noteHands() {
+    private void holdOrderWhileUsed() {
         addEventFilter(MouseEvent.MOUSE_PRESSED, _ -> model.setPressed(true));
         addEventFilter(MouseEvent.MOUSE_RELEASED, _ -> model.setPressed(false));
         addEventFilter(KeyEvent.KEY_PRESSED, _ -> model.touch());
-    }
-
-    void render(long nowNanos) {
-        cells.renderAll(nowNanos);
     }
 
     @Nullable
     KeyRow selectedRow() {
         Key selected = model.selectedKeyProperty().get();
         return selected == null ? null : model.row(selected).orElse(null);
-    }
-
-    /** Carries the row's meaning to the styles: expired, gone, ours. */
-    private static final class KeyTableRow extends TableRow<KeyRow> {
-        private static final PseudoClass GONE = PseudoClass.getPseudoClass("gone");
-        private static final PseudoClass OURS = PseudoClass.getPseudoClass("ours");
-
-        @Override
-        protected void updateItem(@Nullable KeyRow row, boolean empty) {
-            super.updateItem(row, empty);
-            pseudoClassStateChanged(GONE, row != null && row.isGone());
-            pseudoClassStateChanged(OURS, row != null && row.isOurs());
-        }
     }
 }

@@ -2,10 +2,10 @@ package io.ticketing.app.ui.keys;
 
 import io.ticketing.app.export.Exportable;
 import io.ticketing.app.export.Instants;
-import io.ticketing.app.export.KeySheet;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Link;
+import io.ticketing.app.table.KeyColumns;
 import io.ticketing.app.ui.kit.Clipboards;
 import io.ticketing.app.ui.kit.EmptyView;
 import io.ticketing.app.ui.kit.Ems;
@@ -22,7 +22,6 @@ import java.util.function.Supplier;
 import javafx.beans.binding.Bindings;
 import javafx.css.PseudoClass;
 import javafx.geometry.Pos;
-import javafx.scene.Node;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuItem;
@@ -40,7 +39,6 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignM;
 
 /** The home of the console: the filter, and the live table of keys. */
 public final class KeysView extends BorderPane {
-    private static final PseudoClass STALE = PseudoClass.getPseudoClass("stale");
     private static final PseudoClass WRONG = PseudoClass.getPseudoClass("wrong");
 
     private final Texts texts = Texts.beside(KeysView.class);
@@ -61,7 +59,7 @@ public final class KeysView extends BorderPane {
      */
     public KeysView(KeysViewModel model, LongSupplier nanoTime, ColumnChoice columns, Runnable connect) {
         this.model = model;
-        this.table = new KeysTable(model, nanoTime, texts, columns);
+        this.table = new KeysTable(model, nanoTime, columns);
         this.connect = connect;
         this.empty = new EmptyView(MaterialDesignL.LOCK_OUTLINE, texts.text("empty.none.button"), connect);
         getStyleClass().add("keys-view");
@@ -178,14 +176,15 @@ public final class KeysView extends BorderPane {
     public List<Exportable> exports(Supplier<Instants> now) {
         return List.of(new Exportable.Table(
                 "keys",
-                () -> KeySheet.of(model.shown().stream().map(KeyRow::state).toList(), now.get())));
+                () -> KeyColumns.ALL.sheet(
+                        model.shown().stream().map(KeyRow::state).toList(), now.get())));
     }
 
     /** Shows what happened since the last frame. */
     public void accept(Frame frame) {
         model.accept(frame);
         boolean stale = !(frame.state().link() instanceof Link.Live) && !model.isEmpty();
-        table.pseudoClassStateChanged(STALE, stale);
+        table.setStale(stale);
         explainEmptiness(frame.state());
     }
 
@@ -237,16 +236,8 @@ public final class KeysView extends BorderPane {
         filterField.selectAll();
     }
 
-    /** The table itself, for whoever wants its focus. */
-    public TableHandle table() {
-        return new TableHandle(table);
-    }
-
-    /** What others may do with the table. */
-    public record TableHandle(Node node) {
-        /** Whether letters typed now act on the selected key. */
-        public boolean hasFocus() {
-            return node.isFocused();
-        }
+    /** Whether letters typed now act on the selected key. */
+    public boolean isTableFocused() {
+        return table.isFocused();
     }
 }

@@ -2,12 +2,14 @@ package io.ticketing.app.ui.keys;
 
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.state.ConsoleState;
+import io.ticketing.app.table.KeyColumns;
 import io.ticketing.app.ui.kit.WindowClocks;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * a column that changes, but never while somebody acts on the table. On the JavaFX thread, but for the worker.
  */
 public final class KeysViewModel {
+    /** The only column whose values do not change while a row stands. */
+    static final String BY_KEY = "KEY";
+
     private static final long STRUCTURE_EVERY_NANOS = 200_000_000L;
     private static final long RESORT_EVERY_NANOS = 1_000_000_000L;
     private static final long HOLD_NANOS = 1_000_000_000L;
@@ -39,7 +44,7 @@ public final class KeysViewModel {
     private final WindowClocks clocks;
     private final Executor worker;
     private final Executor fx;
-    private KeyColumn sortColumn = KeyColumn.KEY;
+    private String sortColumn = BY_KEY;
     private boolean ascending = true;
     private boolean structureChanged;
     private boolean valuesChanged;
@@ -96,12 +101,12 @@ public final class KeysViewModel {
 
     /** Takes what happened since the last frame. */
     public void accept(Frame frame) {
-        long now = clocks.shownNanos();
+
         noteOurs(frame.state());
         if (frame.replaceAll()) {
             dropAllBut(frame.keys());
         }
-        frame.keys().forEach((key, state) -> apply(key, state, now));
+        frame.keys().forEach((key, state) -> apply(key, state));
         orderWhenDue();
     }
 
@@ -123,14 +128,14 @@ public final class KeysViewModel {
         all.stream().filter(key -> !kept.containsKey(key)).forEach(this::drop);
     }
 
-    private void apply(Key key, Optional<ObservedKey> state, long now) {
+    private void apply(Key key, Optional<ObservedKey> state) {
         if (state.isEmpty()) {
             drop(key);
             return;
         }
         KeyRow row = rows.get(key);
         if (row == null) {
-            row = comeBackOrNew(state.get(), now);
+            row = comeBackOrNew(state.get());
             rows.put(key, row);
             structureChanged = true;
         }
@@ -140,9 +145,9 @@ public final class KeysViewModel {
     }
 
     /** A key that goes and comes between two orders keeps its row, and with it its place. */
-    private KeyRow comeBackOrNew(ObservedKey state, long now) {
+    private KeyRow comeBackOrNew(ObservedKey state) {
         KeyRow left = leaving.remove(state.key());
-        return left == null ? new KeyRow(state, now) : left;
+        return left == null ? new KeyRow(state) : left;
     }
 
     private void drop(Key key) {
@@ -154,8 +159,8 @@ public final class KeysViewModel {
         }
     }
 
-    /** Sorts by another column, at once. */
-    public void sortBy(KeyColumn column, boolean isAscending) {
+    /** Sorts by the column of this id, at once. */
+    public void sortBy(String column, boolean isAscending) {
         sortColumn = column;
         ascending = isAscending;
         orderNow();
@@ -188,7 +193,7 @@ public final class KeysViewModel {
     }
 
     private boolean sortColumnMoves() {
-        return sortColumn.isChanging()
+        return !sortColumn.equals(BY_KEY)
                 || filter.get().contendedOnly()
                 || filter.get().expiredOnly()
                 || filter.get().oursOnly();
@@ -210,18 +215,17 @@ public final class KeysViewModel {
         leaving.clear();
         RowFacts[] facts = rows.values().stream().map(RowFacts::of).toArray(RowFacts[]::new);
         KeyFilter wanted = filter.get();
-        KeyColumn column = sortColumn;
-        boolean direction = ascending;
         long now = clocks.shownNanos();
+        Comparator<ObservedKey> byColumn = KeyColumns.ALL.get(sortColumn).order(ascending, now);
         worker.execute(() -> {
-            KeyRow[] order = order(facts, wanted, column, direction, now);
+            KeyRow[] order = order(facts, wanted, byColumn, now);
             fx.execute(() -> ordered(order, facts.length));
         });
     }
 
-    private static KeyRow[] order(RowFacts[] facts, KeyFilter filter, KeyColumn column, boolean ascending, long now) {
+    private static KeyRow[] order(RowFacts[] facts, KeyFilter filter, Comparator<ObservedKey> byColumn, long now) {
         RowFacts[] passing = Arrays.stream(facts).filter(filter.at(now)).toArray(RowFacts[]::new);
-        Arrays.sort(passing, column.order(ascending));
+        Arrays.sort(passing, Comparator.comparing(RowFacts::state, byColumn.thenComparing(ObservedKey::key)));
         return Arrays.stream(passing).map(RowFacts::row).toArray(KeyRow[]::new);
     }
 

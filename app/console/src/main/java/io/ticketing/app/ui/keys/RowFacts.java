@@ -8,7 +8,7 @@ record RowFacts(KeyRow row, ObservedKey state, boolean ours) {
         return new RowFacts(row, row.state(), row.isOurs());
     }
 
-    KeyStatus standing(long nowNanos) {
+    KeyStatus status(long nowNanos) {
         return KeyStatus.of(state, false, nowNanos);
     }
 }

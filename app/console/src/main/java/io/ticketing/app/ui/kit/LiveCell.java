@@ -1,92 +1,103 @@
 package io.ticketing.app.ui.kit;
 
-import java.util.Objects;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import javafx.scene.Node;
+import javafx.scene.control.Labeled;
 import javafx.scene.control.TableCell;
 import javafx.scene.control.Tooltip;
+import javafx.util.Duration;
 import org.jspecify.annotations.Nullable;
+import org.kordamp.ikonli.Ikon;
+import org.kordamp.ikonli.javafx.FontIcon;
 
-/**
- * A cell that reads its row again on the pulse, instead of listening to it.
- *
- * @param <R> the table's rows
- */
-public abstract class LiveCell<R> extends TableCell<R, R> {
+/** A cell of a {@link LiveTable}: reads its row again on the pulse, instead of listening to it. On the JavaFX thread. */
+public final class LiveCell<R> extends TableCell<R, R> {
     static final double HINT_WIDTH = 420;
 
-    private final LiveCells cells;
+    private final LongSupplier nanoTime;
+    private Renderer<R> renderer = (_, _) -> {};
+    private Labeled measured = this;
     private @Nullable Tooltip hint;
     private @Nullable Object hinted;
+    private @Nullable FontIcon icon;
 
-    /** @param cells where it stands while it shows a row */
-    protected LiveCell(LiveCells cells, String... styleClasses) {
-        this.cells = cells;
-        getStyleClass().addAll(styleClasses);
+    /** Fills one cell with a row as it is at an instant. */
+    @FunctionalInterface
+    public interface Renderer<R> {
+        void render(R row, long nowNanos);
     }
 
-    /** Shows the row as it is at this instant; sets only what differs. */
-    protected abstract void render(R row, long nowNanos);
+    LiveCell(LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+    }
+
+    void renderWith(Renderer<R> next) {
+        renderer = next;
+    }
 
     @Override
     protected void updateItem(@Nullable R row, boolean empty) {
         super.updateItem(row, empty);
         if (row == null || empty) {
-            cells.remove(this);
             setText(null);
             setGraphic(null);
-            noHint();
+            hinted = null;
+            setTooltip(null);
         } else {
-            cells.add(this);
-            render(row, cells.nowNanos());
+            renderer.render(row, nanoTime.getAsLong());
         }
     }
 
-    final void render(long nowNanos) {
+    void render(long nowNanos) {
         R row = getItem();
         if (row != null && getScene() != null) {
-            render(row, nowNanos);
+            renderer.render(row, nowNanos);
         }
     }
 
-    /** Sets the text if it differs, since a layout follows each change. */
-    protected final void text(String text) {
-        if (!text.equals(getText())) {
-            setText(text);
+    /** Puts this icon beside the text; null for none. */
+    public void icon(@Nullable Ikon ikon, String styleClass) {
+        if (ikon != null && (icon == null || !ikon.equals(icon.getIconCode()))) {
+            icon = Icons.of(ikon, styleClass);
         }
-    }
-
-    /** Sets what stands beside the text, if it differs; null for nothing. */
-    protected final void graphic(@Nullable Node wanted) {
-        if (!Objects.equals(getGraphic(), wanted)) {
-            setGraphic(wanted);
-        }
+        setGraphic(ikon == null ? null : icon);
     }
 
     /**
-     * Explains something of the row to whoever points at it.
+     * Explains something of the row to whoever points at it, unless the words are empty.
      *
      * @param about what is explained; the words are asked for again only when it is another
      */
-    protected final void hint(Object about, Supplier<String> words) {
+    public void hint(Object about, Supplier<String> words) {
         if (!about.equals(hinted)) {
             hinted = about;
-            hint = hint == null ? wrapping() : hint;
-            hint.setText(words.get());
-            setTooltip(hint);
+            String text = words.get();
+            setTooltip(text.isEmpty() ? null : saying(text));
         }
     }
 
-    private static Tooltip wrapping() {
-        Tooltip tooltip = new Tooltip();
-        tooltip.setWrapText(true);
-        tooltip.setMaxWidth(HINT_WIDTH);
-        return tooltip;
+    /** One for all rows: a new one at each turn would never be there for as long as it takes to show. */
+    private Tooltip saying(String text) {
+        if (hint == null) {
+            hint = new Tooltip();
+            hint.setWrapText(true);
+            hint.setMaxWidth(HINT_WIDTH);
+            hint.setShowDelay(Duration.millis(400));
+        }
+        hint.setText(text);
+        return hint;
     }
 
-    /** There is nothing to explain. */
-    protected final void noHint() {
-        hinted = null;
-        setTooltip(null);
+    boolean isHintShowing() {
+        return hint != null && hint.isShowing();
+    }
+
+    /** What must not be cut stands in this label, over the cell's whole width. */
+    public void measure(Labeled label) {
+        measured = label;
+    }
+
+    Labeled measured() {
+        return measured;
     }
 }

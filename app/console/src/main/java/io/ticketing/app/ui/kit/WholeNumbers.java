@@ -19,6 +19,7 @@ import javafx.util.Callback;
  */
 public final class WholeNumbers {
     private static final int MOST_DIGITS = 20;
+    private static final Object LEAST_WIDTH = new Object();
     /** For rounding, and for the caret of a field. */
     private static final double SPARE_PIXELS = 3;
 
@@ -28,16 +29,22 @@ public final class WholeNumbers {
      * Keeps the column as wide as the longest text that it has shown since the table was last empty, as it is between two
      * servers. The table has its items by now, and the column its cell factory.
      */
-    public static <R, V> void fit(TableView<R> table, TableColumn<R, V> column) {
+    static <R, V> void fit(TableView<R> table, TableColumn<R, V> column) {
         Callback<TableColumn<R, V>, TableCell<R, V>> cells = column.getCellFactory();
         column.setCellFactory(_ -> watched(cells.call(column), column));
-        double least = column.getMinWidth();
+        setLeastWidth(column, column.getMinWidth());
         table.getItems().subscribe(() -> {
             if (table.getItems().isEmpty() && isFitted(column)) {
-                column.setMinWidth(least);
+                column.setMinWidth((double) column.getProperties().getOrDefault(LEAST_WIDTH, 0.0));
                 table.resizeColumn(column, column.getPrefWidth() - column.getWidth());
             }
         });
+    }
+
+    /** How narrow the column may get while no number needs more, in pixels. */
+    static void setLeastWidth(TableColumn<?, ?> column, double width) {
+        column.getProperties().put(LEAST_WIDTH, width);
+        column.setMinWidth(width);
     }
 
     /** Keeps the field as wide as the number in it. */
@@ -56,7 +63,7 @@ public final class WholeNumbers {
     }
 
     private static <R, V> TableCell<R, V> watched(TableCell<R, V> cell, TableColumn<R, V> column) {
-        Labeled number = cell instanceof InLabel inner ? inner.numberLabel() : cell;
+        Labeled number = cell instanceof LiveCell<?> live ? live.measured() : cell;
         // Cells are filled while the table is laid out, when it would overlook a new width.
         Runnable widen = () -> FxBridge.later(() -> {
             double needed = width(Objects.toString(number.getText(), ""), number.getFont(), cell);
@@ -83,11 +90,5 @@ public final class WholeNumbers {
                 + around.snappedLeftInset()
                 + around.snappedRightInset()
                 + SPARE_PIXELS;
-    }
-
-    /** A cell whose number is not its own text. */
-    public interface InLabel {
-        /** Where the number stands, over the cell's whole width. */
-        Labeled numberLabel();
     }
 }

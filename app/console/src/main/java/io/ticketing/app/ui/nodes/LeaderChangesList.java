@@ -92,7 +92,7 @@ final class LeaderChangesList extends BorderPane {
                 gap.setText(
                         change.isFirst()
                                 ? texts.text("change.seen")
-                                : texts.text("change.without", NodeWords.since(change.withoutNanos())));
+                                : texts.text("change.without", Formats.duration(change.withoutNanos())));
             }
         }
     }

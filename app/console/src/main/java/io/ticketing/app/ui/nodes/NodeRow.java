@@ -3,6 +3,7 @@ package io.ticketing.app.ui.nodes;
 import io.ticketing.app.state.NodeState;
 import io.ticketing.app.state.Nodes;
 import io.ticketing.observer.proto.FollowerLag;
+import io.ticketing.protocol.HostPort;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -26,6 +27,11 @@ public record NodeRow(
         boolean differs,
         OptionalLong behind,
         Optional<FollowerLag> seenByLeader) {
+    /** The node's observer address. */
+    HostPort id() {
+        return node.id();
+    }
+
     /** All nodes, in their order. */
     static List<NodeRow> of(Nodes nodes) {
         return nodes.all().stream().map(node -> row(nodes, node)).toList();

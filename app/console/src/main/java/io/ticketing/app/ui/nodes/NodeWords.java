@@ -11,7 +11,6 @@ import io.ticketing.observer.proto.Role;
 
 /** A node in words, at an instant. */
 final class NodeWords {
-    private static final long NANOS_PER_SECOND = 1_000_000_000L;
     private static final long NANOS_PER_MILLI = 1_000_000L;
     private static final long LARGE_OFFSET_MILLIS = 60_000;
 
@@ -21,24 +20,7 @@ final class NodeWords {
         this.texts = texts;
     }
 
-    Lines of(NodeColumn column, NodeRow row, long nowNanos) {
-        if (!row.node().hasFigures() && column != NodeColumn.NODE && column != NodeColumn.LINK) {
-            return Lines.of(texts.text("unknown"), "");
-        }
-        return switch (column) {
-            case NODE ->
-                Lines.of(row.node().name(), row.node().endpoint().client().toString());
-            case ROLE -> role(row);
-            case LEADER -> leader(row, nowNanos);
-            case INDEX -> index(row);
-            case LAG -> lag(row);
-            case LOAD -> load(row.node());
-            case NETWORK -> network(row.node());
-            case LINK -> link(row.node(), nowNanos);
-        };
-    }
-
-    private Lines role(NodeRow row) {
+    Lines role(NodeRow row) {
         Role role = figures(row).getRole();
         String name = role == Role.UNRECOGNIZED ? texts.text("unknown") : texts.text("role." + role);
         Lines lines =
@@ -49,16 +31,16 @@ final class NodeWords {
         return row.leads() ? lines.marked(Lines.Mark.GOOD, "") : lines;
     }
 
-    private Lines leader(NodeRow row, long nowNanos) {
+    Lines leader(NodeRow row, long nowNanos) {
         int claimed = row.node().claimedLeader();
-        String since = since(nowNanos - row.node().claimedSinceNanos());
+        String since = Formats.duration(nowNanos - row.node().claimedSinceNanos());
         Lines lines = claimed < 0
                 ? Lines.of(texts.text("leader.none"), texts.text("leader.since", since))
                 : Lines.of(NodeState.nameOf(claimed), texts.text("leader.since", since));
         return row.isOfAnotherLeader() ? lines.marked(Lines.Mark.WARNING, texts.text("leader.differs")) : lines;
     }
 
-    private Lines index(NodeRow row) {
+    Lines index(NodeRow row) {
         NodeFigures figures = figures(row);
         Lines lines = Lines.of(
                 Formats.count(figures.getAppliedIndex()),
@@ -73,26 +55,26 @@ final class NodeWords {
         return entries == 1 ? texts.text("behind.one") : texts.text("behind", Formats.count(entries));
     }
 
-    private Lines lag(NodeRow row) {
+    Lines lag(NodeRow row) {
         return Lines.of(
                 row.behind().isPresent() ? behind(row.behind().getAsLong()) : texts.text("unknown"),
                 row.seenByLeader().map(this::seen).orElse(""));
     }
 
     private String seen(FollowerLag lag) {
-        String since = since(lag.getSinceContactMillis() * NANOS_PER_MILLI);
+        String since = Formats.duration(lag.getSinceContactMillis() * NANOS_PER_MILLI);
         return lag.getEntries() == 0
                 ? texts.text("seen.none", since)
                 : texts.text("seen", Formats.count(lag.getEntries()), since);
     }
 
-    private Lines load(NodeState node) {
+    Lines load(NodeState node) {
         return Lines.of(
                 texts.text("operations", Formats.count(Math.round(node.facts().operationsPerSecond()))),
                 texts.text("connections", Formats.count(node.facts().figures().getConnections())));
     }
 
-    private Lines network(NodeState node) {
+    Lines network(NodeState node) {
         if (node.facts().roundTripNanos() == 0) {
             return Lines.of(texts.text("unknown"), "");
         }
@@ -104,7 +86,7 @@ final class NodeWords {
                 : lines;
     }
 
-    private Lines link(NodeState node, long nowNanos) {
+    Lines link(NodeState node, long nowNanos) {
         String more = linkMore(node, nowNanos);
         Lines lines = Lines.of(
                 texts.text("link." + node.link().getClass().getSimpleName().toLowerCase(java.util.Locale.ROOT)), more);
@@ -118,19 +100,15 @@ final class NodeWords {
 
     private String linkMore(NodeState node, long nowNanos) {
         return switch (node.link()) {
-            case Link.Live _ -> texts.text("age", since(nowNanos - node.facts().asOfNanos()));
+            case Link.Live _ ->
+                texts.text("age", Formats.duration(nowNanos - node.facts().asOfNanos()));
             case Link.Connecting connecting -> texts.text("attempt", connecting.attempt());
-            case Link.Silent silent -> texts.text("silent.for", since(nowNanos - silent.lastFrameNanos()));
+            case Link.Silent silent -> texts.text("silent.for", Formats.duration(nowNanos - silent.lastFrameNanos()));
             case Link.Lost lost ->
                 texts.text("lost.reason", lost.reason(), Formats.seconds(lost.nextTryNanos() - nowNanos));
             case Link.Refused refused -> Sentences.said(refused.sentence());
             case Link.None _, Link.Reading _, Link.NoLeader _ -> "";
         };
-    }
-
-    /** Short times to the millisecond. */
-    static String since(long nanos) {
-        return nanos < NANOS_PER_SECOND ? Formats.millis(Math.max(0, nanos)) : Formats.seconds(nanos);
     }
 
     private static NodeFigures figures(NodeRow row) {

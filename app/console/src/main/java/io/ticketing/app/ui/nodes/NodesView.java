@@ -5,6 +5,7 @@ import io.ticketing.app.export.Instants;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.state.ReplicaState;
 import io.ticketing.app.ui.kit.EmptyView;
+import io.ticketing.app.ui.kit.LiveRow;
 import io.ticketing.app.words.Texts;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -21,6 +22,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 public final class NodesView extends StackPane {
     private final Texts texts = Texts.beside(NodesView.class);
     private final NodesViewModel model;
+    private final NodeColumns columns = new NodeColumns();
     private final NodesTable table;
     private final LeaderChangesList changes;
     private final ReplicaPane replica;
@@ -34,7 +36,7 @@ public final class NodesView extends StackPane {
      */
     public NodesView(NodesViewModel model, LongSupplier nanoTime, Runnable connect) {
         this.model = model;
-        this.table = new NodesTable(model, nanoTime, texts);
+        this.table = new NodesTable(model, columns, nanoTime);
         this.changes = new LeaderChangesList(model, texts);
         this.replica = new ReplicaPane(model, texts);
         this.nothing = new EmptyView(MaterialDesignS.SERVER_NETWORK, texts.text("empty.button"), connect);
@@ -60,15 +62,11 @@ public final class NodesView extends StackPane {
     /** What can be exported. */
     public List<Exportable> exports(Supplier<Instants> now) {
         return List.of(
+                new Exportable.Table("nodes", () -> columns.sheet(LiveRow.values(model.lines()), now.get())),
                 new Exportable.Table(
-                        "nodes",
-                        () -> NodeSheets.nodes(
-                                model.lines().stream().map(NodeLine::row).toList(), now.get())),
-                new Exportable.Table("leader-changes", () -> NodeSheets.changes(model.changes())),
-                new Exportable.Table(
-                        "replica",
-                        () -> NodeSheets.replica(
-                                model.replica().map(ReplicaState::rows).orElse(List.of()))));
+                        "leader-changes", () -> new LeaderChangeColumns().sheet(model.changes(), now.get())),
+                new Exportable.Table("replica", () -> new ReplicaColumns()
+                        .sheet(model.replica().map(ReplicaState::rows).orElse(List.of()), now.get())));
     }
 
     /** Shows what happened since the last frame. */

@@ -5,6 +5,8 @@ import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.LeaderChange;
 import io.ticketing.app.state.ObservedLeadership;
 import io.ticketing.app.state.ReplicaState;
+import io.ticketing.app.ui.kit.LiveRow;
+import io.ticketing.app.ui.kit.ShownLists;
 import io.ticketing.protocol.HostPort;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * does. On the JavaFX thread.
  */
 public final class NodesViewModel {
-    private final ObservableList<NodeLine> lines = FXCollections.observableArrayList();
+    private final ObservableList<LiveRow<NodeRow>> lines = FXCollections.observableArrayList();
     private final ObservableList<LeaderChange> changes = FXCollections.observableArrayList();
     private final ObjectProperty<@Nullable HostPort> selected = new SimpleObjectProperty<>();
     private final Consumer<Optional<HostPort>> showReplica;
@@ -54,7 +56,7 @@ public final class NodesViewModel {
     }
 
     /** The nodes, by slot. */
-    public ObservableList<NodeLine> lines() {
+    public ObservableList<LiveRow<NodeRow>> lines() {
         return lines;
     }
 
@@ -71,15 +73,17 @@ public final class NodesViewModel {
     /** Looks at the node of this client address; false if no cluster has one. */
     public boolean select(HostPort client) {
         lines.stream()
-                .filter(line -> line.row().node().endpoint().client().equals(client))
+                .filter(line -> line.value().node().endpoint().client().equals(client))
                 .findFirst()
-                .ifPresent(line -> selected.set(line.id()));
+                .ifPresent(line -> selected.set(line.value().id()));
         return isCluster();
     }
 
     /** The line of that node, if there is one. */
-    public Optional<NodeLine> selectedLine() {
-        return lines.stream().filter(line -> line.id().equals(selected.get())).findFirst();
+    public Optional<LiveRow<NodeRow>> selectedLine() {
+        return lines.stream()
+                .filter(line -> line.value().id().equals(selected.get()))
+                .findFirst();
     }
 
     /** Its keys beside the leader's, once they are asked for. */
@@ -98,8 +102,8 @@ public final class NodesViewModel {
     }
 
     /** The node that leads, if one does. */
-    public Optional<NodeLine> leader() {
-        return lines.stream().filter(line -> line.row().leads()).findFirst();
+    public Optional<LiveRow<NodeRow>> leader() {
+        return lines.stream().filter(line -> line.value().leads()).findFirst();
     }
 
     /** Since when no node leads; empty while one does, or before any was seen to. */
@@ -110,11 +114,12 @@ public final class NodesViewModel {
     }
 
     /** Takes what happened since the last frame. */
+    @SuppressWarnings("ReferenceEquality") // An unchanged value is the same object, and a large one.
     public void accept(Frame frame) {
         if (frame.state().nodes() != state.nodes()) {
             List<NodeRow> rows = NodeRow.of(frame.state().nodes());
-            takeRows(rows);
-            takeChanges(frame.state().nodes().leadership().changes());
+            ShownLists.update(lines, LiveRow.updated(lines, rows, NodeRow::id));
+            ShownLists.update(changes, frame.state().nodes().leadership().changes());
         }
         state = frame.state();
         if (selected.get() != null && selectedLine().isEmpty()) {
@@ -123,33 +128,10 @@ public final class NodesViewModel {
         chooseReplica();
     }
 
-    private void takeRows(List<NodeRow> rows) {
-        List<HostPort> ids = rows.stream().map(row -> row.node().id()).toList();
-        if (!lines.stream().map(NodeLine::id).toList().equals(ids)) {
-            lines.setAll(rows.stream().map(this::lineOf).toList());
-        }
-        for (int i = 0; i < rows.size(); i++) {
-            lines.get(i).update(rows.get(i));
-        }
-    }
-
-    private NodeLine lineOf(NodeRow row) {
-        return lines.stream()
-                .filter(line -> line.id().equals(row.node().id()))
-                .findFirst()
-                .orElseGet(() -> new NodeLine(row));
-    }
-
-    private void takeChanges(List<LeaderChange> next) {
-        if (!changes.equals(next)) {
-            changes.setAll(next);
-        }
-    }
-
     /** The leader's own keys are the ones to compare with. */
     private void chooseReplica() {
         Optional<HostPort> next = selectedLine()
-                .map(NodeLine::row)
+                .map(LiveRow::value)
                 .filter(row ->
                         !row.leads() && row.node().isOfCluster() && !row.node().isRefused())
                 .map(row -> row.node().id());

@@ -4,23 +4,19 @@ import io.ticketing.app.state.ReplicaRow;
 import io.ticketing.app.state.ReplicaState;
 import io.ticketing.app.ui.kit.EmptyView;
 import io.ticketing.app.ui.kit.Icons;
-import io.ticketing.app.ui.kit.WholeNumbers;
+import io.ticketing.app.ui.kit.LiveRow;
+import io.ticketing.app.ui.kit.LiveTable;
+import io.ticketing.app.ui.kit.ShownLists;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
-import io.ticketing.protocol.KeyText;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.function.ToLongFunction;
-import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.control.TableCell;
-import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.BorderPane;
@@ -29,7 +25,6 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
-import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
@@ -49,7 +44,7 @@ final class ReplicaPane extends StackPane {
     private final Label leftOut = new Label();
     private final ToggleButton differencesOnly;
     private final ObservableList<ReplicaRow> rows = FXCollections.observableArrayList();
-    private final TableView<ReplicaRow> table = new TableView<>(rows);
+    private final LiveTable<ReplicaRow> table = new LiveTable<>("replica-keys", new ReplicaColumns(), rows);
     private List<ReplicaRow> told = List.of();
     private boolean toldDifferencesOnly;
 
@@ -95,16 +90,14 @@ final class ReplicaPane extends StackPane {
     }
 
     private TableView<ReplicaRow> table() {
-        table.setId("replica-keys");
-        table.getStyleClass().addAll("dense", "replica-table");
-        table.setFixedCellSize(22);
-        table.setColumnResizePolicy(TableView.CONSTRAINED_RESIZE_POLICY_LAST_COLUMN);
-        table.getColumns()
-                .setAll(List.of(
-                        column("key", 150, "plain", row -> KeyText.escaped(row.key())),
-                        tokenColumn("here", ReplicaRow::here),
-                        tokenColumn("atleader", ReplicaRow::leader),
-                        column("difference", 180, "plain", words::difference)));
+        table.fillWidth(0.3);
+        table.decorate("difference", (cell, row) -> {
+            switch (row.difference()) {
+                case NONE -> cell.setGraphic(null);
+                case LAG -> cell.icon(MaterialDesignT.TIMER_SAND, "mark-warning");
+                case REAL -> cell.icon(MaterialDesignA.ALERT_OCTAGON, "mark-alarm");
+            }
+        });
         EmptyView empty = new EmptyView(MaterialDesignT.TABLE_LARGE, "", () -> {});
         empty.say(texts.text("replica.empty.title"), texts.text("replica.empty.text"));
         table.setPlaceholder(empty);
@@ -112,30 +105,12 @@ final class ReplicaPane extends StackPane {
         return table;
     }
 
-    private TableColumn<ReplicaRow, ReplicaRow> tokenColumn(String name, ToLongFunction<ReplicaRow> token) {
-        TableColumn<ReplicaRow, ReplicaRow> column =
-                column(name, 90, "figure", row -> words.token(token.applyAsLong(row)));
-        WholeNumbers.fit(table, column);
-        return column;
-    }
-
-    private TableColumn<ReplicaRow, ReplicaRow> column(
-            String name, double width, String styleClass, Function<ReplicaRow, String> value) {
-        TableColumn<ReplicaRow, ReplicaRow> column = new TableColumn<>(texts.text("replica.column." + name));
-        column.setPrefWidth(width);
-        column.setSortable(false);
-        column.setReorderable(false);
-        column.setCellValueFactory(features -> new ReadOnlyObjectWrapper<>(features.getValue()));
-        column.setCellFactory(_ -> new ReplicaCell(styleClass, value, name.equals("difference")));
-        return column;
-    }
-
     /** Shows the selected node as it is at this instant. */
     void tick(long nowNanos) {
-        Optional<NodeLine> line = model.selectedLine();
+        Optional<LiveRow<NodeRow>> line = model.selectedLine();
         nothing.setVisible(line.isEmpty());
         pane.setVisible(line.isPresent());
-        line.ifPresent(selected -> show(selected.row(), nowNanos));
+        line.ifPresent(selected -> show(selected.value(), nowNanos));
     }
 
     private void show(NodeRow row, long nowNanos) {
@@ -144,18 +119,17 @@ final class ReplicaPane extends StackPane {
                 row.leads() ? "replica.title.leader" : "replica.title",
                 row.node().name()));
         problem.setText(
-                row.node().isLive()
-                        ? ""
-                        : nodeWords.of(NodeColumn.LINK, row, nowNanos).bottom());
+                row.node().isLive() ? "" : nodeWords.link(row.node(), nowNanos).bottom());
         summary.setText(words.summary(row, replica));
         ages.setText(replica.filter(ReplicaState::isRead)
-                .map(_ -> words.ages(row, model.leader().map(NodeLine::row), nowNanos))
+                .map(_ -> words.ages(row, model.leader().map(LiveRow::value), nowNanos))
                 .orElse(""));
         table.setVisible(replica.filter(ReplicaState::isRead).isPresent());
         differencesOnly.setVisible(table.isVisible());
         showRows(replica);
     }
 
+    @SuppressWarnings("ReferenceEquality") // An unchanged value is the same object, and a large one.
     private void showRows(Optional<ReplicaState> replica) {
         List<ReplicaRow> next = replica.map(ReplicaState::rows).orElse(List.of());
         int notTold = replica.map(ReplicaState::leftOut).orElse(0);
@@ -168,36 +142,7 @@ final class ReplicaPane extends StackPane {
                             .filter(row -> row.difference() != ReplicaRow.Difference.NONE)
                             .toList()
                     : next;
-            if (!rows.equals(passing)) {
-                rows.setAll(passing);
-            }
-        }
-    }
-
-    /** A text; where it tells the difference, with a shape for it. */
-    private static final class ReplicaCell extends TableCell<ReplicaRow, ReplicaRow> {
-        private final Function<ReplicaRow, String> value;
-        private final boolean marked;
-
-        ReplicaCell(String styleClass, Function<ReplicaRow, String> value, boolean marked) {
-            this.value = value;
-            this.marked = marked;
-            getStyleClass().add(styleClass);
-        }
-
-        @Override
-        protected void updateItem(@Nullable ReplicaRow row, boolean empty) {
-            super.updateItem(row, empty);
-            setText(row == null || empty ? null : value.apply(row));
-            setGraphic(row == null || empty || !marked ? null : mark(row.difference()));
-        }
-
-        private static @Nullable Node mark(ReplicaRow.Difference difference) {
-            return switch (difference) {
-                case NONE -> null;
-                case LAG -> Icons.of(MaterialDesignT.TIMER_SAND, "mark-warning");
-                case REAL -> Icons.of(MaterialDesignA.ALERT_OCTAGON, "mark-alarm");
-            };
+            ShownLists.update(rows, passing);
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.ticketing.app.ui.nodes;
 
-import io.ticketing.app.state.ReplicaRow;
 import io.ticketing.app.state.ReplicaState;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
@@ -47,19 +46,6 @@ final class ReplicaWords {
     }
 
     private static String age(NodeRow row, long nowNanos) {
-        return NodeWords.since(nowNanos - row.node().facts().asOfNanos());
-    }
-
-    String token(long token) {
-        return token == 0 ? texts.text("token.none") : Formats.unsigned(token);
-    }
-
-    String difference(ReplicaRow row) {
-        String what = row.here() == 0 ? "missing" : row.leader() == 0 ? "surplus" : "other";
-        return switch (row.difference()) {
-            case NONE -> texts.text("difference.none");
-            case LAG -> texts.text("difference.lag." + what);
-            case REAL -> texts.text("difference.real." + what);
-        };
+        return Formats.duration(nowNanos - row.node().facts().asOfNanos());
     }
 }

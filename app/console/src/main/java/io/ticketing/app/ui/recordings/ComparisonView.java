@@ -1,7 +1,9 @@
 package io.ticketing.app.ui.recordings;
 
 import io.ticketing.app.compare.RecordingTotals;
+import io.ticketing.app.ui.kit.Dialogs;
 import io.ticketing.app.ui.kit.EmptyView;
+import io.ticketing.app.ui.kit.LiveTable;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import java.util.List;
@@ -10,7 +12,6 @@ import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.SplitPane;
-import javafx.scene.control.TableView;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
@@ -25,6 +26,7 @@ public final class ComparisonView extends BorderPane {
     private final ComparisonViewModel model;
     private final FileRow file = new FileRow(texts, "comparison-file", false);
     private final Label state = new Label();
+    private final Label flaws = new Label();
     private final SplitPane tables;
 
     /** Compares the recording that is replayed. */
@@ -32,13 +34,16 @@ public final class ComparisonView extends BorderPane {
         this.replay = replay;
         this.model = replay.comparison();
         this.tables = new SplitPane(
-                titled("compare.figures", new FiguresTable(model.figures(), texts)),
-                titled("compare.moment", new MomentTable(model.keys(), texts)));
+                titled("compare.figures", new LiveTable<>("comparison-figures", new FiguresColumns(), model.figures())),
+                titled("compare.moment", new LiveTable<>("comparison-keys", new KeyPairColumns(), model.keys())));
         tables.setOrientation(Orientation.VERTICAL);
         state.setId("comparison-state");
         state.setWrapText(true);
         state.setMinHeight(Region.USE_PREF_SIZE);
         state.managedProperty().bind(state.textProperty().isNotEmpty());
+        flaws.setId("comparison-flaws");
+        flaws.getStyleClass().add("problem");
+        Dialogs.wrap(flaws, Double.MAX_VALUE);
         setTop(head());
         setCenter(tables);
     }
@@ -57,12 +62,14 @@ public final class ComparisonView extends BorderPane {
         compare.setOnAction(_ -> model.compareWith(file.path()));
         file.onEnter(() -> model.compareWith(file.path()));
         file.getChildren().add(compare);
-        VBox head = new VBox(title, explanation, file, state);
+        VBox head = new VBox(title, explanation, file, state, flaws);
         head.getStyleClass().add("form-pane");
         return head;
     }
 
-    private VBox titled(String title, TableView<?> table) {
+    private VBox titled(String title, LiveTable<?> table) {
+        table.sortInPlace();
+        table.setAccessibleText(texts.text(title));
         EmptyView empty = new EmptyView(MaterialDesignC.COMPARE_HORIZONTAL, "", () -> {});
         empty.say(texts.text("compare.none.title"), texts.text("compare.none.text"));
         table.setPlaceholder(empty);
@@ -77,10 +84,16 @@ public final class ComparisonView extends BorderPane {
     /** Follows the moment that is shown. */
     public void tick() {
         model.tick(replay.offsetNanos());
+        flaws.setText(model.wholes().map(both -> flawsOf(both.getLast())).orElse(""));
         state.setText(
                 model.openingProperty().get() instanceof Opening.Shown
                         ? model.wholes().map(this::lengths).orElse("")
                         : words.opening(model.openingProperty().get()));
+    }
+
+    private String flawsOf(RecordingTotals other) {
+        String found = words.flaws(model.flawsOfOther());
+        return found.isEmpty() ? "" : texts.text("compare.flaws", other.file().getFileName(), found);
     }
 
     private String lengths(List<RecordingTotals> both) {

@@ -3,6 +3,8 @@ package io.ticketing.app.ui.recordings;
 import io.ticketing.app.compare.Comparison;
 import io.ticketing.app.compare.KeyPair;
 import io.ticketing.app.compare.RecordingTotals;
+import io.ticketing.app.recording.Flaw;
+import io.ticketing.app.ui.kit.ShownLists;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -55,6 +57,11 @@ public final class ComparisonViewModel implements AutoCloseable {
     /** Both over the whole, once they were read: the one that is shown, and the other. */
     Optional<List<RecordingTotals>> wholes() {
         return comparison.map(both -> List.of(both.first(), both.second()));
+    }
+
+    /** What is wrong with the file of the other one. */
+    List<Flaw> flawsOfOther() {
+        return comparison.map(Comparison::flawsOfSecond).orElse(List.of());
     }
 
     /** The figures over the whole: of all, then of each key, those that differ most first. */
@@ -114,9 +121,7 @@ public final class ComparisonViewModel implements AutoCloseable {
     private void show(List<KeyPair> then, long offsetNanos) {
         isLooking = false;
         shownOffsetNanos = offsetNanos;
-        if (!then.equals(keys)) {
-            keys.setAll(then);
-        }
+        ShownLists.update(keys, then);
     }
 
     private void lose(IOException cause, long offsetNanos) {

@@ -1,10 +1,13 @@
 package io.ticketing.app.ui.recordings;
 
+import io.ticketing.app.recording.Flaw;
 import io.ticketing.app.recording.NoRecording;
 import io.ticketing.app.recording.RecordingStatus;
 import io.ticketing.app.recording.RecordingStatus.Reason;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /** How recording and opening stand, in words. */
 record RecordingWords(Texts texts) {
@@ -75,6 +78,20 @@ record RecordingWords(Texts texts) {
             case NoRecording.Why.Short _, NoRecording.Why.OtherFile _ -> texts.text("opening.other", other.file());
             case NoRecording.Why.OtherVersion(int version) -> texts.text("opening.version", other.file(), version);
             case NoRecording.Why.DamagedBeginning _ -> texts.text("opening.damaged", other.file());
+        };
+    }
+
+    /** What is wrong with a recording that is shown all the same; empty if nothing is. */
+    String flaws(List<Flaw> flaws) {
+        return flaws.stream().map(this::flaw).collect(Collectors.joining(" "));
+    }
+
+    private String flaw(Flaw flaw) {
+        return switch (flaw) {
+            case Flaw.Cut cut -> texts.text("flaw.cut", Formats.count(cut.seconds()));
+            case Flaw.Damaged damaged ->
+                texts.text("flaw.damaged", Formats.count(damaged.bytes()), Formats.count(damaged.fromByte()));
+            case Flaw.ClockSet set -> texts.text("flaw.clock", Formats.count(set.seconds()));
         };
     }
 }

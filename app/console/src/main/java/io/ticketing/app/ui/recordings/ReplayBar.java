@@ -30,6 +30,7 @@ public final class ReplayBar extends VBox {
     private static final int SHORT_TICKS = 5;
 
     private final Texts texts = Texts.beside(ReplayBar.class);
+    private final RecordingWords words = new RecordingWords(texts);
     private final ReplayViewModel model;
     private final Label banner = new Label("", Icons.of(MaterialDesignH.HISTORY));
     private final Label trouble = new Label();
@@ -138,7 +139,8 @@ public final class ReplayBar extends VBox {
                 Formats.timeOfDay(recorded.wallMillis(now.partlySinceNanos().orElse(now.shownNanos())))));
         longest.setText(placeText(recorded.lengthNanos()));
         place.setText(placeText(now.shownNanos() - recorded.startNanos()));
-        trouble.setText(now.problem().isEmpty() ? flaws(recorded) : texts.text("unreadable", now.problem()));
+        trouble.setText(
+                now.problem().isEmpty() ? words.flaws(recorded.flaws()) : texts.text("unreadable", now.problem()));
         showPlaying(now.isPlaying());
     }
 
@@ -150,11 +152,6 @@ public final class ReplayBar extends VBox {
             return "banner.reading";
         }
         return ticksPartly > SHORT_TICKS ? "banner.partly" : "banner";
-    }
-
-    private String flaws(RecordingFacts recorded) {
-        FlawWords words = new FlawWords(texts);
-        return recorded.flaws().stream().map(words::of).collect(Collectors.joining(" "));
     }
 
     private void showPlaying(boolean isPlaying) {

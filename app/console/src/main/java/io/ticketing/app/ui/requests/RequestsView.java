@@ -95,10 +95,11 @@ public final class RequestsView extends BorderPane {
 
     /** What can be exported. */
     public List<Exportable> exports(Supplier<Instants> now) {
-        return List.of(new Exportable.Table("requests", () -> RequestSheet.of(shown, now.get())));
+        return List.of(new Exportable.Table("requests", () -> new RequestColumns().sheet(shown, now.get())));
     }
 
     /** Shows what happened since the last frame. */
+    @SuppressWarnings("ReferenceEquality") // An unchanged value is the same object, and a large one.
     public void accept(Frame frame) {
         if (frame.state().requests() == shown) {
             return;

@@ -83,7 +83,7 @@ record Keyboard(
             workbench.keys().focusFilter();
             return true;
         }
-        return workbench.keys().table().hasFocus() && tableLetter(event.getCode());
+        return workbench.keys().isTableFocused() && tableLetter(event.getCode());
     }
 
     private boolean tableLetter(KeyCode code) {

@@ -3,8 +3,8 @@ package io.ticketing.app.ui.shell;
 import io.ticketing.app.settings.Layout.Column;
 import io.ticketing.app.settings.Settings.Comfort;
 import io.ticketing.app.settings.SettingsKeeper;
+import io.ticketing.app.table.KeyColumns;
 import io.ticketing.app.ui.keys.ColumnChoice;
-import io.ticketing.app.ui.keys.KeyColumn;
 
 /** The columns of the keys table as the settings have them, with widths as at the usual size. */
 final class SavedColumns implements ColumnChoice {
@@ -17,30 +17,22 @@ final class SavedColumns implements ColumnChoice {
         this.arrangement = arrangement;
     }
 
-    private Column of(KeyColumn column) {
-        return arrangement.now().columns().getOrDefault(column.name(), new Column(true, column.prefWidth()));
+    @Override
+    public Column of(String id) {
+        return arrangement
+                .now()
+                .columns()
+                .getOrDefault(id, new Column(true, KeyColumns.ALL.get(id).width()));
     }
 
     @Override
-    public boolean isVisible(KeyColumn column) {
-        return of(column).visible();
+    public void setVisible(String id, boolean visible) {
+        arrangement.change(now -> now.withColumn(id, new Column(visible, of(id).width())));
     }
 
     @Override
-    public double width(KeyColumn column) {
-        return of(column).width();
-    }
-
-    @Override
-    public void setVisible(KeyColumn column, boolean visible) {
-        arrangement.change(now ->
-                now.withColumn(column.name(), new Column(visible, of(column).width())));
-    }
-
-    @Override
-    public void setWidth(KeyColumn column, double width) {
+    public void setWidth(String id, double width) {
         double usual = width * Comfort.USUAL_PERCENT / settings.now().comfort().percent();
-        arrangement.change(
-                now -> now.withColumn(column.name(), new Column(of(column).visible(), usual)));
+        arrangement.change(now -> now.withColumn(id, new Column(of(id).visible(), usual)));
     }
 }

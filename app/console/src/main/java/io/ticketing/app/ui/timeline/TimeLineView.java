@@ -2,6 +2,7 @@ package io.ticketing.app.ui.timeline;
 
 import io.ticketing.app.drawing.Drawing;
 import io.ticketing.app.export.Exportable;
+import io.ticketing.app.export.Rows;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.insight.Subject;
 import io.ticketing.app.insight.Subjects;
@@ -230,12 +231,9 @@ public final class TimeLineView extends BorderPane {
     public List<Exportable> exports() {
         return List.of(
                 new Exportable.Chart("timeline-chart", this::drawing),
-                new Exportable.Table(
-                        "timeline",
-                        () -> BarSheet.of(
-                                model.lanes().bars().stream().map(Placed::bar).toList(),
-                                model.nowNanos(),
-                                model.wallAt())));
+                new Exportable.Table("timeline", () -> new BarColumns(model.nowNanos(), model.wallAt())
+                        .sheet(Rows.of(
+                                model.lanes().bars().stream().map(Placed::bar).toList()))));
     }
 
     private Drawing drawing() {
@@ -268,7 +266,7 @@ public final class TimeLineView extends BorderPane {
         isDrawDue |= model.tick(nowNanos);
         long every = model.lanes().bars().size() > MANY ? DRAW_MANY_EVERY_NANOS : DRAW_EVERY_NANOS;
         long paceNanos = pace.getAsLong();
-        if (!isDrawDue || paceNanos - drawnNanos < every && drawnNanos != 0) {
+        if (!isDrawDue || (paceNanos - drawnNanos < every && drawnNanos != 0)) {
             return;
         }
         isDrawDue = false;

@@ -5,9 +5,11 @@ import io.ticketing.app.export.Exportable;
 import io.ticketing.app.export.Instants;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.insight.Subject;
+import io.ticketing.app.insight.WaitLink;
 import io.ticketing.app.ui.kit.Charts;
 import io.ticketing.app.ui.kit.Choice;
 import io.ticketing.app.ui.kit.EmptyView;
+import io.ticketing.app.ui.kit.LiveTable;
 import io.ticketing.app.ui.kit.WindowClocks;
 import io.ticketing.app.words.Texts;
 import java.util.List;
@@ -16,7 +18,6 @@ import java.util.function.Supplier;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
-import javafx.css.PseudoClass;
 import javafx.geometry.Orientation;
 import javafx.geometry.Pos;
 import javafx.scene.control.Label;
@@ -27,16 +28,16 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignG;
 
 /** Who waits for whom, does it go in a circle, and is it fair? */
 public final class WaitGraphView extends BorderPane {
-    private static final PseudoClass STALE = PseudoClass.getPseudoClass("stale");
 
     private final Texts texts = Texts.beside(WaitGraphView.class);
     private final WaitWords words = new WaitWords(texts);
     private final WaitGraphViewModel model;
-    private final WaitTable table;
+    private final LiveTable<WaitLink> table;
     private final GraphPane picture;
     private final ObjectProperty<Look> look = new SimpleObjectProperty<>(Look.TABLE);
     private final CyclesPane cycles;
@@ -63,12 +64,19 @@ public final class WaitGraphView extends BorderPane {
         this.model = model;
         this.clocks = clocks;
         this.connect = connect;
-        this.table = new WaitTable(model, clocks, texts, open);
+        this.table = new LiveTable<>(
+                "wait-table", new WaitColumns(model::isOnCycle), model.links(), link -> link, clocks.shown());
         this.picture = new GraphPane(words, model);
         this.cycles = new CyclesPane(model, words);
         this.fairness = new FairnessPane(model, words, texts);
         this.empty = new EmptyView(MaterialDesignG.GRAPH_OUTLINE, texts.text("empty.button"), connect);
         getStyleClass().add("waitgraph-view");
+        table.fillWidth(0.7);
+        table.onOpen(link -> open.accept(new Subject.OfKey(link.key())));
+        table.onTouch(() -> model.touch(clocks.paceNanos()));
+        table.decorate(
+                "MARK",
+                (cell, link) -> cell.icon(model.isOnCycle(link) ? MaterialDesignA.ALERT_OCTAGON : null, "mark-alarm"));
         table.setPlaceholder(empty);
         table.setAccessibleText(texts.text("title"));
         SplitPane parts = new SplitPane(new StackPane(table, picture), fairness);
@@ -101,8 +109,8 @@ public final class WaitGraphView extends BorderPane {
     public List<Exportable> exports(Supplier<Instants> now) {
         return List.of(
                 new Exportable.Chart("waits-chart", () -> drawing(now.get())),
-                new Exportable.Table("waits", () -> WaitSheets.links(model.links(), model.cycleTest(), now.get())),
-                new Exportable.Table("overtaken", () -> WaitSheets.errors(model.errors())));
+                new Exportable.Table("waits", () -> new WaitColumns(model.cycleTest()).sheet(model.links(), now.get())),
+                new Exportable.Table("overtaken", () -> new OvertakingColumns().sheet(model.errors(), now.get())));
     }
 
     private Drawing drawing(Instants now) {
@@ -117,7 +125,7 @@ public final class WaitGraphView extends BorderPane {
 
     /** Shows what happened since the last frame. */
     public void accept(Frame frame) {
-        table.pseudoClassStateChanged(STALE, !frame.state().link().isLive());
+        table.setStale(!frame.state().link().isLive());
         explain(frame.state().target().isPresent());
     }
 

@@ -7,6 +7,7 @@ import io.ticketing.app.insight.Overtaking;
 import io.ticketing.app.insight.WaitCycle;
 import io.ticketing.app.insight.WaitGraph;
 import io.ticketing.app.insight.WaitLink;
+import io.ticketing.app.ui.kit.ShownLists;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -85,6 +86,7 @@ public final class WaitGraphViewModel {
     }
 
     /** Takes what is new. */
+    @SuppressWarnings("ReferenceEquality") // An unchanged value is the same object, and a large one.
     public void tick(long nowNanos) {
         isHeld = isHeld && nowNanos - heldUntilNanos < 0;
         InsightSnapshot next = insights.newest();
@@ -92,8 +94,8 @@ public final class WaitGraphViewModel {
             return;
         }
         newest = next;
-        take(next.graph().cycles(), cycles);
-        take(next.fairness().errors(), errors);
+        ShownLists.update(cycles, next.graph().cycles());
+        ShownLists.update(errors, next.fairness().errors());
         onCycles = next.graph().cycles().stream()
                 .flatMap(cycle -> cycle.links().stream())
                 .map(WaitGraphViewModel::identity)
@@ -101,13 +103,7 @@ public final class WaitGraphViewModel {
         if (!isHeld && (!isTaken || links.isEmpty() || nowNanos - takenNanos >= SECOND)) {
             isTaken = true;
             takenNanos = nowNanos;
-            take(next.graph().links(), links);
-        }
-    }
-
-    private static <E> void take(List<E> next, ObservableList<E> shown) {
-        if (!next.equals(shown)) {
-            shown.setAll(next);
+            ShownLists.update(links, next.graph().links());
         }
     }
 }

@@ -4,6 +4,7 @@ import static io.ticketing.app.Observed.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.threshold.Alarm;
+import io.ticketing.app.ui.kit.LiveRow;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +18,7 @@ class AlarmsViewModelTest {
         alarms.say(List.of(FakeAlarms.of(1, "key:a", 0), FakeAlarms.of(2, "key:b", 0)), over);
         model.tick();
 
-        assertThat(model.shown()).extracting(row -> row.alarm().number()).containsExactly(2L, 1L, 3L);
+        assertThat(model.shown()).extracting(row -> row.value().number()).containsExactly(2L, 1L, 3L);
     }
 
     @Test
@@ -25,11 +26,11 @@ class AlarmsViewModelTest {
         Alarm first = FakeAlarms.of(1, "key:a", 0);
         alarms.say(List.of(first, FakeAlarms.of(2, "key:b", 0)));
         model.tick();
-        AlarmRow row = model.shown().getLast();
+        LiveRow<Alarm> row = model.shown().getLast();
         alarms.say(List.of(FakeAlarms.of(2, "key:b", 0)), FakeAlarms.ended(first, 20 * SECOND));
         model.tick();
 
         assertThat(model.shown().getLast()).isSameAs(row);
-        assertThat(row.alarm().stands()).isFalse();
+        assertThat(row.value().stands()).isFalse();
     }
 }

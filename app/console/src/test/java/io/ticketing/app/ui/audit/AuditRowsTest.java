@@ -29,7 +29,7 @@ class AuditRowsTest {
 
     @Test
     void theExportQuotesAndNoSpreadsheetComputesAKey() {
-        assertThat(Written.csv(AuditSheet.of(Rows.of(ROWS))))
+        assertThat(Written.csv(new AuditColumns().sheet(Rows.of(ROWS))))
                 .containsExactly(
                         "time,operator,profile,node,action,key,otherKeys,tokenSeen,tokenAfter,reason,outcome,detail",
                         "t,ada,prod,n,release,'=1+1,,1,,\"it, \"\"hangs\"\"\",unknown,",

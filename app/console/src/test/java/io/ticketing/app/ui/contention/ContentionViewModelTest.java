@@ -12,8 +12,10 @@ import io.ticketing.app.insight.Figures;
 import io.ticketing.app.insight.Grouping;
 import io.ticketing.app.insight.InsightSnapshot;
 import io.ticketing.app.insight.Subject;
+import io.ticketing.app.insight.Subjects;
 import io.ticketing.app.insight.Window;
 import io.ticketing.app.ui.FakeInsights;
+import io.ticketing.app.ui.kit.LiveRow;
 import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.Key;
 import java.util.List;
@@ -35,32 +37,34 @@ class ContentionViewModelTest {
     @Test
     void whatIsWaitedForMostStandsFirst() {
         show(figures("a", 1, 0), figures("b", 4, 0), figures("c", 2, 0));
-        assertThat(model.shown()).extracting(ContentionRow::name).containsExactly("b", "c", "a");
+        assertThat(model.shown())
+                .extracting(row -> Subjects.name(row.value().subject()))
+                .containsExactly("b", "c", "a");
     }
 
     @Test
     void aRowKeepsItsPlaceWhileSomebodyPointsAtIt() {
         show(figures("a", 1, 0), figures("b", 4, 0));
-        ContentionRow first = model.shown().getFirst();
+        LiveRow<Figures> first = model.shown().getFirst();
         model.touch(now);
         show(figures("a", 9, 0), figures("b", 4, 0));
         assertThat(model.shown().getFirst()).isSameAs(first);
         now += 2 * SECOND;
         show(figures("a", 10, 0), figures("b", 4, 0));
-        assertThat(model.shown().getFirst().name()).isEqualTo("a");
+        assertThat(Subjects.name(model.shown().getFirst().value().subject())).isEqualTo("a");
     }
 
     @Test
     void rowsAreExportedInTheirOrderAndAsAChart() {
         show(figures("=a", 1, 0), figures("b", 4, 0));
-        List<Figures> rows = model.shown().stream().map(ContentionRow::figures).toList();
-        assertThat(Written.csv(ContentionSheet.of(rows, new Instants(now, 0))))
+        List<Figures> rows = model.shown().stream().map(LiveRow::value).toList();
+        assertThat(Written.csv(model.columns().sheet(rows, new Instants(now, 0))))
                 .satisfiesExactly(
                         names -> assertThat(names).startsWith("key,owner,connection,address,seconds,waiting,"),
                         first -> assertThat(first).startsWith("b,,,,60,4,"),
                         second -> assertThat(second).startsWith("'=a,,,,60,1,"));
 
-        ContentionChart chart = new ContentionChart(Texts.beside(ContentionView.class), model.shown(), now);
+        ContentionChart chart = new ContentionChart(model.columns(), LiveRow.values(model.shown()), now);
         Sketch sketch = new Sketch(1_000, chart.height(12), 12);
         chart.draw(sketch);
         assertThat(sketch.done().marks())
@@ -79,7 +83,7 @@ class ContentionViewModelTest {
         Figures client = figures(new Subject.OfOwner(0xC3C2_5506_0000_0007L), 1, 0);
         Figures byHand = figures(new Subject.OfOwner(71), 1, 0);
 
-        assertThat(Written.csv(ContentionSheet.of(List.of(client, byHand), new Instants(now, 0))))
+        assertThat(Written.csv(model.columns().sheet(List.of(client, byHand), new Instants(now, 0))))
                 .satisfiesExactly(
                         names -> assertThat(names).startsWith("key,owner,"),
                         first -> assertThat(first).startsWith(",#c3c25506…,,"),
@@ -99,30 +103,34 @@ class ContentionViewModelTest {
         assertThat(insights.look().window()).isEqualTo(Window.HOUR);
         insights.say(snapshot(Grouping.KEY, Window.FIVE_MINUTES, figures("b", 1, 0)));
         model.tick(now);
-        assertThat(model.shown()).extracting(ContentionRow::name).containsExactly("a");
+        assertThat(model.shown())
+                .extracting(row -> Subjects.name(row.value().subject()))
+                .containsExactly("a");
         insights.say(snapshot(Grouping.KEY, Window.HOUR, figures("b", 1, 0)));
         model.tick(now);
-        assertThat(model.shown()).extracting(ContentionRow::name).containsExactly("b");
+        assertThat(model.shown())
+                .extracting(row -> Subjects.name(row.value().subject()))
+                .containsExactly("b");
     }
 
     @Test
     void sortingByARateTurnsTheRowsRound() {
         show(figures("a", 1, 7), figures("b", 4, 0));
-        model.sortBy(ContentionColumn.TIME_OUTS, false);
-        assertThat(model.shown().getFirst().name()).isEqualTo("a");
-        model.sortBy(ContentionColumn.SUBJECT, false);
-        assertThat(model.shown().getFirst().name()).isEqualTo("b");
+        model.sortBy("TIME_OUTS", false);
+        assertThat(Subjects.name(model.shown().getFirst().value().subject())).isEqualTo("a");
+        model.sortBy("SUBJECT", false);
+        assertThat(Subjects.name(model.shown().getFirst().value().subject())).isEqualTo("b");
     }
 
     @Test
     void whatIsNothingIsLeftEmpty() {
         show(figures("a", 0, 3));
-        ContentionRow row = model.shown().getFirst();
-        assertThat(words.of(ContentionColumn.WAITING, row, now)).isEmpty();
-        assertThat(words.of(ContentionColumn.LONGEST, row, now)).isEmpty();
-        assertThat(words.of(ContentionColumn.WAIT_P99, row, now)).isEqualTo("250 ms");
-        assertThat(words.of(ContentionColumn.HOLD_P50, row, now)).isEmpty();
-        assertThat(words.of(ContentionColumn.TIME_OUTS, row, now)).isEqualTo("0.050");
+        LiveRow<Figures> row = model.shown().getFirst();
+        assertThat(model.columns().get("WAITING").text(row.value(), now)).isEmpty();
+        assertThat(model.columns().get("LONGEST").text(row.value(), now)).isEmpty();
+        assertThat(model.columns().get("WAIT_P99").text(row.value(), now)).isEqualTo("250 ms");
+        assertThat(model.columns().get("HOLD_P50").text(row.value(), now)).isEmpty();
+        assertThat(model.columns().get("TIME_OUTS").text(row.value(), now)).isEqualTo("0.050");
     }
 
     @Test

@@ -5,12 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.app.drawing.Ink;
 import io.ticketing.app.drawing.Sketch;
 import io.ticketing.app.export.Cell;
-import io.ticketing.app.export.Columns;
 import io.ticketing.app.export.ExportOutcome;
 import io.ticketing.app.export.Exportable;
 import io.ticketing.app.export.Format;
 import io.ticketing.app.export.Picture;
 import io.ticketing.app.export.PictureFormat;
+import io.ticketing.app.export.Rows;
+import io.ticketing.app.export.Sheet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,10 +35,13 @@ class ExportViewModelTest {
 
     private final List<String> keys = new ArrayList<>(List.of("a", "=b"));
     private final Queue<Runnable> disk = new ArrayDeque<>();
-    private final Exportable table = new Exportable.Table("keys", () -> new Columns<String>()
-            .with("key", Cell.Text::new)
-            .with("time", _ -> new Cell.Time(NOW.toEpochMilli()))
-            .over(keys));
+    private final Exportable table = new Exportable.Table(
+            "keys",
+            () -> new Sheet<String>(
+                    List.of(
+                            new Sheet.Field<>("key", Cell.Text::new),
+                            new Sheet.Field<>("time", _ -> new Cell.Time(NOW.toEpochMilli()))),
+                    Rows.of(keys)));
     private final Exportable chart = new Exportable.Chart("drill-strip", () -> new Sketch(10, 10, 12).done());
 
     private ExportViewModel model = model();

@@ -6,10 +6,10 @@ import static io.ticketing.app.Observed.inSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.fx.Frame;
+import io.ticketing.app.settings.Layout;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Observations;
 import io.ticketing.app.ui.kit.WindowClocks;
-import io.ticketing.app.words.Texts;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.protocol.Key;
 import java.util.List;
@@ -38,13 +38,24 @@ class KeyHintsTest {
 
     @Start
     void start(Stage stage) {
-        table = new KeysTable(model, () -> now, Texts.beside(KeysView.class), ColumnChoice.STANDARD);
+        table = new KeysTable(model, () -> now, new ColumnChoice() {
+            @Override
+            public Layout.Column of(String id) {
+                return new Layout.Column(true, 100);
+            }
+
+            @Override
+            public void setVisible(String id, boolean visible) {}
+
+            @Override
+            public void setWidth(String id, double width) {}
+        });
         stage.setScene(new Scene(table, 1_200, 200));
         stage.show();
     }
 
     /** What the cell of this column says to whoever points at it, of the only key there is. */
-    private Optional<String> hint(ObservedKey only, KeyColumn column) throws Exception {
+    private Optional<String> hint(ObservedKey only, String column) throws Exception {
         Map<Key, Optional<ObservedKey>> keys = Map.of(only.key(), Optional.of(only));
         onFx(() -> {
             now += SECOND;
@@ -58,10 +69,10 @@ class KeyHintsTest {
         });
     }
 
-    private TableCell<?, ?> cell(KeyColumn column) {
+    private TableCell<?, ?> cell(String column) {
         return table.lookupAll(".table-cell").stream()
                 .map(cell -> (TableCell<?, ?>) cell)
-                .filter(cell -> !cell.isEmpty() && cell.getTableColumn().getUserData() == column)
+                .filter(cell -> !cell.isEmpty() && cell.getTableColumn().getId().equals(column))
                 .findFirst()
                 .orElseThrow();
     }
@@ -72,16 +83,16 @@ class KeyHintsTest {
 
     @Test
     void aSetSaysHowManyKeysItHasByNow() throws Exception {
-        assertThat(hint(HELD, KeyColumn.KEY)).isEmpty();
-        assertThat(hint(inSet(HELD, "a", "b"), KeyColumn.KEY)).hasValue("One of 2 keys that are held together");
-        assertThat(hint(inSet(HELD, "a", "b", "c"), KeyColumn.KEY)).hasValue("One of 3 keys that are held together");
-        assertThat(hint(HELD, KeyColumn.KEY)).isEmpty();
+        assertThat(hint(HELD, "KEY")).isEmpty();
+        assertThat(hint(inSet(HELD, "a", "b"), "KEY")).hasValue("One of 2 keys that are held together");
+        assertThat(hint(inSet(HELD, "a", "b", "c"), "KEY")).hasValue("One of 3 keys that are held together");
+        assertThat(hint(HELD, "KEY")).isEmpty();
     }
 
     @Test
     void anOwnerThatIsGoneIsNoLongerExplained() throws Exception {
-        assertThat(hint(HELD, KeyColumn.OWNER)).hasValue("Owner 12000");
-        assertThat(hint(Observations.state(HELD.key(), null, List.of()), KeyColumn.OWNER))
+        assertThat(hint(HELD, "OWNER")).hasValue("Owner 12000");
+        assertThat(hint(Observations.state(HELD.key(), null, List.of()), "OWNER"))
                 .isEmpty();
     }
 }

@@ -37,7 +37,7 @@ class KeysViewModelTest {
 
         assertThat(model.shown().get(0)).isSameAs(row);
         assertThat(row.state().holder()).isNotNull();
-        assertThat(row.standing(now)).isEqualTo(KeyStatus.HELD);
+        assertThat(row.status(now)).isEqualTo(KeyStatus.HELD);
     }
 
     @Test
@@ -46,7 +46,7 @@ class KeysViewModelTest {
         passSeconds(5);
 
         assertThat(shownKeys()).containsExactly("a");
-        assertThat(model.shown().get(0).standing(now)).isEqualTo(KeyStatus.EXPIRED);
+        assertThat(model.shown().get(0).status(now)).isEqualTo(KeyStatus.EXPIRED);
     }
 
     @Test
@@ -55,14 +55,14 @@ class KeysViewModelTest {
         passSeconds(5);
         accept(false, held("a", 2, now + 30 * SECOND));
 
-        assertThat(model.shown().get(0).standing(now)).isEqualTo(KeyStatus.HELD);
+        assertThat(model.shown().get(0).status(now)).isEqualTo(KeyStatus.HELD);
     }
 
     @Test
     void theServersWordThatALeaseEndedCountsBeforeOurOwnClock() {
         accept(true, Observed.expired(held("a", 1, now + SECOND)));
 
-        assertThat(model.shown().get(0).standing(now)).isEqualTo(KeyStatus.EXPIRED);
+        assertThat(model.shown().get(0).status(now)).isEqualTo(KeyStatus.EXPIRED);
     }
 
     @Test
@@ -90,7 +90,7 @@ class KeysViewModelTest {
     @Test
     void aChangingColumnSettlesOnceASecond() {
         accept(true, held("a", 1, now + 10 * SECOND), held("b", 2, now + 20 * SECOND));
-        model.sortBy(KeyColumn.REMAINING, true);
+        model.sortBy("REMAINING", true);
         assertThat(shownKeys()).containsExactly("a", "b");
 
         accept(false, held("a", 3, now + 30 * SECOND));
@@ -103,7 +103,7 @@ class KeysViewModelTest {
     @Test
     void nothingIsSortedAgainWhileTheMouseIsDown() {
         accept(true, held("a", 1, now + 10 * SECOND), held("b", 2, now + 20 * SECOND));
-        model.sortBy(KeyColumn.REMAINING, true);
+        model.sortBy("REMAINING", true);
         model.setPressed(true);
         accept(false, held("a", 3, now + 30 * SECOND));
         passSeconds(5);
@@ -147,7 +147,7 @@ class KeysViewModelTest {
 
         assertThat(List.copyOf(model.shown())).isEqualTo(before);
         assertThat(model.selectedKeyProperty().get()).isEqualTo(Key.of("b"));
-        assertThat(model.shown().get(0).standing(now)).isEqualTo(KeyStatus.HELD);
+        assertThat(model.shown().get(0).status(now)).isEqualTo(KeyStatus.HELD);
     }
 
     @Test
@@ -175,7 +175,7 @@ class KeysViewModelTest {
     @Test
     void tokensSortUnsigned() {
         accept(true, held("big", -1, now + SECOND), held("small", 1, now + SECOND));
-        model.sortBy(KeyColumn.TOKEN, true);
+        model.sortBy("TOKEN", true);
 
         assertThat(shownKeys()).containsExactly("small", "big");
     }

@@ -13,12 +13,13 @@ import static io.ticketing.app.state.ClusterObservations.says;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.export.Instants;
+import io.ticketing.app.export.Rows;
 import io.ticketing.app.export.Written;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.state.Action;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Steps;
-import io.ticketing.app.words.Texts;
+import io.ticketing.app.ui.kit.LiveRow;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Role;
@@ -36,7 +37,7 @@ class NodesViewModelTest {
     private final Steps steps = new Steps(() -> now);
     private final List<Optional<HostPort>> replicas = new ArrayList<>();
     private final NodesViewModel model = new NodesViewModel(replicas::add);
-    private final NodeWords words = new NodeWords(Texts.beside(NodesView.class));
+    private final NodeColumns columns = new NodeColumns();
 
     @BeforeEach
     void connectToThreeNodesLedByTheFirst() {
@@ -53,40 +54,40 @@ class NodesViewModelTest {
 
     @Test
     void nodesAndChangesOfLeaderAreExported() {
-        List<NodeRow> rows = model.lines().stream().map(NodeLine::row).toList();
-        assertThat(Written.csv(NodeSheets.nodes(rows, new Instants(now, 0))))
+        List<NodeRow> rows = model.lines().stream().map(LiveRow::value).toList();
+        assertThat(Written.csv(columns.sheet(rows, new Instants(now, 0))))
                 .hasSize(4)
                 .anySatisfy(line -> assertThat(line).startsWith("n0,").contains(",LEADER,true,5,n0,1204,"))
                 .anySatisfy(line -> assertThat(line).startsWith("n2,").contains(",FOLLOWER,false,5,n0,1200,"));
-        assertThat(Written.csv(NodeSheets.changes(model.changes())))
+        assertThat(Written.csv(new LeaderChangeColumns().sheet(Rows.of(model.changes()))))
                 .first()
                 .isEqualTo("time,from,to,term,withoutLeaderMillis");
     }
 
     @Test
     void eachNodeHasALineInTheOrderOfTheSlots() {
-        assertThat(model.lines()).extracting(NodeLine::id).containsExactly(observer(0), observer(1), observer(2));
+        assertThat(model.lines())
+                .extracting(line -> line.value().id())
+                .containsExactly(observer(0), observer(1), observer(2));
         assertThat(row(0).leads()).isTrue();
-        assertThat(words(0, NodeColumn.ROLE)).isEqualTo(new Lines("leader", "term 5", Lines.Mark.GOOD, ""));
-        assertThat(words(1, NodeColumn.ROLE)).isEqualTo(Lines.of("follower", "term 5"));
+        assertThat(words(0, "ROLE")).isEqualTo(new Lines("leader", "term 5", Lines.Mark.GOOD, ""));
+        assertThat(words(1, "ROLE")).isEqualTo(Lines.of("follower", "term 5"));
     }
 
     @Test
     void aNodeBehindSaysByHowMuchAndWhatTheLeaderSeesOfIt() {
-        assertThat(words(1, NodeColumn.LAG)).isEqualTo(Lines.of("up to date", "leader sees 0, 40 ms ago"));
-        assertThat(words(2, NodeColumn.LAG).top()).isEqualTo("4 entries");
-        assertThat(words(0, NodeColumn.LAG).bottom())
-                .as("of itself it says nothing")
-                .isEmpty();
+        assertThat(words(1, "LAG")).isEqualTo(Lines.of("up to date", "leader sees 0, 40 ms ago"));
+        assertThat(words(2, "LAG").top()).isEqualTo("4 entries");
+        assertThat(words(0, "LAG").bottom()).as("of itself it says nothing").isEmpty();
     }
 
     @Test
     void theClaimOfALeaderHasItsAge() {
         say(1, follows(0, 5, 1_204).setLeaderClaimMillis(12_000));
         show();
-        assertThat(words(1, NodeColumn.LEADER)).isEqualTo(Lines.of("n0", "for 12 s"));
+        assertThat(words(1, "LEADER")).isEqualTo(Lines.of("n0", "for 12 s"));
         now += 5 * SECOND;
-        assertThat(words(1, NodeColumn.LEADER).bottom()).isEqualTo("for 17 s");
+        assertThat(words(1, "LEADER").bottom()).isEqualTo("for 17 s");
     }
 
     @Test
@@ -96,9 +97,9 @@ class NodesViewModelTest {
         assertThat(row(0).isOfAnotherLeader()).isTrue();
         assertThat(row(1).isOfAnotherLeader()).isTrue();
         assertThat(row(2).isOfAnotherLeader()).isFalse();
-        assertThat(words(1, NodeColumn.LEADER).mark()).isEqualTo(Lines.Mark.WARNING);
+        assertThat(words(1, "LEADER").mark()).isEqualTo(Lines.Mark.WARNING);
         assertThat(row(0).isOfAnotherTerm()).isTrue();
-        assertThat(words(0, NodeColumn.ROLE).mark()).isEqualTo(Lines.Mark.WARNING);
+        assertThat(words(0, "ROLE").mark()).isEqualTo(Lines.Mark.WARNING);
     }
 
     @Test
@@ -116,20 +117,20 @@ class NodesViewModelTest {
         say(1, follows(-1, 5, 1_204));
         show();
         assertThat(row(1).isOfAnotherLeader()).isFalse();
-        assertThat(words(1, NodeColumn.LEADER).top()).isEqualTo("none");
+        assertThat(words(1, "LEADER").top()).isEqualTo("none");
     }
 
     @Test
     void aDeadNodeKeepsItsLastFiguresAndSaysWhyItIsNotSeen() {
         observe(1, lost(1, now));
         show();
-        assertThat(words(1, NodeColumn.LINK))
+        assertThat(words(1, "LINK"))
                 .isEqualTo(new Lines(
                         "lost",
                         "Nothing listens on 10.0.3.2:5325. Next try in 0.4 s.",
                         Lines.Mark.ALARM,
                         "Nothing listens on 10.0.3.2:5325. Next try in 0.4 s."));
-        assertThat(words(1, NodeColumn.INDEX).top()).isEqualTo("1,204");
+        assertThat(words(1, "INDEX").top()).isEqualTo("1,204");
         assertThat(row(1).isOfAnotherTerm()).isFalse();
     }
 
@@ -137,10 +138,10 @@ class NodesViewModelTest {
     void operationsAreCountedOverASecondHoweverOftenFiguresCome() {
         say(0, counting(leads(0, 5, 1_204), 300, SECOND / 4));
         show();
-        assertThat(words(0, NodeColumn.LOAD).top()).as("a quarter of a second").isEqualTo("0 ops/s");
+        assertThat(words(0, "LOAD").top()).as("a quarter of a second").isEqualTo("0 ops/s");
         say(0, counting(leads(0, 5, 1_204), 1_200, SECOND));
         show();
-        assertThat(words(0, NodeColumn.LOAD).top()).isEqualTo("1,200 ops/s");
+        assertThat(words(0, "LOAD").top()).isEqualTo("1,200 ops/s");
     }
 
     @Test
@@ -148,8 +149,8 @@ class NodesViewModelTest {
         observe(1, new ObserverSignal.RoundTrip(420_000, 12));
         observe(2, new ObserverSignal.RoundTrip(420_000, -61_000));
         show();
-        assertThat(words(1, NodeColumn.NETWORK)).isEqualTo(Lines.of("0.42 ms", "offset 12 ms"));
-        assertThat(words(2, NodeColumn.NETWORK).mark()).isEqualTo(Lines.Mark.WARNING);
+        assertThat(words(1, "NETWORK")).isEqualTo(Lines.of("0.42 ms", "offset 12 ms"));
+        assertThat(words(2, "NETWORK").mark()).isEqualTo(Lines.Mark.WARNING);
     }
 
     @Test
@@ -192,11 +193,11 @@ class NodesViewModelTest {
     }
 
     private NodeRow row(int slot) {
-        return model.lines().get(slot).row();
+        return model.lines().get(slot).value();
     }
 
-    private Lines words(int slot, NodeColumn column) {
-        return words.of(column, row(slot), now);
+    private Lines words(int slot, String column) {
+        return columns.lines(column, row(slot), now);
     }
 
     private void say(int slot, NodeFigures.Builder figures) {

@@ -15,6 +15,7 @@ import io.ticketing.protocol.HostPort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -109,7 +110,7 @@ class RecordingsViewModelTest {
         assertThat(words.opening(model.openingProperty().get())).contains("is no recording");
         model.open(folder);
         assertThat(words.opening(model.openingProperty().get())).contains("cannot be read");
-        byte[] newer = Files.readAllBytes(record("a.rec"));
+        byte[] newer = Files.readAllBytes(record(folder.resolve("a.rec")));
         newer[11] = 2;
         model.open(Files.write(folder.resolve("newer.rec"), newer));
         assertThat(model.openingProperty().get())
@@ -120,7 +121,7 @@ class RecordingsViewModelTest {
 
     @Test
     void aCutRecordingIsShownAndSaysWhatIsMissing() throws IOException {
-        Path file = record("a.rec");
+        Path file = record(folder.resolve("a.rec"));
         byte[] whole = Files.readAllBytes(file);
         Files.write(file, Arrays.copyOf(whole, whole.length - 1));
         model.open(file);
@@ -142,10 +143,10 @@ class RecordingsViewModelTest {
                 .isEqualTo(new Opening.NotOne(file, new NoRecording.Why.DamagedBeginning()));
     }
 
-    private Path record(String name) throws IOException {
-        Path file = folder.resolve(name);
+    static Path record(Path file) throws IOException {
         long[] now = {0};
-        try (Recorder recorder = Recorder.create(file, 1_000_000, () -> now[0], InstantSource.system())) {
+        try (Recorder recorder =
+                Recorder.create(file, 1_000_000, () -> now[0], () -> Instant.ofEpochSecond(1_764_590_400L, now[0]))) {
             for (int i = 0; i < 3; i++) {
                 recorder.accept(new HostPort("db7", 5325), new ObserverSignal.Heard());
                 now[0] += Observed.SECOND;

@@ -11,7 +11,7 @@ import static org.awaitility.Awaitility.await;
 import static org.testfx.util.WaitForAsyncUtils.asyncFx;
 
 import io.ticketing.app.settings.Settings.Theme;
-import io.ticketing.app.ui.keys.KeyColumn;
+import io.ticketing.app.table.KeyColumns;
 import io.ticketing.protocol.Key;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -68,7 +68,7 @@ class LongNumbersUiTest {
                         .filtered(column -> "TOKEN".equals(column.getId()))
                         .getFirst()
                         .getWidth()
-                == KeyColumn.TOKEN.prefWidth()));
+                == KeyColumns.ALL.get("TOKEN").width()));
     }
 
     @Test

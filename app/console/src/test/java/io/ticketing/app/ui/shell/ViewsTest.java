@@ -3,8 +3,9 @@ package io.ticketing.app.ui.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.export.Cell;
-import io.ticketing.app.export.Columns;
 import io.ticketing.app.export.Exportable;
+import io.ticketing.app.export.Rows;
+import io.ticketing.app.export.Sheet;
 import io.ticketing.app.export.TableSnapshot;
 import io.ticketing.app.export.Written;
 import java.util.ArrayList;
@@ -25,7 +26,7 @@ class ViewsTest {
     }
 
     private static TableSnapshot captured(List<Long> seen) {
-        return new Columns<Long>().with("nanos", Cell.Whole::new).over(seen);
+        return new Sheet<Long>(List.of(new Sheet.Field<>("nanos", Cell.Whole::new)), Rows.of(seen));
     }
 
     private List<Exportable> offered() {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.ticketing.app.Happenings;
 import io.ticketing.app.drawing.Mark;
 import io.ticketing.app.drawing.Sketch;
+import io.ticketing.app.export.Rows;
 import io.ticketing.app.export.Written;
 import io.ticketing.app.insight.Bar;
 import io.ticketing.app.insight.Scene;
@@ -188,7 +189,7 @@ class TimeLineViewModelTest {
                 .hasSize(model.lanes().bars().size());
 
         List<Bar> bars = model.lanes().bars().stream().map(Placed::bar).toList();
-        assertThat(Written.csv(BarSheet.of(bars, model.nowNanos(), model.wallAt())))
+        assertThat(Written.csv(new BarColumns(model.nowNanos(), model.wallAt()).sheet(Rows.of(bars))))
                 .hasSize(1 + bars.size())
                 .anySatisfy(line -> assertThat(line).startsWith("HOLD,k,5,1,").endsWith(",3000,RELEASED,true"));
     }

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 
-class LiveTableTest {
+class TerminalWatchTest {
     private static final String SHOW_CURSOR = "\u001b[?25h";
     private static final String LEAVE_SCREEN = "\u001b[?1049l";
 
@@ -60,7 +60,7 @@ class LiveTableTest {
                 server.observerAddress().orElseThrow());
         try (ObservedTable look = ObservedTable.at(target, options.filter.subscription(false))) {
             Printer err = new Printer(new PrintWriter(new StringWriter()), false);
-            return new LiveTable(look, options.filter, err).run(terminal, 60);
+            return new TerminalWatch(look, options.filter, err).run(terminal, 60);
         } catch (IOException | InterruptedException bug) {
             throw new AssertionError(bug);
         }

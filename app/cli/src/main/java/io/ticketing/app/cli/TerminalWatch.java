@@ -1,6 +1,6 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.export.KeySheet;
+import io.ticketing.app.table.KeyColumns;
 import io.ticketing.observer.ObservedKey;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -13,7 +13,7 @@ import org.jline.utils.AttributedStringBuilder;
 import org.jline.utils.AttributedStyle;
 
 /** The keys in a terminal, drawn again some times a second; follows the terminal's size. */
-final class LiveTable {
+final class TerminalWatch {
     private static final long FRAME_MILLIS = 250;
     private static final char ESCAPE = 27;
 
@@ -24,7 +24,7 @@ final class LiveTable {
     private boolean typing;
     private volatile boolean quit;
 
-    LiveTable(ObservedTable look, FilterOption filter, Printer err) {
+    TerminalWatch(ObservedTable look, FilterOption filter, Printer err) {
         this.look = look;
         this.filter = filter;
         this.err = err;
@@ -140,7 +140,7 @@ final class LiveTable {
         if (!colours) {
             return AttributedStyle.DEFAULT;
         }
-        return switch (KeySheet.state(key, now)) {
+        return switch (KeyColumns.state(key, now)) {
             case "expired" -> AttributedStyle.DEFAULT.foreground(AttributedStyle.MAGENTA);
             case "reserved" -> AttributedStyle.DEFAULT.foreground(AttributedStyle.YELLOW);
             default ->

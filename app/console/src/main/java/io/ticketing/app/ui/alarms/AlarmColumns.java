@@ -1,0 +1,40 @@
+package io.ticketing.app.ui.alarms;
+
+import io.ticketing.app.export.Cell;
+import io.ticketing.app.table.Columns;
+import io.ticketing.app.threshold.Alarm;
+import io.ticketing.app.threshold.AlarmSubject;
+import io.ticketing.app.threshold.AlarmWords;
+import io.ticketing.app.threshold.Moment;
+import io.ticketing.protocol.HostPort;
+
+/** The columns of the table of alarms. */
+final class AlarmColumns extends Columns<Alarm> {
+
+    AlarmColumns() {
+        AlarmWords words = new AlarmWords();
+        shown("STATE", 80, (alarm, _) -> texts().text(alarm.stands() ? "state.going" : "state.over"));
+        shown("ABOUT", 230, (alarm, _) -> words.about(alarm)).styled("subject-cell");
+        field("started", alarm -> time(alarm.start()))
+                .shown("STARTED", 165, (alarm, now) -> words.when(alarm.start(), now));
+        field("ended", alarm -> alarm.end().map(AlarmColumns::time).orElse(Cell.NOTHING))
+                .shown("ENDED", 165, (alarm, now) -> alarm.end()
+                        .map(end -> words.when(end, now))
+                        .orElse(""));
+        field("threshold", alarm -> new Cell.Text(alarm.threshold().text())).shown("THRESHOLD", 170);
+        field("key", alarm -> alarm.about() instanceof AlarmSubject.OfKey of ? new Cell.OfKey(of.key()) : Cell.NOTHING);
+        field(
+                "node",
+                alarm -> alarm.about() instanceof AlarmSubject.OfNode(HostPort client)
+                        ? new Cell.Text(client.toString())
+                        : Cell.NOTHING);
+        field("worst", alarm -> new Cell.Fraction(alarm.worstInSeconds()))
+                .shown("WORST", 170, (alarm, _) -> words.worst(alarm));
+        shown("LASTED", 90, words::lasted).figure();
+        screenOrder("STATE", "ABOUT", "WORST", "THRESHOLD");
+    }
+
+    private static Cell time(Moment moment) {
+        return new Cell.Time(moment.wallMillis());
+    }
+}

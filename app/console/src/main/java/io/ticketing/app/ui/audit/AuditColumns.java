@@ -1,0 +1,71 @@
+package io.ticketing.app.ui.audit;
+
+import io.ticketing.app.audit.AuditLine;
+import io.ticketing.app.export.Cell;
+import io.ticketing.app.table.Columns;
+import io.ticketing.app.words.Formats;
+import io.ticketing.app.words.Sentences;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.function.Function;
+
+/** The columns of the table of what operators did. */
+final class AuditColumns extends Columns<AuditRow> {
+
+    AuditColumns() {
+        field("time", row -> time(row.asked().time()))
+                .shown("time", 200, (row, _) -> localTime(row.asked().time()));
+        field("operator", asked(AuditLine::operator)).shown("operator", 90);
+        field("profile", asked(AuditLine::profile)).shown("profile", 120);
+        field("node", asked(AuditLine::node)).shown("node", 130);
+        field("action", asked(AuditLine::action))
+                .shown("action", 100, (row, _) -> Sentences.said(row.asked().action()));
+        field("key", asked(AuditLine::key)).shown("key", 160);
+        field(
+                "otherKeys",
+                row -> row.asked().otherKeys().isEmpty()
+                        ? Cell.NOTHING
+                        : new Cell.Texts(row.asked().otherKeys()));
+        field("tokenSeen", row -> token(row.asked().tokenSeen()))
+                .shown("seen", 110)
+                .neverCut();
+        field("tokenAfter", row -> token(row.last().tokenAfter()))
+                .shown("after", 110)
+                .neverCut();
+        field("reason", asked(AuditLine::reason)).shown("reason", 160);
+        field("outcome", row -> Cell.text(row.isOpen() ? "unknown" : row.last().outcome()))
+                .shown("outcome", 120, (row, _) -> outcome(row));
+        field("detail", row -> Cell.text(row.last().detail()))
+                .shown("detail", 220, (row, _) -> Sentences.said(row.last().detail()));
+        screenOrder("time", "operator", "profile", "node", "action", "key", "seen", "after", "outcome");
+    }
+
+    private String outcome(AuditRow row) {
+        return row.isOpen() ? texts().text("open") : Sentences.said(row.last().outcome());
+    }
+
+    private static String localTime(String text) {
+        return time(text) instanceof Cell.Time(long millis) ? Formats.dateTime(Instant.ofEpochMilli(millis)) : text;
+    }
+
+    private static Function<AuditRow, Cell> asked(Function<AuditLine, String> value) {
+        return row -> Cell.text(value.apply(row.asked()));
+    }
+
+    /** The file may have been edited by hand. */
+    private static Cell time(String text) {
+        try {
+            return new Cell.Time(Instant.parse(text).toEpochMilli());
+        } catch (DateTimeException unreadable) {
+            return Cell.text(text);
+        }
+    }
+
+    private static Cell token(String digits) {
+        try {
+            return digits.isEmpty() ? Cell.NOTHING : new Cell.Unsigned(Long.parseUnsignedLong(digits));
+        } catch (NumberFormatException unreadable) {
+            return new Cell.Text(digits);
+        }
+    }
+}

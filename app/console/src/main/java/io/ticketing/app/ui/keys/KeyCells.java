@@ -1,0 +1,93 @@
+package io.ticketing.app.ui.keys;
+
+import io.ticketing.app.ui.kit.Clipboards;
+import io.ticketing.app.ui.kit.Ems;
+import io.ticketing.app.ui.kit.LeaseBar;
+import io.ticketing.app.ui.kit.LiveCell;
+import io.ticketing.app.ui.kit.LiveTable;
+import io.ticketing.app.words.Formats;
+import io.ticketing.app.words.Texts;
+import io.ticketing.observer.ObservedHolder;
+import javafx.geometry.Pos;
+import javafx.scene.control.Label;
+import javafx.scene.control.Labeled;
+import javafx.scene.input.MouseEvent;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
+
+/** The cells of the table of keys that show more than a text. */
+final class KeyCells {
+    private final Texts texts = Texts.beside(KeyCells.class);
+
+    void addTo(LiveTable<KeyRow> table) {
+        table.decorate("KEY", this::markKey);
+        table.decorate("TOKEN", (cell, _) -> cell.setOnMouseClicked(KeyCells::copy));
+        table.decorate(
+                "WAITERS",
+                (cell, row) ->
+                        cell.icon(row.state().waiters() > 0 ? MaterialDesignC.CLOCK_OUTLINE : null, "waiting-icon"));
+        table.draw("STATE", cell -> (row, nowNanos) -> showStatus(cell, row.status(nowNanos)));
+        table.draw("REMAINING", this::lease);
+    }
+
+    /** A mark when the lock is ours, and another when it is part of a set. */
+    private void markKey(LiveCell<KeyRow> cell, KeyRow row) {
+        int together = row.state().setKeys().size();
+        if (row.isOurs()) {
+            cell.icon(MaterialDesignA.ACCOUNT_CHECK, "ours-icon");
+            cell.hint("ours", () -> texts.text("ours"));
+        } else {
+            cell.icon(together > 1 ? MaterialDesignL.LINK_VARIANT : null, "set-icon");
+            cell.hint(together, () -> together > 1 ? texts.text("set.hint", together) : "");
+        }
+    }
+
+    private static void copy(MouseEvent click) {
+        String token = ((Labeled) click.getSource()).getText();
+        if (click.getClickCount() == 1 && click.isStillSincePress() && token != null) {
+            Clipboards.copy(token);
+        }
+    }
+
+    /** A shape, a word and a colour. */
+    private void showStatus(LiveCell<KeyRow> cell, KeyStatus status) {
+        cell.setText(texts.text("status." + status));
+        switch (status) {
+            case HELD -> cell.icon(MaterialDesignL.LOCK, "key-held");
+            case EXPIRED -> cell.icon(MaterialDesignT.TIMER_SAND, "key-expired");
+            case FREE -> cell.icon(MaterialDesignL.LOCK_CLOCK, "key-free");
+            case RELEASED -> cell.icon(MaterialDesignL.LOCK_OPEN_VARIANT_OUTLINE, "key-released");
+        }
+    }
+
+    /** A bar that shrinks and what is left of it; at 0 the word that it waits for the server. */
+    private LiveCell.Renderer<KeyRow> lease(LiveCell<KeyRow> cell) {
+        LeaseBar bar = new LeaseBar();
+        HBox.setHgrow(bar, Priority.ALWAYS);
+        bar.setMaxWidth(Double.MAX_VALUE);
+        Label left = new Label();
+        left.getStyleClass().add("lease-left");
+        Ems.minWidth(left, 64);
+        left.setAlignment(Pos.CENTER_RIGHT);
+        HBox counting = new HBox(6, bar, left);
+        counting.setAlignment(Pos.CENTER_LEFT);
+        Label expired = new Label(texts.text("expired.waiting"));
+        expired.getStyleClass().add("expired-text");
+        return (row, nowNanos) -> {
+            ObservedHolder holder = row.holder();
+            KeyStatus status = row.status(nowNanos);
+            if (holder != null && status == KeyStatus.HELD) {
+                long leftNanos = holder.leaseEndsNanos() - nowNanos;
+                bar.setShare(leftNanos / (holder.leaseMillis() * 1e6));
+                left.setText(Formats.seconds(leftNanos));
+                cell.setGraphic(counting);
+            } else {
+                cell.setGraphic(status == KeyStatus.EXPIRED ? expired : null);
+            }
+        };
+    }
+}

@@ -1,0 +1,94 @@
+package io.ticketing.app.ui.nodes;
+
+import io.ticketing.app.export.Cell;
+import io.ticketing.app.state.NodeState;
+import io.ticketing.app.table.Column;
+import io.ticketing.app.table.Columns;
+import io.ticketing.observer.proto.NodeFigures;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/** The columns of the table of nodes. On the screen each has two lines, which sum up several fields. */
+final class NodeColumns extends Columns<NodeRow> {
+    private final Map<String, BiFunction<NodeRow, Long, Lines>> lines = new HashMap<>();
+
+    NodeColumns() {
+        NodeWords words = new NodeWords(texts());
+        twoLines(
+                "NODE",
+                118,
+                (row, _) -> Lines.of(
+                        row.node().name(), row.node().endpoint().client().toString()));
+        ofFigures("ROLE", 104, (row, _) -> words.role(row)).neverCut();
+        ofFigures("LEADER", 104, words::leader);
+        ofFigures("INDEX", 110, (row, _) -> words.index(row));
+        ofFigures("LAG", 154, (row, _) -> words.lag(row));
+        ofFigures("LOAD", 112, (row, _) -> words.load(row.node()));
+        ofFigures("NETWORK", 104, (row, _) -> words.network(row.node()));
+        twoLines("LINK", 108, (row, now) -> words.link(row.node(), now));
+
+        field("node", row -> new Cell.Text(row.node().name()));
+        field("client", row -> new Cell.Text(row.node().endpoint().client().toString()));
+        field("observer", row -> new Cell.Text(row.node().id().toString()));
+        field("live", row -> new Cell.Flag(row.node().isLive()));
+        field(
+                "asOf",
+                (row, now) ->
+                        row.node().hasFigures() ? now.time(row.node().facts().figuresNanos()) : Cell.NOTHING);
+        field("role", figures(row -> new Cell.Text(role(row))));
+        field("leads", row -> new Cell.Flag(row.leads()));
+        field("term", figures(row -> new Cell.Unsigned(row.node().term())));
+        field("namesLeader", figures(row -> name(row.node().claimedLeader())));
+        field("commitIndex", figure(NodeFigures::getCommitIndex));
+        field("appliedIndex", figure(NodeFigures::getAppliedIndex));
+        field("entriesBehind", row -> Cell.whole(row.behind()));
+        field("stateChecksum", figures(row -> Cell.unsigned(told(row).getStateChecksum())));
+        field("stateDiffers", row -> new Cell.Flag(row.differs()));
+        field("keys", figure(NodeFigures::getKeys));
+        field("held", figure(NodeFigures::getHeld));
+        field("waiters", figure(NodeFigures::getWaiters));
+        field("connections", figure(NodeFigures::getConnections));
+        field("uptimeMillis", figure(NodeFigures::getUptimeMillis));
+        field("heapUsedBytes", figure(NodeFigures::getHeapUsedBytes));
+    }
+
+    /** What the cell of this column says. */
+    Lines lines(String id, NodeRow row, long nowNanos) {
+        return Objects.requireNonNull(lines.get(id)).apply(row, nowNanos);
+    }
+
+    private Column<NodeRow> twoLines(String id, double width, BiFunction<NodeRow, Long, Lines> both) {
+        lines.put(id, both);
+        return shown(id, width, (row, now) -> both.apply(row, now).top());
+    }
+
+    private Column<NodeRow> ofFigures(String id, double width, BiFunction<NodeRow, Long, Lines> both) {
+        return twoLines(
+                id,
+                width,
+                (row, now) -> row.node().hasFigures() ? both.apply(row, now) : Lines.of(texts().text("unknown"), ""));
+    }
+
+    private static NodeFigures told(NodeRow row) {
+        return row.node().facts().figures();
+    }
+
+    private static String role(NodeRow row) {
+        return told(row).getRole().name().replace("ROLE_", "");
+    }
+
+    private static Function<NodeRow, Cell> figures(Function<NodeRow, Cell> value) {
+        return row -> row.node().hasFigures() ? value.apply(row) : Cell.NOTHING;
+    }
+
+    private static Function<NodeRow, Cell> figure(Function<NodeFigures, Number> value) {
+        return figures(row -> new Cell.Whole(value.apply(told(row)).longValue()));
+    }
+
+    static Cell name(int slot) {
+        return slot == NodeState.NO_SLOT ? Cell.NOTHING : new Cell.Text(NodeState.nameOf(slot));
+    }
+}

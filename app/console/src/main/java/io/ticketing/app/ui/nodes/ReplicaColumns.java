@@ -1,0 +1,37 @@
+package io.ticketing.app.ui.nodes;
+
+import io.ticketing.app.export.Cell;
+import io.ticketing.app.state.ReplicaRow;
+import io.ticketing.app.table.Columns;
+import io.ticketing.app.words.Formats;
+
+/** The columns of the table of a follower's keys beside the leader's. */
+final class ReplicaColumns extends Columns<ReplicaRow> {
+
+    ReplicaColumns() {
+        field("key", row -> new Cell.OfKey(row.key())).shown("key", 150);
+        field("tokenAtFollower", row -> Cell.unsigned(row.here()))
+                .shown("here", 90, (row, _) -> token(row.here()))
+                .figure()
+                .neverCut();
+        field("tokenAtLeader", row -> Cell.unsigned(row.leader()))
+                .shown("atleader", 90, (row, _) -> token(row.leader()))
+                .figure()
+                .neverCut();
+        field("difference", row -> new Cell.Text(row.difference().name()))
+                .shown("difference", 180, (row, _) -> difference(row));
+    }
+
+    private String token(long token) {
+        return token == 0 ? texts().text("token.none") : Formats.unsigned(token);
+    }
+
+    private String difference(ReplicaRow row) {
+        String what = row.here() == 0 ? "missing" : row.leader() == 0 ? "surplus" : "other";
+        return switch (row.difference()) {
+            case NONE -> texts().text("difference.none");
+            case LAG -> texts().text("difference.lag." + what);
+            case REAL -> texts().text("difference.real." + what);
+        };
+    }
+}

@@ -1,0 +1,42 @@
+package io.ticketing.app.ui.recordings;
+
+import io.ticketing.app.insight.Totals;
+import io.ticketing.app.table.Column;
+import io.ticketing.app.table.Columns;
+import io.ticketing.app.words.Formats;
+import io.ticketing.protocol.KeyText;
+import java.util.Comparator;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
+import java.util.function.ToLongFunction;
+
+/** Two recordings over their whole length, key by key: each figure of the one that is shown beside that of the other. */
+final class FiguresColumns extends Columns<FiguresRow> {
+
+    FiguresColumns() {
+        shown("key", 170, (row, _) -> row.key().map(KeyText::escaped).orElse(texts().text("compare.all")));
+        pair("grants", Totals::grants, Formats::count);
+        pair("timeouts", Totals::timeOuts, Formats::count);
+        pair("busy", Totals::busy, Formats::count);
+        pair("expiries", Totals::expiries, Formats::count);
+        pair("wait50", Totals::waitP50Millis, FiguresColumns::seconds);
+        pair("wait99", Totals::waitP99Millis, FiguresColumns::seconds);
+        pair("hold50", Totals::holdP50Millis, FiguresColumns::seconds);
+        pair("hold99", Totals::holdP99Millis, FiguresColumns::seconds);
+    }
+
+    private static String seconds(long millis) {
+        return Formats.seconds(TimeUnit.MILLISECONDS.toNanos(millis));
+    }
+
+    private void pair(String group, ToLongFunction<Totals> figure, LongFunction<String> words) {
+        side("shown", row -> figure.applyAsLong(row.shown()), words).under(group);
+        side("other", row -> figure.applyAsLong(row.other()), words).under(group);
+    }
+
+    private Column<FiguresRow> side(String id, ToLongFunction<FiguresRow> figure, LongFunction<String> words) {
+        return shown(id, 58, (row, _) -> words.apply(figure.applyAsLong(row)))
+                .figure()
+                .sorted(Comparator.comparingLong(figure));
+    }
+}

@@ -1,0 +1,48 @@
+package io.ticketing.app.ui.recordings;
+
+import io.ticketing.app.compare.KeyPair;
+import io.ticketing.app.table.Column;
+import io.ticketing.app.table.Columns;
+import io.ticketing.app.table.KeyColumns;
+import io.ticketing.observer.ObservedKey;
+import io.ticketing.protocol.KeyText;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** The keys of two recordings side by side, at one distance from their beginnings. */
+final class KeyPairColumns extends Columns<KeyPair> {
+
+    KeyPairColumns() {
+        shown("key", 170, (pair, _) -> KeyText.escaped(pair.key()));
+        side("shown", KeyPair::first);
+        side("other", KeyPair::second);
+        shown("differs", 240, (pair, _) -> differences(pair));
+    }
+
+    private void side(String group, Function<KeyPair, Optional<ObservedKey>> side) {
+        shown("state", 80, (pair, _) -> state(side.apply(pair))).under(group);
+        like(KeyColumns.ALL.get("TOKEN"), "token", 110, side).under(group).neverCut();
+        like(KeyColumns.ALL.get("WAITERS"), "waiters", 70, side).under(group);
+    }
+
+    private Column<KeyPair> like(
+            Column<ObservedKey> column, String id, double width, Function<KeyPair, Optional<ObservedKey>> side) {
+        Column.Text<KeyPair> text = (pair, now) ->
+                side.apply(pair).map(key -> column.text(key, now)).orElse("");
+        Comparator<ObservedKey> order = Comparator.nullsFirst(column.order(true, 0));
+        return shown(id, width, text)
+                .sorted(Comparator.comparing(pair -> side.apply(pair).orElse(null), order));
+    }
+
+    private String state(Optional<ObservedKey> key) {
+        return texts().text(key.map(there -> "state." + there.holding()).orElse("state.none"));
+    }
+
+    private String differences(KeyPair pair) {
+        return pair.differences().stream()
+                .map(difference -> texts().text("differs." + difference))
+                .collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,26 @@
+package io.ticketing.app.ui.timeline;
+
+import io.ticketing.app.export.Cell;
+import io.ticketing.app.insight.Bar;
+import io.ticketing.app.table.Columns;
+import java.util.function.LongUnaryOperator;
+
+/** Holds and waits, as they are exported. */
+final class BarColumns extends Columns<Bar> {
+    private static final double NANOS_PER_MILLI = 1e6;
+
+    /** @param wallAt the server's wall clock at an instant */
+    BarColumns(long nowNanos, LongUnaryOperator wallAt) {
+        field("kind", bar -> new Cell.Text(bar.kind().name()));
+        field("keys", bar -> Cell.keys(bar.keys()));
+        field("fencingToken", bar -> Cell.unsigned(bar.fencingToken()));
+        field("owner", bar -> new Cell.Unsigned(bar.owner()));
+        field("connection", bar -> Cell.unsigned(bar.connection()));
+        field("address", bar -> Cell.text(bar.address()));
+        field("from", bar -> new Cell.Time(wallAt.applyAsLong(bar.fromNanos())));
+        field("until", bar -> new Cell.Time(wallAt.applyAsLong(Lanes.end(bar, nowNanos))));
+        field("millis", bar -> new Cell.Fraction((Lanes.end(bar, nowNanos) - bar.fromNanos()) / NANOS_PER_MILLI));
+        field("outcome", bar -> new Cell.Text(bar.outcome().name()));
+        field("beginSeen", bar -> new Cell.Flag(bar.beginSeen()));
+    }
+}

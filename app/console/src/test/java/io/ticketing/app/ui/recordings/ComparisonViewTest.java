@@ -1,0 +1,44 @@
+package io.ticketing.app.ui.recordings;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.replay.RecordingFacts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import javafx.scene.control.Label;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.testfx.api.FxRobot;
+import org.testfx.framework.junit5.ApplicationExtension;
+
+@ExtendWith(ApplicationExtension.class)
+class ComparisonViewTest {
+    @TempDir
+    private Path folder;
+
+    @Test
+    void warnsOfACutSecondRecordingUntilAWholeOneIsChosen(FxRobot robot) throws IOException {
+        Path whole = RecordingsViewModelTest.record(folder.resolve("whole.rec"));
+        byte[] bytes = Files.readAllBytes(whole);
+        Path cut = Files.write(folder.resolve("cut.rec"), Arrays.copyOf(bytes, bytes.length - 1));
+        RecordingFacts facts = new RecordingFacts(whole, List.of(), 0, 1, 0, List.of());
+        List<String> warnings = new ArrayList<>();
+        robot.interact(() -> {
+            try (ComparisonViewModel model = new ComparisonViewModel(whole, Runnable::run, Runnable::run)) {
+                ComparisonView view = new ComparisonView(new ReplayViewModel(new FakePlayer(), facts, model));
+                for (Path other : List.of(cut, whole)) {
+                    model.compareWith(other);
+                    view.tick();
+                    warnings.add(((Label) view.lookup("#comparison-flaws")).getText());
+                }
+            }
+        });
+        assertThat(warnings.getFirst()).startsWith("cut.rec: The recording is cut after");
+        assertThat(warnings.getLast()).isEmpty();
+    }
+}

@@ -1,0 +1,112 @@
+package io.ticketing.app.table;
+
+import io.ticketing.app.export.Cell;
+import io.ticketing.app.export.Instants;
+import io.ticketing.app.insight.Subjects;
+import io.ticketing.app.words.Formats;
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ObservedKey;
+import java.util.Comparator;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+
+/** The columns of the table of keys, wherever it stands: in the console, an export, or the output of a command. */
+public final class KeyColumns extends Columns<ObservedKey> {
+    public static final KeyColumns ALL = new KeyColumns();
+
+    private KeyColumns() {
+        field("key", key -> new Cell.OfKey(key.key()))
+                .shown("KEY", 190)
+                .styled("key-cell")
+                .printed("KEY", -32)
+                .sorted(Comparator.comparing(ObservedKey::key));
+        field("state", (key, now) -> new Cell.Text(state(key, now.nowNanos())))
+                .shown("STATE", 100)
+                .printed("STATE", -9)
+                .sorted(Comparator.comparing(ObservedKey::holding));
+        held("fencingToken", (holder, _) -> new Cell.Unsigned(holder.fencingToken()))
+                .shown("TOKEN", 76)
+                .styled("mono", "figure", "token-cell")
+                .neverCut()
+                .printed("TOKEN", 20)
+                .sorted(byUnsigned(ObservedHolder::fencingToken));
+        held("owner", (holder, _) -> new Cell.Unsigned(holder.owner()))
+                .shown("OWNER", 76, (key, _) -> ofHolder(key, holder -> Formats.shortOwner(holder.owner())))
+                .styled("mono")
+                .hinted(key -> ofHolder(key, holder -> texts().text("owner.hint", Subjects.exactOwner(holder.owner()))))
+                .sorted(byUnsigned(ObservedHolder::owner));
+        held("connection", (holder, _) -> isGone(holder) ? new Cell.Blank("0") : Cell.unsigned(holder.connection()))
+                .shown("CONNECTION", 56, (key, _) -> ofHolder(key, this::connection))
+                .figure()
+                .sorted(by(ObservedHolder::connection));
+        held("address", (holder, _) -> new Cell.Text(holder.address()))
+                .shown("ADDRESS", 136)
+                .printed("HOLDER", -21);
+        held("granted", (holder, now) -> now.time(holder.grantedNanos()));
+        held("leaseMillis", (holder, _) -> new Cell.Whole(holder.leaseMillis()))
+                .shown("LEASE", 60, (key, _) -> ofHolder(key, holder -> Formats.leaseSeconds(holder.leaseMillis())))
+                .figure()
+                .sorted(by(ObservedHolder::leaseMillis));
+        held("leaseRemainingMillis", (holder, now) -> now.millisUntil(holder.leaseEndsNanos()))
+                .shown("REMAINING", 150)
+                .printed("LEFT", 9)
+                .sorted(by(ObservedHolder::leaseEndsNanos));
+        held("leaseEnds", (holder, now) -> now.time(holder.leaseEndsNanos()));
+        held("wire", (holder, _) -> new Cell.Text(holder.wire().label()));
+        field("waiters", key -> new Cell.Whole(key.waiters()))
+                .shown("WAITERS", 76)
+                .figure()
+                .printed("WAITERS", 8);
+        field("longestWaitMillis", KeyColumns::longestWait)
+                .shown("LONGEST_WAIT", 104)
+                .figure()
+                .printed("WAITING", 9);
+        field("lastRow", key -> new Cell.Text(key.lastRow().name()))
+                .shown("CHANGED", 92, (key, now) -> key.lastRow() + "  " + Formats.seconds(now - key.changedNanos()))
+                .figure()
+                .printed("ROW", -3)
+                .sorted(Comparator.comparingLong(ObservedKey::changedNanos).reversed());
+        field("setKeys", key -> key.setKeys().isEmpty() ? Cell.NOTHING : Cell.keys(key.setKeys()));
+
+        screenOrder("KEY", "STATE", "OWNER", "TOKEN", "REMAINING", "WAITERS", "LONGEST_WAIT", "ADDRESS");
+    }
+
+    /** A field that only a key with a holder has. */
+    private Column<ObservedKey> held(String name, BiFunction<ObservedHolder, Instants, Cell> value) {
+        return field(name, (key, now) -> key.holder() == null ? Cell.NOTHING : value.apply(key.holder(), now));
+    }
+
+    private static String ofHolder(ObservedKey key, Function<ObservedHolder, String> text) {
+        return key.holder() == null ? "" : text.apply(key.holder());
+    }
+
+    /** Keys without a holder come last. */
+    private static Comparator<ObservedKey> by(ToLongFunction<ObservedHolder> value) {
+        return Comparator.comparingLong(key -> key.holder() == null ? Long.MAX_VALUE : value.applyAsLong(key.holder()));
+    }
+
+    private static Comparator<ObservedKey> byUnsigned(ToLongFunction<ObservedHolder> value) {
+        return by(holder -> value.applyAsLong(holder) + Long.MIN_VALUE);
+    }
+
+    private static boolean isGone(ObservedHolder holder) {
+        return holder.connection() == 0;
+    }
+
+    private String connection(ObservedHolder holder) {
+        return isGone(holder) ? texts().text("connection.gone") : Formats.unsigned(holder.connection());
+    }
+
+    private static Cell longestWait(ObservedKey key, Instants now) {
+        return key.waiters() == 0 ? Cell.NOTHING : now.millisSince(key.oldestWaiterSinceNanos());
+    }
+
+    /** "expired" waits for the server: the key goes, or goes over, when the server says so. */
+    public static String state(ObservedKey key, long nowNanos) {
+        if (key.holder() == null) {
+            return "reserved";
+        }
+        return key.isExpiredAt(nowNanos) ? "expired" : "held";
+    }
+}

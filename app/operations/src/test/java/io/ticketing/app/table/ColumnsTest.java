@@ -1,0 +1,67 @@
+package io.ticketing.app.table;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.Observed;
+import io.ticketing.app.export.Cell;
+import io.ticketing.app.export.Instants;
+import io.ticketing.app.export.Written;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class ColumnsTest {
+    private static final Instants NOW = new Instants(20 * Observed.SECOND, 1_764_590_400_000L);
+
+    private static final class Capacities extends Columns<Integer> {
+        Capacities() {
+            field("queueCapacity", row -> row == 0 ? Cell.NOTHING : new Cell.Whole(row))
+                    .shown("CAPACITY", 80)
+                    .printed("CAPACITY", 8);
+        }
+    }
+
+    @Test
+    void oneStatementGivesAColumnItsTextOrderAndFields() {
+        Capacities columns = new Capacities();
+        Column<Integer> column = columns.onScreen().getFirst();
+        assertThat(column.text(64, 0)).isEqualTo("64");
+        assertThat(Stream.of(10, 0, 9).sorted(column.order(true, 0))).containsExactly(0, 9, 10);
+        assertThat(columns.inTerminal().getFirst().printedText(2048, 0)).isEqualTo("2048");
+        assertThat(Written.csv(columns.sheet(List.of(2048), NOW))).containsExactly("queueCapacity", "2048");
+        assertThat(columns.json(2048, NOW)).isEqualTo(Map.of("queueCapacity", 2048L));
+    }
+
+    @Test
+    void theColumnsOfKeysKeepTheIdsThatSavedLayoutsKnow() {
+        assertThat(KeyColumns.ALL.onScreen())
+                .extracting(Column::id)
+                .containsSubsequence(
+                        "KEY STATE OWNER TOKEN REMAINING WAITERS LONGEST_WAIT ADDRESS CONNECTION LEASE CHANGED"
+                                .split(" "));
+    }
+
+    @Test
+    void aKeyInJsonHasTextsForNumbersOf64BitsAndTimesInUtc() {
+        assertThat(KeyColumns.ALL.json(Observed.held("a", -1, 40 * Observed.SECOND), NOW))
+                .containsEntry("key", "a")
+                .containsEntry("fencingToken", "18446744073709551615")
+                .containsEntry("connection", "7")
+                .containsEntry("leaseRemainingMillis", 20_000L)
+                .containsEntry("leaseEnds", "2025-12-01T12:00:20.000Z")
+                .containsEntry("waiters", 0L)
+                .doesNotContainKeys("setKeys", "longestWaitMillis");
+    }
+
+    @Test
+    void anEventInJsonSaysWhoToldItAndLeavesOutTokensThatItHasNot() {
+        assertThat(EventColumns.json(Observed.granted(18, "k", 5), "n2"))
+                .containsEntry("time", "2025-12-01T12:00:00.018Z")
+                .containsEntry("keys", List.of("k"))
+                .containsEntry("fencingToken", "5")
+                .containsEntry("sequence", 18L)
+                .containsEntry("node", "n2")
+                .doesNotContainKeys("previousToken", "missed");
+    }
+}
