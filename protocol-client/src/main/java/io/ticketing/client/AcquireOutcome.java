@@ -1,5 +1,6 @@
 package io.ticketing.client;
 
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 
 /** How an acquire ended. Expected endings are values; a future of one never fails. */
@@ -24,5 +25,15 @@ public sealed interface AcquireOutcome {
     record Refused(Refusal refusal) implements AcquireOutcome {}
 
     /** The request was sent and no reply came: the lock may be held until its lease ends. */
-    record Unknown(String what) implements AcquireOutcome {}
+    record Unknown(Problem problem) implements AcquireOutcome {
+        /** With words that have no code. */
+        public Unknown(String what) {
+            this(Problem.verbatim(what));
+        }
+
+        /** The problem in English. */
+        public String what() {
+            return problem.toString();
+        }
+    }
 }

@@ -1,5 +1,6 @@
 package io.ticketing.client;
 
+import io.ticketing.problem.Problem;
 import io.ticketing.wire.v04.WireLimits;
 import io.ticketing.wire.v04.reply.Answer;
 import io.ticketing.wire.v04.reply.ErrorCode;
@@ -68,14 +69,13 @@ final class Answers04 {
     private static Optional<Refusal> notServed(ErrorCode code) {
         return switch (code) {
             case NO_LEADER -> Optional.of(noLeader());
-            case NOT_ACTIVE ->
-                Optional.of(new Refusal(Refusal.Reason.NOT_ACTIVE, "The node does not serve. Try again later."));
+            case NOT_ACTIVE -> Optional.of(new Refusal(Refusal.Reason.NOT_ACTIVE, Problem.of("node.off")));
             case BAD_KEY, BAD_LEASE, BAD_KEY_SET, GROUP_MISMATCH, BAD_TOKEN -> Optional.empty();
         };
     }
 
     private static Refusal noLeader() {
-        return new Refusal(Refusal.Reason.NO_LEADER, "The cluster has no leader. Try again later.");
+        return new Refusal(Refusal.Reason.NO_LEADER, Problem.of("leaderless"));
     }
 
     /** What ends a request with an answer that is for it, and that is not {@link #notServed}. */
@@ -86,14 +86,10 @@ final class Answers04 {
             case BUSY -> ((PendingAcquire) pending)::beBusy;
             case RELEASED, SET_RELEASED -> ((PendingRelease) pending)::released;
             case NOT_CURRENT -> ((PendingRelease) pending)::notCurrent;
-            case INDETERMINATE ->
-                () -> pending.loseTrack("The server lost its leadership after it took the request, and cannot tell.");
+            case INDETERMINATE -> () -> pending.loseTrack(Problem.of("lost.leadership"));
             case MOVED ->
                 () -> pending.decline(new Refusal(
-                        Refusal.Reason.NO_LEADER,
-                        "The leader is the node at place " + ((Moved) answer).leaderSlot()
-                                + " of the cluster, whose address this client was not given. Name the addresses of all"
-                                + " nodes."));
+                        Refusal.Reason.NO_LEADER, Problem.of("leader.place", ((Moved) answer).leaderSlot())));
             case ERROR -> completion(pending, ((ErrorReply) answer).code());
             case LEADER_CHANGED -> throw new IllegalArgumentException(answer + " answers no request.");
         };
@@ -103,9 +99,8 @@ final class Answers04 {
         return switch (code) {
             case GROUP_MISMATCH -> () -> ((PendingRelease) pending).complete(new ReleaseOutcome.OtherKeySet());
             case BAD_KEY, BAD_LEASE, BAD_KEY_SET, BAD_TOKEN, NOT_ACTIVE, NO_LEADER ->
-                () -> pending.decline(new Refusal(
-                        Refusal.Reason.BAD_REQUEST,
-                        "The server declined the request with code " + code.code() + ", " + code + "."));
+                () -> pending.decline(
+                        new Refusal(Refusal.Reason.BAD_REQUEST, Problem.of("server.declined", code.code(), code)));
         };
     }
 }

@@ -5,6 +5,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.util.concurrent.ScheduledFuture;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.IdentityFingerprint;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.tls.ClientTls;
@@ -58,35 +59,23 @@ final class ClientHandshake extends ChannelInboundHandlerAdapter {
     private void giveUp(ChannelHandlerContext context) {
         String seconds = ConnectTimeout.text(timeout);
         if (isAnswered) {
-            endWith(
-                    context,
-                    new SessionEnd.Lost(
-                            peer + " did not accept the handshake within " + seconds + ". Is the server overloaded?"));
+            endWith(context, new SessionEnd.Lost(Problem.of("handshake.slow", peer, seconds)));
         } else if (heard.isEmpty()) {
-            endWith(context, new SessionEnd.Lost(peer + silence(seconds)));
+            endWith(context, new SessionEnd.Lost(silence(seconds)));
         } else {
-            endWith(context, notTicketing(" and then nothing for " + seconds + ", which is no Ticketing handshake."));
+            endWith(context, notTicketing(Problem.of("greeted.silent", peer, heard, seconds)));
         }
     }
 
-    private String silence(String seconds) {
+    private Problem silence(String seconds) {
         if (options.tls() instanceof ClientTls.Off) {
-            return " said nothing for " + seconds
-                    + ". Is it a Ticketing server? A TLS port, an observer port and a web server stay silent"
-                    + " too: check host and port, or connect with TLS.";
+            return Problem.of("silent.client", peer, seconds);
         }
-        return isSecured
-                ? " speaks TLS, and said nothing for " + seconds
-                        + ". Is it a Ticketing server? An observer port and a web server stay silent too: check host and"
-                        + " port."
-                : " did not finish the TLS handshake within " + seconds
-                        + ". Is the server overloaded, or this no port with TLS? Check host and port.";
+        return isSecured ? Problem.of("silent.tls", peer, seconds) : Problem.of("handshake.tls", peer, seconds);
     }
 
-    private SessionEnd notTicketing(String rest) {
-        return rejected(
-                Refusal.Reason.NOT_TICKETING,
-                peer + " greeted with \"" + heard + "\"" + rest + " Check host and port.");
+    private static SessionEnd notTicketing(Problem problem) {
+        return rejected(Refusal.Reason.NOT_TICKETING, problem);
     }
 
     @Override
@@ -95,9 +84,9 @@ final class ClientHandshake extends ChannelInboundHandlerAdapter {
             heard = first.start();
         } else {
             isSecured |= TlsFailure.isSuccess(event);
-            TlsFailure.sentence(peer, event)
-                    .ifPresent(sentence -> endWith(context, rejected(Refusal.Reason.TLS, sentence)));
-            TlsFailure.cutOff(peer, event).ifPresent(sentence -> endWith(context, new SessionEnd.Lost(sentence)));
+            TlsFailure.problem(peer, event)
+                    .ifPresent(problem -> endWith(context, rejected(Refusal.Reason.TLS, problem)));
+            TlsFailure.hangUp(peer, event).ifPresent(problem -> endWith(context, new SessionEnd.Lost(problem)));
             context.fireUserEventTriggered(event);
         }
     }
@@ -123,18 +112,13 @@ final class ClientHandshake extends ChannelInboundHandlerAdapter {
     /** Before anything is said that follows from the token. */
     private void refuseWire(ChannelHandlerContext context, WireVersion spoken) {
         String wanted = options.wire().map(WireVersion::label).orElse("");
-        endWith(
-                context,
-                rejected(
-                        Refusal.Reason.OTHER_WIRE,
-                        peer + " speaks wire " + spoken.label() + ", and only " + wanted
-                                + " is wanted here. Check host and port, or let the wire be found out."));
+        endWith(context, rejected(Refusal.Reason.OTHER_WIRE, Problem.of("wire.other", peer, spoken.label(), wanted)));
     }
 
     private void answer03(ChannelHandlerContext context, HandshakeLine line) {
         Optional<byte[]> nonce = io.ticketing.wire.v03.Handshake.nonceOf(line.bytes());
         if (nonce.isEmpty()) {
-            endWith(context, notTicketing(", which is no Ticketing handshake."));
+            endWith(context, notTicketing(Problem.of("greeted", peer, heard)));
             return;
         }
         String answer =
@@ -146,14 +130,9 @@ final class ClientHandshake extends ChannelInboundHandlerAdapter {
     private void answer04(ChannelHandlerContext context, ServerHello hello) {
         byte[] token = options.clientToken().bytes();
         if (hello.isCluster() != options.identity().isPresent()) {
-            endWith(context, rejected(Refusal.Reason.BAD_REQUEST, peer + otherIdentity(hello.isCluster())));
+            endWith(context, rejected(Refusal.Reason.BAD_REQUEST, otherIdentity(hello.isCluster())));
         } else if (isTooWeak(context, token)) {
-            endWith(
-                    context,
-                    rejected(
-                            Refusal.Reason.AUTH_FAILED,
-                            peer
-                                    + " speaks wire 0.4, which wants a client token of 16 bytes or more, or none on a loopback address."));
+            endWith(context, rejected(Refusal.Reason.AUTH_FAILED, Problem.of("token.weak", peer)));
         } else {
             isAnswered = true;
             send(context, Handshake.answer(token, fingerprint(), hello));
@@ -161,12 +140,10 @@ final class ClientHandshake extends ChannelInboundHandlerAdapter {
     }
 
     /** A client of a cluster would lock beside it at a single server, so neither is taken for the other. */
-    private static String otherIdentity(boolean isCluster) {
+    private Problem otherIdentity(boolean isCluster) {
         return isCluster
-                ? " is a node of a 0.4 cluster, whose identity fingerprint this client does not have. Set "
-                        + IdentityFingerprint.VARIABLE + " as its nodes have it."
-                : " runs in single mode, and this client has the identity fingerprint of a cluster. Check host and port, or unset "
-                        + IdentityFingerprint.VARIABLE + ".";
+                ? Problem.of("identity.missing", peer, IdentityFingerprint.VARIABLE)
+                : Problem.of("identity.surplus", peer, IdentityFingerprint.VARIABLE);
     }
 
     private byte[] fingerprint() {
@@ -192,11 +169,9 @@ final class ClientHandshake extends ChannelInboundHandlerAdapter {
                     context,
                     rejected(
                             Refusal.Reason.AUTH_FAILED,
-                            peer
-                                    + " refused the client token"
-                                    + (options.identity().isPresent()
-                                            ? " or the identity fingerprint. Check both and connect again."
-                                            : ". Check the token and connect again.")));
+                            options.identity().isPresent()
+                                    ? Problem.of("token.refused.cluster", peer)
+                                    : Problem.of("token.refused", peer)));
         }
     }
 
@@ -216,8 +191,8 @@ final class ClientHandshake extends ChannelInboundHandlerAdapter {
         context.pipeline().remove(steps);
     }
 
-    private static SessionEnd rejected(Refusal.Reason reason, String sentence) {
-        return new SessionEnd.Rejected(new Refusal(reason, sentence));
+    private static SessionEnd rejected(Refusal.Reason reason, Problem problem) {
+        return new SessionEnd.Rejected(new Refusal(reason, problem));
     }
 
     private void endWith(ChannelHandlerContext context, SessionEnd reason) {
@@ -236,28 +211,26 @@ final class ClientHandshake extends ChannelInboundHandlerAdapter {
     @Override
     public void channelInactive(ChannelHandlerContext context) {
         stopTimer();
-        SessionEnd reason = end == null
-                ? new SessionEnd.Lost(peer
-                        + " closed the connection before its handshake. It may have as many connections as it admits,"
-                        + " want TLS, or be no Ticketing server.")
-                : end;
+        SessionEnd reason = end == null ? new SessionEnd.Lost(Problem.of("handshake.closed", peer)) : end;
         events.ended(reason, List.of());
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        String what = String.valueOf(cause.getMessage());
-        Optional<String> tls = TlsFailure.sentence(peer, cause);
+        Problem what = Problem.from(cause);
+        Optional<Problem> tls = TlsFailure.problem(peer, cause);
         if (tls.isPresent()) {
             endWith(
                     context,
-                    isSecured ? new SessionEnd.Lost(peer + ": " + what) : rejected(Refusal.Reason.TLS, tls.get()));
+                    isSecured
+                            ? new SessionEnd.Lost(Problem.of("of", peer, what))
+                            : rejected(Refusal.Reason.TLS, tls.get()));
         } else if (cause instanceof FirstBytes.NotTicketing) {
-            endWith(context, rejected(Refusal.Reason.NOT_TICKETING, peer + " is " + what));
+            endWith(context, notTicketing(what));
         } else if (cause instanceof ProtocolException) {
-            endWith(context, notTicketing(". " + what));
+            endWith(context, notTicketing(Problem.of("greeted.broken", peer, heard, what)));
         } else {
-            endWith(context, new SessionEnd.Lost(peer + ": " + what));
+            endWith(context, new SessionEnd.Lost(Problem.of("of", peer, what)));
         }
     }
 }

@@ -31,6 +31,6 @@ final class ConnectTimeout {
 
     /** In seconds, for people. */
     static String text(Duration timeout) {
-        return BigDecimal.valueOf(timeout.toMillis(), 3).stripTrailingZeros().toPlainString() + " s";
+        return BigDecimal.valueOf(timeout.toMillis(), 3).stripTrailingZeros().toPlainString();
     }
 }

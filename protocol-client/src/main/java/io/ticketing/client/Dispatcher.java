@@ -1,5 +1,6 @@
 package io.ticketing.client;
 
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.tls.ClientTls;
 import io.ticketing.tls.TlsSetup;
@@ -81,17 +82,19 @@ final class Dispatcher implements SessionEvents {
                 ? lastEnd
                 : new Refusal(
                         Refusal.Reason.NO_CONNECTION,
-                        "There was no connection to " + options.addresses() + " in time. "
-                                + (lastEnd == null ? whileConnecting() : lastEnd.sentence()));
+                        Problem.of(
+                                "noconnection",
+                                options.addresses(),
+                                (lastEnd == null ? whileConnecting() : lastEnd.problem())));
     }
 
-    private String whileConnecting() {
+    private Problem whileConnecting() {
         if (!reconnector.isTaken()) {
-            return "Nobody has taken the connection yet: check host and port, and a firewall between, or wait longer.";
+            return Problem.of("noconnection.untaken");
         }
         return options.tls() instanceof ClientTls.Off
-                ? "It has said nothing yet, as a TLS port does to a client without TLS: connect with TLS, or wait longer."
-                : "The TLS handshake is not done yet: wait longer, or check host and port.";
+                ? Problem.of("noconnection.tls")
+                : Problem.of("noconnection.handshake");
     }
 
     private void send(Session session, Pending pending) {
@@ -113,7 +116,7 @@ final class Dispatcher implements SessionEvents {
         if (reconnector.reads() == readsBefore) {
             reconnector.leaveSilent(waitedNanos);
         } else {
-            pending.loseTrack("The server took the request and sent no reply in time.");
+            pending.loseTrack(Problem.of("lost.late"));
             session.forget(pending);
         }
     }
@@ -197,6 +200,6 @@ final class Dispatcher implements SessionEvents {
     }
 
     static Refusal closed() {
-        return new Refusal(Refusal.Reason.CLOSED, "The client was closed.");
+        return new Refusal(Refusal.Reason.CLOSED, Problem.of("closed.client"));
     }
 }

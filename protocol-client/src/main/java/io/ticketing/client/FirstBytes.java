@@ -5,8 +5,9 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
-import io.netty.handler.codec.DecoderException;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.KeyText;
+import io.ticketing.wire.ProtocolException;
 import io.ticketing.wire.v03.HandshakeLineDecoder;
 import io.ticketing.wire.v04.HandshakeDecoder;
 import io.ticketing.wire.v04.ServerHello;
@@ -21,19 +22,8 @@ import java.util.Optional;
 final class FirstBytes extends ByteToMessageDecoder {
     private static final int ENOUGH_BYTES = 8;
     private static final int SHOWN_BYTES = 32;
-    private static final String OTHER_PORT = "Check host and port.";
-    /** Those who speak first, or who speak to somebody who stays silent. */
-    private static final List<OtherService> OTHER_SERVICES = List.of(
-            new OtherService("HTTP/", "a web server. " + OTHER_PORT),
-            new OtherService("SSH-", "an SSH server. " + OTHER_PORT),
-            new OtherService("220 ", "a mail or FTP server. " + OTHER_PORT),
-            new OtherService("220-", "a mail or FTP server. " + OTHER_PORT),
-            new OtherService("+OK", "a mail server. " + OTHER_PORT),
-            new OtherService("* OK", "a mail server. " + OTHER_PORT));
 
     private boolean decided;
-
-    private record OtherService(String firstWord, String name) {}
 
     /**
      * What the server said first.
@@ -52,7 +42,7 @@ final class FirstBytes extends ByteToMessageDecoder {
         byte[] start = start(in, ENOUGH_BYTES);
         if (isEnough(start)) {
             decided = true;
-            ChannelHandler next = decoderFor(start);
+            ChannelHandler next = decoderFor(context.channel().remoteAddress(), start);
             context.pipeline().addAfter(context.name(), null, next);
             context.pipeline().remove(this);
         }
@@ -70,24 +60,33 @@ final class FirstBytes extends ByteToMessageDecoder {
         return start.length == ENOUGH_BYTES || isTls(start) || text(start).contains("\n");
     }
 
-    private static ChannelHandler decoderFor(byte[] start) {
-        otherServiceName(start).ifPresent(name -> {
-            throw new NotTicketing(name);
+    private static ChannelHandler decoderFor(Object peer, byte[] start) {
+        otherService(peer, start).ifPresent(problem -> {
+            throw new NotTicketing(problem);
         });
         return start.length == ENOUGH_BYTES && ServerHello.startsAsHello(start)
                 ? HandshakeDecoder.ofClient()
                 : new HandshakeLineDecoder();
     }
 
-    private static Optional<String> otherServiceName(byte[] start) {
-        if (isTls(start)) {
-            return Optional.of("a TLS server. Connect with TLS, or use a port without it.");
-        }
+    /** Those who speak first, or who speak to somebody who stays silent. */
+    private static Optional<Problem> otherService(Object peer, byte[] start) {
         String text = text(start);
-        return OTHER_SERVICES.stream()
-                .filter(otherService -> text.startsWith(otherService.firstWord()))
-                .map(OtherService::name)
-                .findFirst();
+        if (isTls(start)) {
+            return Optional.of(Problem.of("is.tls", peer));
+        }
+        if (text.startsWith("HTTP/")) {
+            return Optional.of(Problem.of("is.web", peer));
+        }
+        if (text.startsWith("SSH-")) {
+            return Optional.of(Problem.of("is.ssh", peer));
+        }
+        if (text.startsWith("220 ") || text.startsWith("220-")) {
+            return Optional.of(Problem.of("is.ftp", peer));
+        }
+        return text.startsWith("+OK") || text.startsWith("* OK")
+                ? Optional.of(Problem.of("is.mail", peer))
+                : Optional.empty();
     }
 
     /** An alert or a handshake record. */
@@ -96,17 +95,11 @@ final class FirstBytes extends ByteToMessageDecoder {
     }
 
     /** The peer is something else. */
-    static final class NotTicketing extends DecoderException {
+    static final class NotTicketing extends ProtocolException {
         private static final long serialVersionUID = 1L;
 
-        NotTicketing(String seen) {
+        NotTicketing(Problem seen) {
             super(seen);
-        }
-
-        /** Expected from any other service, so it carries no stack trace. */
-        @Override
-        public synchronized Throwable fillInStackTrace() {
-            return this;
         }
     }
 }

@@ -4,6 +4,7 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.ticketing.problem.Problem;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -127,9 +128,8 @@ public final class NettyTicketingClient implements TicketingClient {
             pending.refuse(problem.get());
         } else if (withoutOutcome.incrementAndGet() > options.maxInFlight()) {
             withoutOutcome.decrementAndGet();
-            pending.refuse(new Refusal(
-                    Refusal.Reason.TOO_MANY_IN_FLIGHT,
-                    options.maxInFlight() + " requests of this client wait for their outcome. Wait for one to end."));
+            pending.refuse(
+                    new Refusal(Refusal.Reason.TOO_MANY_IN_FLIGHT, Problem.of("inflight", options.maxInFlight())));
         } else {
             var unused = pending.future().whenComplete((outcome, failure) -> withoutOutcome.decrementAndGet());
             runOnLoop(() -> dispatcher.dispatch(pending), pending);

@@ -1,5 +1,6 @@
 package io.ticketing.client;
 
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
@@ -27,7 +28,7 @@ abstract sealed class Pending permits PendingAcquire, PendingRelease {
     /** Nothing came of this try; that is the outcome, unless an earlier try may have been carried out. */
     void decline(Refusal refusal) {
         if (replyLost) {
-            loseTrack("The reply was lost, and the request may have been carried out. " + refusal.sentence());
+            loseTrack(Problem.of("lost.reply", refusal.problem()));
         } else {
             refuse(refusal);
         }
@@ -40,7 +41,7 @@ abstract sealed class Pending permits PendingAcquire, PendingRelease {
     /** The leader is not among the client's addresses. */
     void decline(HostPort leader) {
         if (replyLost) {
-            loseTrack("The reply was lost, and the request may have been carried out. The leader is " + leader + ".");
+            loseTrack(Problem.of("lost.reply", Problem.of("leader.is", leader)));
         } else {
             move(leader);
         }
@@ -67,7 +68,7 @@ abstract sealed class Pending permits PendingAcquire, PendingRelease {
     abstract void move(HostPort leader);
 
     /** Ends it as unknown. */
-    abstract void loseTrack(String what);
+    abstract void loseTrack(Problem what);
 
     abstract CompletableFuture<?> future();
 }

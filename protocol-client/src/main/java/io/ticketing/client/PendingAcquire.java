@@ -1,5 +1,6 @@
 package io.ticketing.client;
 
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.KeySet;
 import java.util.Optional;
@@ -52,8 +53,7 @@ final class PendingAcquire extends Pending {
     /** After a lost reply the earlier try may be what holds the key. */
     void timeOut() {
         if (hasLostReply()) {
-            loseTrack("The reply to an earlier try was lost, and a later one timed out: the earlier one may hold "
-                    + key() + " until its lease ends.");
+            loseTrack(Problem.of("lost.acquire", key()));
         } else {
             complete(new AcquireOutcome.TimedOut());
         }
@@ -62,9 +62,7 @@ final class PendingAcquire extends Pending {
     /** After a lost reply the earlier try may hold the key. */
     void beBusy() {
         if (hasLostReply()) {
-            loseTrack(
-                    "The reply to an earlier try was lost, and the server was busy at a later one: the earlier one may "
-                            + "hold " + key() + " until its lease ends.");
+            loseTrack(Problem.of("lost.busy", key()));
         } else {
             complete(new AcquireOutcome.Busy());
         }
@@ -85,7 +83,7 @@ final class PendingAcquire extends Pending {
     }
 
     @Override
-    void loseTrack(String what) {
+    void loseTrack(Problem what) {
         complete(new AcquireOutcome.Unknown(what));
     }
 

@@ -1,5 +1,6 @@
 package io.ticketing.client;
 
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.KeySet;
 import java.util.Optional;
@@ -42,8 +43,7 @@ final class PendingRelease extends Pending {
     /** After a lost reply "not current" may well mean that the first try released it. */
     void notCurrent() {
         if (hasLostReply()) {
-            loseTrack("The reply to an earlier try was lost, and now the token is not current: that try released "
-                    + key() + ", or it was not held with this token.");
+            loseTrack(Problem.of("lost.release", key()));
         } else {
             complete(new ReleaseOutcome.NotCurrent());
         }
@@ -64,7 +64,7 @@ final class PendingRelease extends Pending {
     }
 
     @Override
-    void loseTrack(String what) {
+    void loseTrack(Problem what) {
         complete(new ReleaseOutcome.Unknown(what));
     }
 

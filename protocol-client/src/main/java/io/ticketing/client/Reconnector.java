@@ -9,6 +9,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.ScheduledFuture;
 import io.ticketing.net.ConnectFailure;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.tls.TlsSetup;
@@ -20,9 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Keeps one connection up: connects, and connects again when it is lost. All on the client's loop. */
 final class Reconnector implements SessionEvents {
-    private static final String CIRCLE =
-            "Each node names another as the leader. They may agree in a moment; if not, check"
-                    + " that all have the same list of nodes.";
+    private static final Problem CIRCLE = Problem.of("leader.circle");
 
     private final ClientRuntime runtime;
     private final ClientOptions options;
@@ -77,7 +76,7 @@ final class Reconnector implements SessionEvents {
         attempt++;
         become(new ConnectionState.Connecting(target, attempt));
         if (tls instanceof TlsSetup.Broken broken) {
-            ended(new SessionEnd.Rejected(new Refusal(Refusal.Reason.TLS, broken.sentence())), List.of());
+            ended(new SessionEnd.Rejected(new Refusal(Refusal.Reason.TLS, broken.problem())), List.of());
         } else {
             dial();
         }
@@ -113,14 +112,14 @@ final class Reconnector implements SessionEvents {
         }
     }
 
-    private String reason(Throwable cause, long elapsedNanos) {
+    private Problem reason(Throwable cause, long elapsedNanos) {
         if (cause instanceof UnknownHostException) {
-            return "The host " + target.host() + " is not known. Check its name.";
+            return Problem.of("host.unknown", target.host());
         }
         if (ConnectFailure.isRefusal(cause, elapsedNanos)) {
-            return "Nothing listens on " + target + ". Check host and port, or start the server.";
+            return Problem.of("nobody.listens.client", target);
         }
-        return target + " cannot be reached: " + cause.getMessage();
+        return Problem.of("unreachable", target, Problem.from(cause));
     }
 
     @Override
@@ -163,7 +162,7 @@ final class Reconnector implements SessionEvents {
         if (end instanceof SessionEnd.Rejected) {
             become(new ConnectionState.Rejected(target, end.refusal()));
         } else if (!(end instanceof SessionEnd.Redirected redirected) || !options.lists(redirected.leader())) {
-            waitAndConnect(end.sentence());
+            waitAndConnect(end.problem());
         } else if (follows(redirected.leader())) {
             runtime.loop().execute(this::connect);
         } else {
@@ -189,7 +188,7 @@ final class Reconnector implements SessionEvents {
                 && ++redirectsInARow <= options.addresses().size();
     }
 
-    private void waitAndConnect(String why) {
+    private void waitAndConnect(Problem why) {
         backoff = session == null ? backoff.afterFailure() : backoff.afterSession(sessionLength());
         targets.skip(target);
         Duration delay = backoff.delay();
@@ -203,7 +202,7 @@ final class Reconnector implements SessionEvents {
             nextTry.cancel(false);
         }
         if (session != null) {
-            session.endWith(new SessionEnd.Lost("The client was closed."));
+            session.endWith(new SessionEnd.Lost(Problem.of("closed.client")));
         } else if (channel != null) {
             var unused = channel.close();
         }
@@ -226,8 +225,8 @@ final class Reconnector implements SessionEvents {
     void leaveSilent(long silentNanos) {
         if (session != null && channel != null) {
             channel.config().setOption(ChannelOption.SO_LINGER, 0);
-            session.endWith(new SessionEnd.Lost(target + " said nothing for "
-                    + TimeUnit.NANOSECONDS.toSeconds(silentNanos) + " s. Connecting again."));
+            session.endWith(new SessionEnd.Lost(
+                    Problem.of("silent.again", target, TimeUnit.NANOSECONDS.toSeconds(silentNanos))));
         }
     }
 

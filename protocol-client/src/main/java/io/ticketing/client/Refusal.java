@@ -1,12 +1,24 @@
 package io.ticketing.client;
 
+import io.ticketing.problem.Problem;
+
 /**
  * Why a request did nothing.
  *
  * @param reason for programs
- * @param sentence for people: what happened, to what, and the next move
+ * @param problem for people: what happened, to what, and the next move
  */
-public record Refusal(Reason reason, String sentence) {
+public record Refusal(Reason reason, Problem problem) {
+    /** With words that have no code. */
+    public Refusal(Reason reason, String sentence) {
+        this(reason, Problem.verbatim(sentence));
+    }
+
+    /** The problem in English. */
+    public String sentence() {
+        return problem.toString();
+    }
+
     /** The kinds of refusal. */
     public enum Reason {
         /** No usable connection within the request's time. */

@@ -1,5 +1,6 @@
 package io.ticketing.client;
 
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 
 /** How a release ended. Expected endings are values; a future of one never fails. */
@@ -20,5 +21,15 @@ public sealed interface ReleaseOutcome {
     record Refused(Refusal refusal) implements ReleaseOutcome {}
 
     /** The request was sent and no reply came: it may have been released. */
-    record Unknown(String what) implements ReleaseOutcome {}
+    record Unknown(Problem problem) implements ReleaseOutcome {
+        /** With words that have no code. */
+        public Unknown(String what) {
+            this(Problem.verbatim(what));
+        }
+
+        /** The problem in English. */
+        public String what() {
+            return problem.toString();
+        }
+    }
 }

@@ -1,5 +1,6 @@
 package io.ticketing.client;
 
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.wire.v03.WireLimits;
 import java.util.Optional;
@@ -22,29 +23,27 @@ final class RequestRules {
 
     private static Optional<Refusal> problemOf(AcquireRequest request, int maxWaitSeconds, int maxLeaseSeconds) {
         if (request.waitSeconds() < 0 || request.waitSeconds() > maxWaitSeconds) {
-            return bad("A wait is 0 to " + maxWaitSeconds + " seconds, not " + request.waitSeconds() + ".");
+            return bad(Problem.of("rule.wait", maxWaitSeconds, request.waitSeconds()));
         }
         if (request.leaseSeconds() < 1 || request.leaseSeconds() > maxLeaseSeconds) {
-            return bad("A lease is 1 to " + maxLeaseSeconds + " seconds, not " + request.leaseSeconds() + ".");
+            return bad(Problem.of("rule.lease", maxLeaseSeconds, request.leaseSeconds()));
         }
         return Optional.empty();
     }
 
     static Optional<Refusal> problemOn04(ReleaseRequest request) {
-        return request.fencingToken() == 0 ? bad("A fencing token is never 0.") : Optional.empty();
+        return request.fencingToken() == 0 ? bad(Problem.of("rule.token")) : Optional.empty();
     }
 
     static Optional<Refusal> problemOn03(KeySet keys) {
-        return keys.isSingle() ? Optional.empty() : bad("Wire 0.3 takes one key at a time; key sets need wire 0.4.");
+        return keys.isSingle() ? Optional.empty() : bad(Problem.of("rule.set"));
     }
 
     static Optional<Refusal> ownerInUse(PendingAcquire acquire) {
-        return Optional.of(new Refusal(
-                Refusal.Reason.OWNER_IN_USE,
-                "An acquire of " + acquire.key() + " with this owner is still under way. Use another owner."));
+        return Optional.of(new Refusal(Refusal.Reason.OWNER_IN_USE, Problem.of("owner.used", acquire.key())));
     }
 
-    private static Optional<Refusal> bad(String sentence) {
-        return Optional.of(new Refusal(Refusal.Reason.BAD_REQUEST, sentence));
+    private static Optional<Refusal> bad(Problem problem) {
+        return Optional.of(new Refusal(Refusal.Reason.BAD_REQUEST, problem));
     }
 }

@@ -6,6 +6,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.WireVersion;
 import java.util.List;
 import java.util.Optional;
@@ -89,12 +90,12 @@ abstract sealed class Session extends ChannelInboundHandlerAdapter permits Sessi
     @Override
     public void channelInactive(ChannelHandlerContext context) {
         nodeSwitch.cancel();
-        SessionEnd reason = end == null ? new SessionEnd.Lost("The server closed the connection.") : end;
+        SessionEnd reason = end == null ? new SessionEnd.Lost(Problem.of("closed.server")) : end;
         events.ended(reason, drain());
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        endWith(new SessionEnd.Lost(String.valueOf(cause.getMessage())));
+        endWith(new SessionEnd.Lost(Problem.from(cause)));
     }
 }

@@ -2,6 +2,7 @@ package io.ticketing.client;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
 import io.ticketing.protocol.WireVersion;
@@ -170,8 +171,10 @@ final class Session03 extends Session {
         LOG.info("{}: the server says {}.", channel.remoteAddress(), KeyText.escaped(error.reason()));
         switch (error.reason()) {
             case ErrorReply.AUTH_FAILED -> endWith(new SessionEnd.Rejected(tokenRefused()));
-            case ErrorReply.NOT_ACTIVE -> endWith(declined(Refusal.Reason.NOT_ACTIVE, " is up but does not serve."));
-            case ErrorReply.NO_LEADER -> endWith(declined(Refusal.Reason.NO_LEADER, " knows of no leader."));
+            case ErrorReply.NOT_ACTIVE ->
+                endWith(declined(Refusal.Reason.NOT_ACTIVE, Problem.of("node.inactive", channel.remoteAddress())));
+            case ErrorReply.NO_LEADER ->
+                endWith(declined(Refusal.Reason.NO_LEADER, Problem.of("node.leaderless", channel.remoteAddress())));
             default -> {
                 // Any other text names no request, so none can be ended with it.
             }
@@ -179,15 +182,12 @@ final class Session03 extends Session {
     }
 
     private Refusal tokenRefused() {
-        return new Refusal(
-                Refusal.Reason.AUTH_FAILED,
-                channel.remoteAddress() + " refused the client token. Check the token and connect again.");
+        return new Refusal(Refusal.Reason.AUTH_FAILED, Problem.of("token.refused", channel.remoteAddress()));
     }
 
     /** A node that has served on this connection may have carried out what it has not answered. */
-    private SessionEnd declined(Refusal.Reason reason, String what) {
-        return new SessionEnd.Declined(
-                new Refusal(reason, "The node " + channel.remoteAddress() + what + " Try again later."), hasServed);
+    private SessionEnd declined(Refusal.Reason reason, Problem what) {
+        return new SessionEnd.Declined(new Refusal(reason, what), hasServed);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.ticketing.client;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.wire.v04.ReplyEncoder;
 import io.ticketing.wire.v04.RequestEncoder;
@@ -68,7 +69,7 @@ final class Session04 extends Session {
     @Override
     void forget(Pending pending) {
         if (inFlight.size() > 2 * options.maxInFlight()) {
-            endWith(new SessionEnd.Lost("The server owes " + inFlight.size() + " replies."));
+            endWith(new SessionEnd.Lost(Problem.of("owed", inFlight.size())));
         }
     }
 
@@ -90,8 +91,7 @@ final class Session04 extends Session {
     private void answer(Answer answer) {
         Pending pending = inFlight.get(answer.requestId());
         if (pending == null || !Answers04.isFor(pending, answer)) {
-            endWith(new SessionEnd.Lost(
-                    "The server sent a reply that answers no request, " + answer + ". It does not keep to wire 0.4."));
+            endWith(new SessionEnd.Lost(Problem.of("wire04", answer)));
             return;
         }
         showReply(pending, frame -> ReplyEncoder.encode(answer, frame));
@@ -136,7 +136,7 @@ final class Session04 extends Session {
     private void giveBack(PendingAcquire acquire, long fencingToken) {
         ReleaseRequest request = new ReleaseRequest(acquire.request.keys(), fencingToken);
         PendingRelease release = new PendingRelease(request, WireTap.NONE, 0);
-        release.loseTrack("Nobody asks.");
+        release.future.cancel(false);
         var unused = send(release);
     }
 

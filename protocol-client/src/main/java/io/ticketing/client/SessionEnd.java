@@ -1,5 +1,6 @@
 package io.ticketing.client;
 
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.util.Optional;
 
@@ -12,12 +13,12 @@ sealed interface SessionEnd {
     Refusal refusal();
 
     /** For people. */
-    default String sentence() {
-        return refusal().sentence();
+    default Problem problem() {
+        return refusal().problem();
     }
 
     /** It broke. */
-    record Lost(String sentence) implements SessionEnd {
+    record Lost(Problem problem) implements SessionEnd {
         @Override
         public boolean mayHaveActed() {
             return true;
@@ -25,7 +26,7 @@ sealed interface SessionEnd {
 
         @Override
         public Refusal refusal() {
-            return new Refusal(Refusal.Reason.NO_CONNECTION, sentence);
+            return new Refusal(Refusal.Reason.NO_CONNECTION, problem);
         }
     }
 
@@ -38,13 +39,9 @@ sealed interface SessionEnd {
         public Refusal refusal() {
             return new Refusal(
                     Refusal.Reason.NO_LEADER,
-                    "The node that was asked names \"" + leader + "\" as its leader, which is " + whatIsWrong());
-        }
-
-        private String whatIsWrong() {
-            return address().isPresent()
-                    ? "none of the addresses that were given. Give those of all nodes, letter for letter as the nodes have them."
-                    : "no address. Check the cluster's configuration.";
+                    address().isPresent()
+                            ? Problem.of("leader.unlisted", leader)
+                            : Problem.of("leader.noaddress", leader));
         }
 
         /** Where the leader is, or empty when that is no address. */

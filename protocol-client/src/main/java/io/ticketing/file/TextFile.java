@@ -1,5 +1,6 @@
 package io.ticketing.file;
 
+import io.ticketing.problem.Problem;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -55,23 +56,23 @@ public final class TextFile {
     public static byte[] bytes(Path file, int maxBytes) throws UnreadableText {
         byte[] bytes = firstBytes(file, maxBytes + 1);
         if (bytes.length > maxBytes) {
-            throw new UnreadableText("has more than " + size(maxBytes) + "; check that it is the right file.");
+            throw new UnreadableText(name -> Problem.of("text.big", name, size(maxBytes)));
         }
         return bytes;
     }
 
     private static byte[] firstBytes(Path file, int count) throws UnreadableText {
         if (Files.isDirectory(file)) {
-            throw new UnreadableText("cannot be read, since it is a folder; name a file.");
+            throw new UnreadableText(name -> Problem.of("text.folder", name));
         }
         try (InputStream in = Files.newInputStream(file)) {
             return in.readNBytes(count);
         } catch (NoSuchFileException expected) {
-            throw new UnreadableText("does not exist; check the path.");
+            throw new UnreadableText(name -> Problem.of("text.missing", name));
         } catch (AccessDeniedException expected) {
-            throw new UnreadableText("may not be read by this user; change its owner or its permissions.");
+            throw new UnreadableText(name -> Problem.of("text.forbidden", name));
         } catch (IOException failure) {
-            throw new UnreadableText("cannot be read (" + failure.getMessage() + "); check the path and the disk.");
+            throw new UnreadableText(name -> Problem.of("text.unreadable", name, Problem.from(failure)));
         }
     }
 
@@ -97,7 +98,7 @@ public final class TextFile {
         String text = decoded.flip().toString().replace("\r\n", "\n").replace('\r', '\n');
         if (isBroken) {
             long line = 1 + text.chars().filter(character -> character == '\n').count();
-            throw new UnreadableText("is not UTF-8 text in line " + line + "; save it as UTF-8.");
+            throw new UnreadableText(name -> Problem.of("text.encoding", name, line));
         }
         String content = text.endsWith(END_OF_FILE) ? text.substring(0, text.length() - 1) : text;
         return BYTE_ORDER_MARKS.matcher(content).replaceAll("");

@@ -1,18 +1,32 @@
 package io.ticketing.file;
 
+import io.ticketing.problem.Problem;
 import java.io.IOException;
+import java.util.function.Function;
 
 /** Why {@link TextFile} has no text. It never quotes the content, which may be a secret. */
-public final class UnreadableText extends IOException {
-    private final String predicate;
+public final class UnreadableText extends IOException implements Problem.Carrier {
+    private static final Problem UNNAMED = Problem.of("text.file");
 
-    UnreadableText(String predicate) {
-        super("The file " + predicate);
-        this.predicate = predicate;
+    private final transient Function<Object, Problem> ofName;
+
+    UnreadableText(Function<Object, Problem> ofName) {
+        super(ofName.apply(UNNAMED).toString());
+        this.ofName = ofName;
     }
 
-    /** The message, with its next move, about a file of this name instead of "The file". */
+    @Override
+    public Problem problem() {
+        return ofName.apply(UNNAMED);
+    }
+
+    /** The problem, with its next move, about a file of this name instead of "The file". */
+    public Problem problem(Object name) {
+        return ofName.apply(name);
+    }
+
+    /** The same in English. */
     public String sentence(String name) {
-        return name + " " + predicate;
+        return problem(name).toString();
     }
 }

@@ -2,6 +2,7 @@ package io.ticketing.history;
 
 import io.ticketing.history.OrderSearch.Found;
 import io.ticketing.history.Violation.Rule;
+import io.ticketing.problem.Problem;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -24,8 +25,7 @@ public record HistoryChecker(long slackNanos, long maxSteps) {
         Verdict ofKept = checkKept(history.operations());
         return history.missed() == 0 || ofKept instanceof Verdict.Broken
                 ? ofKept
-                : new Verdict.GaveUp(
-                        history.missed() + " later operations were not kept, so nothing can be said of them.");
+                : new Verdict.GaveUp(Problem.of("check.missed", history.missed()));
     }
 
     private Verdict checkKept(List<Operation> operations) {
@@ -37,8 +37,7 @@ public record HistoryChecker(long slackNanos, long maxSteps) {
         }
         return unsearched.isEmpty()
                 ? new Verdict.Possible(operations.size())
-                : new Verdict.GaveUp("Too many orders are possible on the keys " + String.join(", ", unsearched)
-                        + " to try them all.");
+                : new Verdict.GaveUp(Problem.of("check.orders", String.join(", ", unsearched)));
     }
 
     private List<Violation> simple(List<Operation> operations) {
@@ -71,10 +70,6 @@ public record HistoryChecker(long slackNanos, long maxSteps) {
 
     private Violation noOrder(Collection<Operation> part) {
         Shrinker shrinker = new Shrinker(rest -> OrderSearch.search(rest, slackNanos, maxSteps) == Found.NONE);
-        return new Violation(
-                Rule.NO_ORDER,
-                "No order of these operations fits: a grant needs its keys free or their holder's lease over, R needs the"
-                        + " token current, N needs it not to be.",
-                shrinker.shrunk(part));
+        return new Violation(Rule.NO_ORDER, Problem.of("check.noorder"), shrinker.shrunk(part));
     }
 }

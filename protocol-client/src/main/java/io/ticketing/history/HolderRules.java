@@ -1,6 +1,7 @@
 package io.ticketing.history;
 
 import io.ticketing.history.Violation.Rule;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -59,8 +60,7 @@ final class HolderRules {
         if (holder.token() != next.token() && next.acquire().returnNanos() < holder.endsNotBefore(slackNanos)) {
             found.add(new Violation(
                     Rule.TWO_HOLDERS,
-                    "Token " + words(next) + " was granted on " + key + " while the lease of token " + words(holder)
-                            + " ran and nobody had asked to release it.",
+                    Problem.of("check.holders", words(next), key, words(holder)),
                     List.of(holder.acquire(), next.acquire())));
         }
     }
@@ -71,10 +71,7 @@ final class HolderRules {
                 .filter(refused -> refused.returnNanos() < grant.endsNotBefore(slackNanos))
                 .findFirst()
                 .ifPresent(refused -> found.add(new Violation(
-                        Rule.GRANT_LOST,
-                        "Token " + words(grant) + " was not current while its lease ran, and nobody else had asked to"
-                                + " release it.",
-                        List.of(grant.acquire(), refused))));
+                        Rule.GRANT_LOST, Problem.of("check.lost", words(grant)), List.of(grant.acquire(), refused))));
     }
 
     private void releasedOnce() {
@@ -83,7 +80,7 @@ final class HolderRules {
             if (carriedOut.size() > 1) {
                 found.add(new Violation(
                         Rule.RELEASED_TWICE,
-                        "Token " + OperationText.token(token) + " was released more than once.",
+                        Problem.of("check.released", OperationText.token(token)),
                         carriedOut.subList(0, 2)));
             }
         });
@@ -105,8 +102,7 @@ final class HolderRules {
                         && acquire.request().keys().equals(release.request().keys())
                         && acquire.callNanos() <= release.returnNanos());
         if (!possible) {
-            found.add(new Violation(
-                    Rule.RELEASED_UNGRANTED, "A token was released that nobody was granted.", List.of(release)));
+            found.add(new Violation(Rule.RELEASED_UNGRANTED, Problem.of("check.ungranted"), List.of(release)));
         }
     }
 

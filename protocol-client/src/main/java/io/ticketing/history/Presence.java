@@ -1,6 +1,7 @@
 package io.ticketing.history;
 
 import io.ticketing.history.Violation.Rule;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -66,7 +67,7 @@ final class Presence {
         });
         return new Violation(
                 Rule.HELD_BY_NOBODY,
-                OperationText.words(refused.request().keys()) + " was refused as held while nobody can have held it.",
+                Problem.of("check.unheld", OperationText.words(refused.request().keys())),
                 evidence);
     }
 

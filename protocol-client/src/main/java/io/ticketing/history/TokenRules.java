@@ -1,6 +1,7 @@
 package io.ticketing.history;
 
 import io.ticketing.history.Violation.Rule;
+import io.ticketing.problem.Problem;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -28,7 +29,7 @@ final class TokenRules {
     private void neverZero() {
         for (RecordedGrant grant : grants) {
             if (grant.token() == 0) {
-                found.add(new Violation(Rule.TOKEN_ZERO, "A grant has token 0.", List.of(grant.acquire())));
+                found.add(new Violation(Rule.TOKEN_ZERO, Problem.of("check.zero"), List.of(grant.acquire())));
             }
         }
     }
@@ -38,7 +39,7 @@ final class TokenRules {
         for (RecordedGrant grant : grants) {
             RecordedGrant first = byToken.putIfAbsent(grant.token(), grant);
             if (first != null) {
-                found.add(pair(Rule.TOKEN_TWICE, "Token " + words(grant) + " was granted twice.", first, grant));
+                found.add(pair(Rule.TOKEN_TWICE, Problem.of("check.twice", words(grant)), first, grant));
             }
         }
     }
@@ -54,10 +55,7 @@ final class TokenRules {
             }
             if (highest != null && Long.compareUnsigned(called.token(), highest.token()) < 0) {
                 found.add(pair(
-                        Rule.TOKEN_FELL,
-                        "Token " + words(called) + " was granted after token " + words(highest) + ".",
-                        highest,
-                        called));
+                        Rule.TOKEN_FELL, Problem.of("check.fell", words(called), words(highest)), highest, called));
             }
         }
     }
@@ -70,8 +68,8 @@ final class TokenRules {
         return one != null && Long.compareUnsigned(one.token(), other.token()) > 0 ? one : other;
     }
 
-    private static Violation pair(Rule rule, String sentence, RecordedGrant one, RecordedGrant other) {
-        return new Violation(rule, sentence, List.of(one.acquire(), other.acquire()));
+    private static Violation pair(Rule rule, Problem problem, RecordedGrant one, RecordedGrant other) {
+        return new Violation(rule, problem, List.of(one.acquire(), other.acquire()));
     }
 
     private static String words(RecordedGrant grant) {

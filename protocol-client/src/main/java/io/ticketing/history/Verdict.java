@@ -1,5 +1,6 @@
 package io.ticketing.history;
 
+import io.ticketing.problem.Problem;
 import java.util.List;
 
 /** What the check of a history found. */
@@ -10,6 +11,16 @@ public sealed interface Verdict {
     /** No correct service could have: at least one violation. */
     record Broken(List<Violation> violations) implements Verdict {}
 
-    /** Nothing wrong was found, but not all could be looked at. The reason is a sentence. */
-    record GaveUp(String reason) implements Verdict {}
+    /** Nothing wrong was found, but not all could be looked at.  */
+    record GaveUp(Problem problem) implements Verdict {
+        /** With words that have no code. */
+        public GaveUp(String reason) {
+            this(Problem.verbatim(reason));
+        }
+
+        /** The problem in English. */
+        public String reason() {
+            return problem.toString();
+        }
+    }
 }

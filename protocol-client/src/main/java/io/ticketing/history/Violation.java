@@ -1,15 +1,26 @@
 package io.ticketing.history;
 
+import io.ticketing.problem.Problem;
 import java.util.Comparator;
 import java.util.List;
 
 /**
  * Something that no correct lock service does.
  *
- * @param sentence what happened, to what
+ * @param problem what happened, to what
  * @param evidence the operations that show it, by their calls; none of them can be left out
  */
-public record Violation(Rule rule, String sentence, List<Operation> evidence) {
+public record Violation(Rule rule, Problem problem, List<Operation> evidence) {
+    /** With words that have no code. */
+    public Violation(Rule rule, String sentence, List<Operation> evidence) {
+        this(rule, Problem.verbatim(sentence), evidence);
+    }
+
+    /** The problem in English. */
+    public String sentence() {
+        return problem.toString();
+    }
+
     /** Puts the evidence in order. */
     public Violation {
         evidence = evidence.stream()

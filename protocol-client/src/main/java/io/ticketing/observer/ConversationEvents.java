@@ -1,6 +1,7 @@
 package io.ticketing.observer;
 
 import io.ticketing.observer.proto.Welcome;
+import io.ticketing.problem.Problem;
 
 /** What a conversation tells its session, on the session's loop. */
 interface ConversationEvents {
@@ -9,8 +10,8 @@ interface ConversationEvents {
     void signal(ObserverSignal signal);
 
     /** The server refused for good, or is no observer port; another attempt would end alike. */
-    void refused(String sentence);
+    void refused(Problem problem);
 
     /** The connection is gone; {@code hadWelcome} tells whether it had worked. */
-    void lost(String reason, boolean hadWelcome);
+    void lost(Problem reason, boolean hadWelcome);
 }

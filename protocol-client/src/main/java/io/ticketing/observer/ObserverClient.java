@@ -15,6 +15,7 @@ import io.ticketing.client.Backoff;
 import io.ticketing.net.ConnectFailure;
 import io.ticketing.observer.proto.ObserverReply;
 import io.ticketing.observer.proto.Welcome;
+import io.ticketing.problem.Problem;
 import io.ticketing.tls.TlsSetup;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -69,7 +70,7 @@ public final class ObserverClient implements ObserverSession {
         attempt++;
         events.signal(new ObserverSignal.Connecting(options.address(), attempt));
         if (tls instanceof TlsSetup.Broken broken) {
-            events.refused(broken.sentence());
+            events.refused(broken.problem());
         } else {
             dial();
         }
@@ -91,7 +92,7 @@ public final class ObserverClient implements ObserverSession {
                         if (tls instanceof TlsSetup.Ready ready) {
                             ready.secure(opened, options.address());
                         }
-                        opened.pipeline().addLast(new PeerCheck());
+                        opened.pipeline().addLast(new PeerCheck(options.address()));
                         ObserverFrames.addTo(
                                 opened.pipeline(), ObserverReply.getDefaultInstance(), ObserverFrames.MAX_REPLY_BYTES);
                         opened.pipeline().addLast(next);
@@ -106,13 +107,13 @@ public final class ObserverClient implements ObserverSession {
         });
     }
 
-    private String reason(Throwable cause, long elapsedNanos) {
+    private Problem reason(Throwable cause, long elapsedNanos) {
         if (cause instanceof UnknownHostException) {
-            return "The host " + options.address().host() + " is not known. Check its name.";
+            return Problem.of("host.unknown", options.address().host());
         }
         return ConnectFailure.isRefusal(cause, elapsedNanos)
-                ? "Nothing listens on " + options.address() + "."
-                : options.address() + ": " + cause.getMessage();
+                ? Problem.of("nobody.listens", options.address())
+                : Problem.of("of", options.address(), Problem.from(cause));
     }
 
     @Override
@@ -174,12 +175,12 @@ public final class ObserverClient implements ObserverSession {
         }
 
         @Override
-        public void refused(String sentence) {
-            signal(new ObserverSignal.Refused(options.address(), sentence));
+        public void refused(Problem problem) {
+            signal(new ObserverSignal.Refused(options.address(), problem));
         }
 
         @Override
-        public void lost(String reason, boolean hadWelcome) {
+        public void lost(Problem reason, boolean hadWelcome) {
             if (closed) {
                 return;
             }

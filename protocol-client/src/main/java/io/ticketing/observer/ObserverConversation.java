@@ -6,9 +6,9 @@ import io.ticketing.observer.PeerCheck.NotAnObserverPort;
 import io.ticketing.observer.proto.Clock;
 import io.ticketing.observer.proto.ObserverReply;
 import io.ticketing.observer.proto.ObserverRequest;
-import io.ticketing.observer.proto.RefusalReason;
 import io.ticketing.observer.proto.Refused;
 import io.ticketing.observer.proto.Welcome;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.tls.ClientTls;
 import io.ticketing.tls.TlsFailure;
@@ -28,8 +28,8 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
     private ObserverSubscription subscription;
     private @Nullable ChannelHandlerContext context;
     private @Nullable Welcome welcome;
-    private @Nullable String refusal;
-    private @Nullable String end;
+    private @Nullable Problem refusal;
+    private @Nullable Problem end;
     private boolean isSecured;
     private long lastFrameNanos;
     private boolean silent;
@@ -63,17 +63,15 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
 
     private void giveUpWithoutWelcome(ChannelHandlerContext active) {
         if (welcome == null && active.channel().isActive()) {
-            end = options.address() + silence(options.handshakeTimeout().toSeconds());
+            end = silence(options.handshakeTimeout().toSeconds());
             var unused = active.close();
         }
     }
 
-    private String silence(long seconds) {
+    private Problem silence(long seconds) {
         return options.tls() instanceof ClientTls.Off || isSecured
-                ? " said nothing for " + seconds + " s. If it is no observer port, try the client port + "
-                        + HostPort.OBSERVER_PORT_OFFSET + "; if it is, look whether the server hangs."
-                : " did not finish the TLS handshake within " + seconds
-                        + " s. Is the server overloaded, or this no port with TLS? Check host and port.";
+                ? Problem.of("silent.observer", options.address(), seconds, HostPort.OBSERVER_PORT_OFFSET)
+                : Problem.of("handshake.tls", options.address(), seconds);
     }
 
     @Override
@@ -148,8 +146,7 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
             events.signal(new ObserverSignal.Silent(lastFrameNanos));
         }
         if (quietNanos > giveUpNanos()) {
-            end = options.address() + " said nothing for " + TimeUnit.NANOSECONDS.toSeconds(quietNanos)
-                    + " s. Connecting again.";
+            end = Problem.of("silent.again", options.address(), TimeUnit.NANOSECONDS.toSeconds(quietNanos));
             var unused = active.close();
         }
     }
@@ -161,17 +158,15 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
 
     private void refused(ChannelHandlerContext active, Refused message) {
         hasAnswered = true;
-        if (isForNow(message.getReason())) {
-            end = message.getText();
-        } else {
-            refusal = message.getText();
+        switch (message.getReason()) {
+            case REFUSAL_REASON_STOPPING -> end = unlessReworded(Problem.of("closed.stopping"), message);
+            case REFUSAL_REASON_TOO_MANY_OBSERVERS -> end = Problem.of("observer.many", message.getText());
+            case REFUSAL_REASON_TOKEN -> refusal = unlessReworded(Problem.of("token.observer"), message);
+            case REFUSAL_REASON_VERSION -> refusal = Problem.of("observer.version", message.getText());
+            case REFUSAL_REASON_MALFORMED, REFUSAL_REASON_UNSPECIFIED, UNRECOGNIZED ->
+                refusal = Problem.verbatim(message.getText());
         }
         var unused = active.close();
-    }
-
-    private static boolean isForNow(RefusalReason reason) {
-        return reason == RefusalReason.REFUSAL_REASON_STOPPING
-                || reason == RefusalReason.REFUSAL_REASON_TOO_MANY_OBSERVERS;
     }
 
     /**
@@ -214,30 +209,38 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
     @Override
     public void exceptionCaught(ChannelHandlerContext active, Throwable cause) {
         if (cause instanceof NotAnObserverPort other) {
-            refuse(options.address() + " is " + other.getMessage());
+            refuse(other.problem());
         } else {
-            tlsRefusal(cause).ifPresentOrElse(this::refuse, () -> end = options.address() + ": " + cause.getMessage());
+            tlsRefusal(cause)
+                    .ifPresentOrElse(
+                            this::refuse, () -> end = Problem.of("of", options.address(), Problem.from(cause)));
         }
         var unused = active.close();
     }
 
     /** A connection that once was secured broke for now: there is no other way to speak to this server. */
-    private Optional<String> tlsRefusal(Throwable cause) {
-        return isSecured ? Optional.empty() : TlsFailure.sentence(options.address(), cause);
+    private Optional<Problem> tlsRefusal(Throwable cause) {
+        return isSecured ? Optional.empty() : TlsFailure.problem(options.address(), cause);
+    }
+
+    /** A server of another version may have more to say than what its reason usually means. */
+    private static Problem unlessReworded(Problem usual, Refused message) {
+        Problem said = Problem.verbatim(message.getText());
+        return usual.equals(said) ? usual : said;
     }
 
     /** The first reason counts: what follows it is only its echo. */
-    private void refuse(String sentence) {
+    private void refuse(Problem problem) {
         if (refusal == null) {
-            refusal = sentence;
+            refusal = problem;
         }
     }
 
     @Override
     public void userEventTriggered(ChannelHandlerContext active, Object event) {
         isSecured |= TlsFailure.isSuccess(event);
-        TlsFailure.sentence(options.address(), event).ifPresent(this::refuse);
-        TlsFailure.cutOff(options.address(), event).ifPresent(sentence -> end = sentence);
+        TlsFailure.problem(options.address(), event).ifPresent(this::refuse);
+        TlsFailure.hangUp(options.address(), event).ifPresent(problem -> end = problem);
         active.fireUserEventTriggered(event);
     }
 
@@ -250,10 +253,9 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
         }
     }
 
-    private String closedWords() {
+    private Problem closedWords() {
         return welcome == null && options.tls() instanceof ClientTls.Off
-                ? options.address() + " closed the connection before its welcome, as a TLS port does to an observer"
-                        + " without TLS. Connect with TLS, or check host and port."
-                : "The server closed the connection.";
+                ? Problem.of("welcome.closed", options.address())
+                : Problem.of("closed.server");
     }
 }

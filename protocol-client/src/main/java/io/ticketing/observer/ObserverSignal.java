@@ -2,6 +2,7 @@ package io.ticketing.observer;
 
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Welcome;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import java.util.List;
@@ -15,7 +16,17 @@ public sealed interface ObserverSignal {
     record Connected(HostPort address, Welcome welcome) implements ObserverSignal {}
 
     /** The server refused for good, or is no observer port. No attempt follows; the sentence names what to try. */
-    record Refused(HostPort address, String sentence) implements ObserverSignal {}
+    record Refused(HostPort address, Problem problem) implements ObserverSignal {
+        /** With words that have no code. */
+        public Refused(HostPort address, String sentence) {
+            this(address, Problem.verbatim(sentence));
+        }
+
+        /** The problem in English. */
+        public String sentence() {
+            return problem.toString();
+        }
+    }
 
     /** Nothing came for two heartbeats; what was shown is as of {@code lastFrameNanos}. */
     record Silent(long lastFrameNanos) implements ObserverSignal {}
@@ -24,7 +35,17 @@ public sealed interface ObserverSignal {
     record Heard() implements ObserverSignal {}
 
     /** The connection is gone or was not made; the next attempt starts at {@code nextTryNanos} and ends in a full snapshot. */
-    record Lost(HostPort address, String reason, long nextTryNanos) implements ObserverSignal {}
+    record Lost(HostPort address, Problem problem, long nextTryNanos) implements ObserverSignal {
+        /** With words that have no code. */
+        public Lost(HostPort address, String reason, long nextTryNanos) {
+            this(address, Problem.verbatim(reason), nextTryNanos);
+        }
+
+        /** The problem in English. */
+        public String reason() {
+            return problem.toString();
+        }
+    }
 
     /** A complete snapshot of the subscription: replaces all that was shown. */
     record Snapshot(List<ObservedKey> keys, int keysInAll, long asOfNanos) implements ObserverSignal {}

@@ -3,8 +3,9 @@ package io.ticketing.observer;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
-import io.netty.handler.codec.DecoderException;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
+import io.ticketing.wire.ProtocolException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
@@ -14,10 +15,15 @@ import java.util.List;
  */
 final class PeerCheck extends ByteToMessageDecoder {
     private static final int ENOUGH_BYTES = 8;
-    private static final String NO_OBSERVER_PORT =
-            ", not an observer port. By convention that is the client port + " + HostPort.OBSERVER_PORT_OFFSET + ".";
+
     private static final byte WELCOME_TAG = 0x0A;
     private static final byte REFUSED_TAG = 0x12;
+
+    private final HostPort peer;
+
+    PeerCheck(HostPort peer) {
+        this.peer = peer;
+    }
 
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
@@ -26,7 +32,7 @@ final class PeerCheck extends ByteToMessageDecoder {
         }
     }
 
-    /** Some strangers say less than that and hang up, a TLS server its alert for example. */
+    /** Some services say less than that and hang up, a TLS server its alert for example. */
     @Override
     protected void decodeLast(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
         if (in.isReadable()) {
@@ -34,9 +40,9 @@ final class PeerCheck extends ByteToMessageDecoder {
         }
     }
 
-    private static void judge(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
+    private void judge(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
         if (!looksLikeObserverReply(in)) {
-            String seen = name(in);
+            Problem seen = name(in);
             in.skipBytes(in.readableBytes());
             // Fired, not thrown: what is thrown at the end of a connection comes after the news of that end.
             context.fireExceptionCaught(new NotAnObserverPort(seen));
@@ -55,35 +61,31 @@ final class PeerCheck extends ByteToMessageDecoder {
         return tagAt < in.writerIndex() && (in.getByte(tagAt) == WELCOME_TAG || in.getByte(tagAt) == REFUSED_TAG);
     }
 
-    private static String name(ByteBuf in) {
+    private Problem name(ByteBuf in) {
         String start = in.toString(in.readerIndex(), Math.min(in.readableBytes(), 32), StandardCharsets.ISO_8859_1);
         if (start.startsWith("TCKCLI3")) {
-            return "a client port of wire 0.4" + NO_OBSERVER_PORT;
+            return Problem.of("is.client04", peer, HostPort.OBSERVER_PORT_OFFSET);
         }
         if (start.startsWith("HTTP/")) {
-            return "a web server" + NO_OBSERVER_PORT;
+            return Problem.of("is.web.observer", peer, HostPort.OBSERVER_PORT_OFFSET);
         }
         if (start.startsWith("SSH-")) {
-            return "an SSH server" + NO_OBSERVER_PORT;
+            return Problem.of("is.ssh.observer", peer, HostPort.OBSERVER_PORT_OFFSET);
         }
         if (start.charAt(0) == 0x15 || start.charAt(0) == 0x16) {
-            return "a TLS server. Connect with TLS, or to a port without it.";
+            return Problem.of("is.tls.observer", peer);
         }
-        return (start.indexOf(' ') > 0 ? "a client port of wire 0.3" : "another kind of server") + NO_OBSERVER_PORT;
+        return start.indexOf(' ') > 0
+                ? Problem.of("is.client03", peer, HostPort.OBSERVER_PORT_OFFSET)
+                : Problem.of("is.other.observer", peer, HostPort.OBSERVER_PORT_OFFSET);
     }
 
     /** The peer is no observer port. */
-    static final class NotAnObserverPort extends DecoderException {
+    static final class NotAnObserverPort extends ProtocolException {
         private static final long serialVersionUID = 1L;
 
-        NotAnObserverPort(String seen) {
+        NotAnObserverPort(Problem seen) {
             super(seen);
-        }
-
-        /** Expected from any stranger, so it carries no stack trace. */
-        @Override
-        public synchronized Throwable fillInStackTrace() {
-            return this;
         }
     }
 }

@@ -4,6 +4,8 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.codec.CorruptedFrameException;
+import io.ticketing.problem.Problem;
+import io.ticketing.wire.ProtocolException;
 import java.util.List;
 
 /** Frames of a varint32 length and that many bytes. Refuses a length beyond its limit before anything is buffered. */
@@ -45,19 +47,19 @@ final class VarintFrameDecoder extends ByteToMessageDecoder {
                 return checked(value, in);
             }
         }
-        throw refuse("a length of more than five bytes", in);
+        throw refuse(Problem.of("frame.length"), in);
     }
 
     private long checked(long length, ByteBuf in) {
         if (length > maxFrameBytes) {
-            throw refuse("a message of " + length + " bytes, over the limit of " + maxFrameBytes, in);
+            throw refuse(Problem.of("frame.limit", length, maxFrameBytes), in);
         }
         return length;
     }
 
-    private CorruptedFrameException refuse(String what, ByteBuf in) {
+    private CorruptedFrameException refuse(Problem what, ByteBuf in) {
         dead = true;
         in.skipBytes(in.readableBytes());
-        return new CorruptedFrameException("The peer announced " + what + ".");
+        return new CorruptedFrameException(what.toString(), new ProtocolException(what));
     }
 }

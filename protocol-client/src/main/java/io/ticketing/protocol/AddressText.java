@@ -1,5 +1,7 @@
 package io.ticketing.protocol;
 
+import io.ticketing.problem.InvalidValue;
+import io.ticketing.problem.Problem;
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -40,7 +42,7 @@ public final class AddressText {
     public static HostPort read(String text, HostPort usual) {
         String typed = bare(text);
         if (SWITCH.matcher(typed).matches()) {
-            throw new IllegalArgumentException("\"" + typed + "\" is no address; write HOST:PORT.");
+            throw new InvalidValue(Problem.of("address.switch", typed));
         }
         if (PORT.matcher(typed).matches()) {
             return usual.withPort(port(typed));
@@ -55,13 +57,12 @@ public final class AddressText {
         HostPort address = read(text, usual);
         String host = address.host();
         if (address.port() == 0) {
-            throw new IllegalArgumentException("A port to connect to is 1 to 65535.");
+            throw new InvalidValue(Problem.of("address.port.zero"));
         }
         checkWhole(host);
         Matcher parts = PORT_WITHOUT_BRACKETS.matcher(host);
         if (!text.contains("[") && parts.matches() && isIpv6(parts.group(1))) {
-            throw new IllegalArgumentException("It is not clear whether " + host + " ends with a port; write ["
-                    + parts.group(1) + "]:" + parts.group(2) + ", or all of it in brackets.");
+            throw new InvalidValue(Problem.of("address.ipv6", host, "[" + parts.group(1) + "]:" + parts.group(2)));
         }
         return address;
     }
@@ -69,8 +70,7 @@ public final class AddressText {
     /** Refuses an IPv4 address that lacks a number: the system reads 10.0.3 as 10.0.0.3. */
     public static void checkWhole(String host) {
         if (NUMERIC.matcher(host).matches() && !(WHOLE_OR_LOCAL.matcher(host).matches() && isIpv4(host))) {
-            throw new IllegalArgumentException("An IPv4 address is four numbers from 0 to 255, not \"" + host
-                    + "\"; a port follows after a colon.");
+            throw new InvalidValue(Problem.of("address.ipv4", host));
         }
     }
 
@@ -91,7 +91,7 @@ public final class AddressText {
     public static List<HostPort> observers(String text, List<HostPort> clients) {
         List<String> parts = splitFor(text, clients.size());
         if (parts.size() != clients.size()) {
-            throw new IllegalArgumentException("Give one observer address for each server address, or none.");
+            throw new InvalidValue(Problem.of("address.observers"));
         }
         return IntStream.range(0, parts.size())
                 .mapToObj(i -> observer(parts.get(i), clients.get(i)))
@@ -137,10 +137,10 @@ public final class AddressText {
         String typed = TypedText.plain(text).replaceAll(" ?: ?", ":");
         if (typed.contains("@")) {
             // Not quoted: it may hold a password.
-            throw new IllegalArgumentException("An address has no user and no password; write HOST:PORT.");
+            throw new InvalidValue(Problem.of("address.user"));
         }
         if (split(typed).size() > 1) {
-            throw new IllegalArgumentException("Only one address can stand here; write HOST:PORT.");
+            throw new InvalidValue(Problem.of("address.one"));
         }
         return typed.contains("/") ? withoutScheme(typed) : typed;
     }
@@ -149,11 +149,10 @@ public final class AddressText {
     private static String withoutScheme(String typed) {
         Matcher url = URL.matcher(typed);
         if (!url.matches()) {
-            throw new IllegalArgumentException("An address has no path and no parameters; write HOST:PORT.");
+            throw new InvalidValue(Problem.of("address.path"));
         }
         if (!PLAIN_SCHEMES.contains(url.group(1).toLowerCase(Locale.ROOT))) {
-            throw new IllegalArgumentException(
-                    "Write the address without " + url.group(1) + "://; TLS has a setting of its own.");
+            throw new InvalidValue(Problem.of("address.scheme", url.group(1) + "://"));
         }
         return url.group(2);
     }
@@ -170,13 +169,11 @@ public final class AddressText {
     private static HostPort bracketed(String text, int usualPort) {
         int end = text.indexOf(']');
         if (end < 0) {
-            throw new IllegalArgumentException(
-                    "The address " + KeyText.escaped(text) + " opens a bracket and does not close it.");
+            throw new InvalidValue(Problem.of("address.bracket.open", KeyText.escaped(text)));
         }
         String rest = text.substring(end + 1);
         if (!rest.isEmpty() && !rest.startsWith(":")) {
-            throw new IllegalArgumentException(
-                    "After the bracket of " + KeyText.escaped(text) + " comes a colon and a port.");
+            throw new InvalidValue(Problem.of("address.bracket.after", KeyText.escaped(text)));
         }
         return new HostPort(text.substring(1, end), rest.isEmpty() ? usualPort : port(rest.substring(1)));
     }
@@ -184,24 +181,21 @@ public final class AddressText {
     /** The number of a port alone; {@link HostPort} checks its range. */
     public static int port(String text) {
         if (text.isEmpty()) {
-            throw new IllegalArgumentException("The port is missing after the colon.");
+            throw new InvalidValue(Problem.of("address.port.missing"));
         }
         try {
             return Integer.parseInt(TypedText.plain(text));
         } catch (NumberFormatException notANumber) {
-            throw new IllegalArgumentException(
-                    "A port is a number from 0 to 65535, not \"" + KeyText.escaped(text) + "\".", notANumber);
+            throw new InvalidValue(Problem.of("address.port.number", KeyText.escaped(text)), notANumber);
         }
     }
 
     private static void checkHost(String host) {
         if (host.contains(" ")) {
-            throw new IllegalArgumentException(
-                    "A host name has no space; write HOST:PORT, with commas between several.");
+            throw new InvalidValue(Problem.of("address.space"));
         }
         if (!(host.contains(":") ? isIpv6(host) : NAME.matcher(host).matches())) {
-            throw new IllegalArgumentException("\"" + KeyText.escaped(host)
-                    + "\" is neither a host name nor an IP address; write HOST:PORT or [IPV6]:PORT.");
+            throw new InvalidValue(Problem.of("address.host", KeyText.escaped(host)));
         }
     }
 

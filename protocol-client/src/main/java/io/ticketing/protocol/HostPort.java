@@ -1,5 +1,7 @@
 package io.ticketing.protocol;
 
+import io.ticketing.problem.InvalidValue;
+import io.ticketing.problem.Problem;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -26,10 +28,10 @@ public record HostPort(String host, int port) {
      */
     public HostPort {
         if (host.isBlank()) {
-            throw new IllegalArgumentException("An address needs a host.");
+            throw new InvalidValue(Problem.of("address.host.missing"));
         }
         if (port < 0 || port > 65_535) {
-            throw new IllegalArgumentException("A port is 0 to 65535, not " + port + ".");
+            throw new InvalidValue(Problem.of("address.port.range", port));
         }
     }
 

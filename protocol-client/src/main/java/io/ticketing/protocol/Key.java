@@ -1,5 +1,6 @@
 package io.ticketing.protocol;
 
+import io.ticketing.problem.InvalidValue;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.CodingErrorAction;
@@ -44,7 +45,7 @@ public final class Key implements Comparable<Key> {
      */
     public static Key ofBytes(byte[] utf8) {
         problemOf(utf8).ifPresent(problem -> {
-            throw new IllegalArgumentException(problem.sentence());
+            throw new InvalidValue(problem.problem());
         });
         return new Key(utf8.clone());
     }

@@ -1,21 +1,28 @@
 package io.ticketing.protocol;
 
+import io.ticketing.problem.Problem;
+
 /** Why something is not a key. Source: {@code docs/wire.md}, keys. */
 public enum KeyProblem {
-    EMPTY("A key has at least one byte."),
-    TOO_LONG("A key has at most 128 bytes of UTF-8."),
-    SPACE("A key has no space."),
-    LINE_BREAK("A key has no line break (LF or CR)."),
-    NOT_UTF8("A key is UTF-8 text.");
+    EMPTY(Problem.of("key.empty")),
+    TOO_LONG(Problem.of("key.long")),
+    SPACE(Problem.of("key.space")),
+    LINE_BREAK(Problem.of("key.break")),
+    NOT_UTF8(Problem.of("key.encoding"));
 
-    private final String sentence;
+    private final Problem problem;
 
-    KeyProblem(String sentence) {
-        this.sentence = sentence;
+    KeyProblem(Problem problem) {
+        this.problem = problem;
     }
 
     /** The reason as one English sentence. */
     public String sentence() {
-        return sentence;
+        return problem.toString();
+    }
+
+    /** The reason, to be said in any language. */
+    public Problem problem() {
+        return problem;
     }
 }

@@ -1,5 +1,7 @@
 package io.ticketing.protocol;
 
+import io.ticketing.problem.InvalidValue;
+import io.ticketing.problem.Problem;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -24,11 +26,11 @@ public record KeySet(List<Key> keys) {
     public KeySet {
         keys = List.copyOf(keys);
         if (keys.isEmpty() || keys.size() > MAX_KEYS) {
-            throw new IllegalArgumentException("A key set has 1 to 16 keys, not " + keys.size() + ".");
+            throw new InvalidValue(Problem.of("keys.count", keys.size()));
         }
         for (int i = 1; i < keys.size(); i++) {
             if (keys.get(i - 1).compareTo(keys.get(i)) >= 0) {
-                throw new IllegalArgumentException("The keys of a set are different and sorted by their bytes.");
+                throw new InvalidValue(Problem.of("keys.order"));
             }
         }
     }

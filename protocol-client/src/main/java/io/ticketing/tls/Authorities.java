@@ -1,5 +1,7 @@
 package io.ticketing.tls;
 
+import io.ticketing.problem.Problem;
+import io.ticketing.problem.ProblemException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -52,16 +54,13 @@ public final class Authorities {
                     .filter(X509ExtendedTrustManager.class::isInstance)
                     .map(X509ExtendedTrustManager.class::cast)
                     .findFirst()
-                    .orElseThrow(
-                            () -> new IOException("This Java knows no way to check certificates; use another one."));
+                    .orElseThrow(() -> new ProblemException(Problem.of("tls.nocheck")));
         } catch (GeneralSecurityException unusable) {
             throw notSetUp(unusable);
         }
     }
 
     private static IOException notSetUp(GeneralSecurityException cannot) {
-        return new IOException(
-                "TLS cannot be set up: " + cannot.getMessage() + ". Check this Java and its trusted certificates.",
-                cannot);
+        return new ProblemException(Problem.of("tls.setup", Problem.from(cannot)), cannot);
     }
 }

@@ -1,5 +1,6 @@
 package io.ticketing.tls;
 
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.KeyText;
 import java.net.Socket;
 import java.security.cert.CertPathBuilderException;
@@ -52,7 +53,7 @@ public final class ExplainingTrust extends X509ExtendedTrustManager {
             chain[0].checkValidity();
             check.run();
         } catch (CertificateException refused) {
-            throw new BadCertificate(words(refused, chain, host), refused);
+            throw new BadCertificate(peer -> explain(peer, refused, chain, host), refused);
         }
     }
 
@@ -60,41 +61,41 @@ public final class ExplainingTrust extends X509ExtendedTrustManager {
         void run() throws CertificateException;
     }
 
-    private static String words(CertificateException refused, X509Certificate[] chain, String host) {
+    private static Problem explain(Object peer, CertificateException refused, X509Certificate[] chain, String host) {
         if (Causes.find(CertificateExpiredException.class, refused).isPresent()) {
-            return expired(chain);
+            return expired(peer, chain);
         }
         if (Causes.find(CertificateNotYetValidException.class, refused).isPresent()) {
-            return notYetValid(chain);
+            return notYetValid(peer, chain);
         }
         if (isOfAnotherAuthority(refused)) {
-            return " has a certificate of an authority that is not trusted here, "
-                    + name(chain[chain.length - 1].getIssuerX500Principal())
-                    + ". If that one is right, name its certificate with a CA file.";
+            return Problem.of("tls.authority", peer, name(chain[chain.length - 1].getIssuerX500Principal()));
         }
         return isAboutTheName(refused)
-                ? " has a certificate for another host: it is for " + names(chain[0]) + ", not for " + host
-                        + ". Connect by a name that the certificate has, or have it made for this one."
-                : " has a certificate that cannot be used (" + refused.getMessage()
-                        + "). Have another one made for the server.";
+                ? Problem.of("tls.host", peer, names(chain[0]), host)
+                : Problem.of("tls.unusable", peer, Problem.from(refused));
     }
 
-    private static String expired(X509Certificate[] chain) {
+    private static Problem expired(Object peer, X509Certificate[] chain) {
         X509Certificate first = List.of(chain).stream()
                 .min(Comparator.comparing(X509Certificate::getNotAfter))
                 .orElseThrow();
-        return " has a certificate that has expired: that of " + name(first.getSubjectX500Principal())
-                + " was valid until " + first.getNotAfter().toInstant()
-                + ". Have it renewed at the server, or correct this machine's clock.";
+        return Problem.of(
+                "tls.expired",
+                peer,
+                name(first.getSubjectX500Principal()),
+                first.getNotAfter().toInstant());
     }
 
-    private static String notYetValid(X509Certificate[] chain) {
+    private static Problem notYetValid(Object peer, X509Certificate[] chain) {
         X509Certificate last = List.of(chain).stream()
                 .max(Comparator.comparing(X509Certificate::getNotBefore))
                 .orElseThrow();
-        return " has a certificate that is not valid yet: that of " + name(last.getSubjectX500Principal())
-                + " will be from " + last.getNotBefore().toInstant()
-                + " on. Check the clocks of both machines, or wait.";
+        return Problem.of(
+                "tls.early",
+                peer,
+                name(last.getSubjectX500Principal()),
+                last.getNotBefore().toInstant());
     }
 
     /** Authorities that were made anew often have the name of the old one, and fail at the signature only. */

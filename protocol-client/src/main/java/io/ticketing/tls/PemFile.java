@@ -2,6 +2,8 @@ package io.ticketing.tls;
 
 import io.ticketing.file.TextFile;
 import io.ticketing.file.UnreadableText;
+import io.ticketing.problem.Problem;
+import io.ticketing.problem.ProblemException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -33,14 +35,14 @@ public final class PemFile {
     private static final Set<String> CERTIFICATES = Set.of("CERTIFICATE", "X509 CERTIFICATE", TRUSTED, "PKCS7");
     private static final String KEY = "PRIVATE KEY";
 
-    private final String name;
+    private final Path file;
     private final byte[] bytes;
     private final List<Block> blocks = new ArrayList<>();
 
     private record Block(String label, String body, int number) {}
 
-    private PemFile(String name, byte[] bytes) throws IOException {
-        this.name = name;
+    private PemFile(Path file, byte[] bytes) throws IOException {
+        this.file = file;
         this.bytes = bytes;
         // PEM is ASCII, which UTF-16 of either byte order only pads with zeros.
         String text = new String(bytes, StandardCharsets.ISO_8859_1).replace("\0", "");
@@ -50,7 +52,7 @@ public final class PemFile {
             String label = begin.group(1);
             end = text.indexOf("-----END " + label + "-----", begin.end());
             if (end < 0) {
-                throw problem(" is cut off: its BEGIN " + label + " has no END line. Copy it again.");
+                throw new ProblemException(Problem.of("tls.pem.cut", file, label));
             }
             blocks.add(new Block(label, text.substring(begin.end(), end), blocks.size() + 1));
         }
@@ -62,11 +64,11 @@ public final class PemFile {
      * @throws IOException if it cannot be read, is over 8 MiB or is cut off
      */
     public static PemFile read(Path file) throws IOException {
-        String name = "The file " + file;
+
         try {
-            return new PemFile(name, TextFile.bytes(file, LARGEST_BYTES));
+            return new PemFile(file, TextFile.bytes(file, LARGEST_BYTES));
         } catch (UnreadableText unreadable) {
-            throw new IOException(unreadable.sentence(name), unreadable);
+            throw new ProblemException(unreadable.problem(Problem.of("text.named", file)), unreadable);
         }
     }
 
@@ -88,12 +90,10 @@ public final class PemFile {
             }
         }
         if (found.isEmpty()) {
-            throw problem(
+            throw new ProblemException(
                     blocks.isEmpty()
-                            ? " holds no certificates in PEM form; name one that does. A .p12 or .pfx file is converted with"
-                                    + " \"openssl pkcs12 -nodes -in OLD -out NEW\"."
-                            : " holds no certificates in PEM form, but BEGIN "
-                                    + blocks.get(0).label() + "; name one that does.");
+                            ? Problem.of("tls.pem.empty", file)
+                            : Problem.of("tls.pem.other", file, blocks.get(0).label()));
         }
         return List.copyOf(found);
     }
@@ -152,10 +152,6 @@ public final class PemFile {
     }
 
     private IOException damaged(Block block) {
-        return problem(" is damaged in block " + block.number() + " (BEGIN " + block.label() + "). Copy it again.");
-    }
-
-    private IOException problem(String words) {
-        return new IOException(name + words);
+        return new ProblemException(Problem.of("tls.pem.damaged", file, block.number(), block.label()));
     }
 }

@@ -2,6 +2,7 @@ package io.ticketing.tls;
 
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import io.ticketing.problem.Problem;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.util.Optional;
@@ -16,24 +17,35 @@ public final class TlsFailure {
      *
      * @param peer where the server is, to be named
      */
-    public static Optional<String> sentence(Object peer, Throwable failure) {
+    public static Optional<Problem> problem(Object peer, Throwable failure) {
         return Causes.find(SSLException.class, failure)
                 .filter(tls -> !isCut(tls))
-                .map(ignored -> peer + words(failure));
+                .map(ignored -> explain(peer, failure));
     }
 
     /** Why a TLS handshake failed for good; empty if it went well, was cut off, or the event is another one. */
-    public static Optional<String> sentence(Object peer, Object event) {
-        return failure(event).filter(cause -> !isCut(cause)).map(cause -> peer + words(cause));
+    public static Optional<Problem> problem(Object peer, Object event) {
+        return failure(event).filter(cause -> !isCut(cause)).map(cause -> explain(peer, cause));
     }
 
     /** That the peer hung up in a TLS handshake, which may be for now; empty if it did not. */
+    public static Optional<Problem> hangUp(Object peer, Object event) {
+        return failure(event).filter(TlsFailure::isCut).map(ignored -> Problem.of("tls.cut", peer));
+    }
+
+    /** {@link #problem(Object, Throwable)} in English. */
+    public static Optional<String> sentence(Object peer, Throwable failure) {
+        return problem(peer, failure).map(Problem::toString);
+    }
+
+    /** {@link #problem(Object, Object)} in English. */
+    public static Optional<String> sentence(Object peer, Object event) {
+        return problem(peer, event).map(Problem::toString);
+    }
+
+    /** {@link #hangUp(Object, Object)} in English. */
     public static Optional<String> cutOff(Object peer, Object event) {
-        return failure(event)
-                .filter(TlsFailure::isCut)
-                .map(ignored -> peer
-                        + " hung up at the TLS handshake, as a server without TLS does. Connect without TLS, or to a"
-                        + " port that has it.");
+        return hangUp(peer, event).map(Problem::toString);
     }
 
     /** Whether this event says that TLS is spoken from now on. */
@@ -54,12 +66,12 @@ public final class TlsFailure {
                 || (below instanceof IOException && !(below instanceof SSLException));
     }
 
-    private static String words(Throwable failure) {
+    private static Problem explain(Object peer, Throwable failure) {
         if (Causes.find(NotSslRecordException.class, failure).isPresent()) {
-            return " answers without TLS. Connect without TLS, or to a port that has it.";
+            return Problem.of("tls.none", peer);
         }
         return Causes.find(BadCertificate.class, failure)
-                .map(BadCertificate::words)
-                .orElseGet(() -> " and this client found no way to speak TLS: " + failure.getMessage() + ".");
+                .map(bad -> bad.problemOf(peer))
+                .orElseGet(() -> Problem.of("tls.noway", peer, Problem.from(failure)));
     }
 }

@@ -5,6 +5,7 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.io.IOException;
 import javax.net.ssl.SSLException;
@@ -30,7 +31,17 @@ public sealed interface TlsSetup {
     }
 
     /** It cannot be done; the sentence says why, and the next move. */
-    record Broken(String sentence) implements TlsSetup {}
+    record Broken(Problem problem) implements TlsSetup {
+        /** With words that have no code. */
+        public Broken(String sentence) {
+            this(Problem.verbatim(sentence));
+        }
+
+        /** The problem in English. */
+        public String sentence() {
+            return problem.toString();
+        }
+    }
 
     /** Reads what has to be read; not for the screen's thread. */
     static TlsSetup of(ClientTls tls) {
@@ -53,7 +64,7 @@ public sealed interface TlsSetup {
             X509ExtendedTrustManager trust = new ExplainingTrust(trusted.manager());
             return built(SslContextBuilder.forClient().trustManager(trust).endpointIdentificationAlgorithm("HTTPS"));
         } catch (IOException cannot) {
-            return new Broken(String.valueOf(cannot.getMessage()));
+            return new Broken(Problem.from(cannot));
         }
     }
 
@@ -67,8 +78,7 @@ public sealed interface TlsSetup {
         try {
             return new Ready(builder.protocols(VERSIONS).build());
         } catch (SSLException cannot) {
-            return new Broken(
-                    "TLS cannot be set up: " + cannot.getMessage() + ". Check this Java and its trusted certificates.");
+            return new Broken(Problem.of("tls.setup", Problem.from(cannot)));
         }
     }
 }

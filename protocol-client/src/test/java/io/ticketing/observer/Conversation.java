@@ -9,6 +9,7 @@ import io.ticketing.observer.proto.Clock;
 import io.ticketing.observer.proto.ObserverReply;
 import io.ticketing.observer.proto.ObserverRequest;
 import io.ticketing.observer.proto.Welcome;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.tls.ClientTls;
 import java.io.ByteArrayInputStream;
@@ -50,7 +51,7 @@ final class Conversation implements ConversationEvents {
         conversation = new ObserverConversation(options, subscription, sequence, this);
         channel = new EmbeddedChannel();
         channel.freezeTime();
-        channel.pipeline().addLast(new PeerCheck());
+        channel.pipeline().addLast(new PeerCheck(ADDRESS));
         ObserverFrames.addTo(channel.pipeline(), ObserverReply.getDefaultInstance(), ObserverFrames.MAX_REPLY_BYTES);
         channel.pipeline().addLast(conversation);
         channel.pipeline().fireChannelActive();
@@ -160,12 +161,12 @@ final class Conversation implements ConversationEvents {
     }
 
     @Override
-    public void refused(String sentence) {
-        refusals.add(sentence);
+    public void refused(Problem problem) {
+        refusals.add(problem.toString());
     }
 
     @Override
-    public void lost(String reason, boolean hadWelcome) {
-        losses.add(reason);
+    public void lost(Problem problem, boolean hadWelcome) {
+        losses.add(problem.toString());
     }
 }

@@ -3,6 +3,7 @@ package io.ticketing.wire.v03;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
+import io.ticketing.problem.Problem;
 import io.ticketing.wire.ProtocolException;
 import java.util.List;
 
@@ -28,7 +29,7 @@ public final class HandshakeLineDecoder extends ByteToMessageDecoder {
         } else if (in.readableBytes() >= WireLimits.MAX_HANDSHAKE_LINE_BYTES) {
             in.skipBytes(in.readableBytes());
             done = true;
-            throw new ProtocolException("The handshake line has no end within 192 bytes.");
+            throw new ProtocolException(Problem.of("wire.line"));
         }
     }
 }

@@ -3,6 +3,7 @@ package io.ticketing.wire.v04;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
+import io.ticketing.problem.Problem;
 import io.ticketing.wire.FrameType;
 import io.ticketing.wire.ProtocolException;
 import java.util.List;
@@ -39,7 +40,8 @@ abstract class FrameDecoder<T extends FrameType> extends ByteToMessageDecoder {
         int bodyLength = in.getUnsignedShort(in.readerIndex() + 1);
         T type = FrameType.find(table, opcode);
         if (type == null || !allows(type, bodyLength)) {
-            throw lose(in, String.format("A frame of opcode 0x%02x and %d bytes", opcode, bodyLength));
+            lose(in);
+            throw new ProtocolException(Problem.of("wire.frame", String.format("0x%02x", opcode), bodyLength));
         }
         if (in.readableBytes() >= WireLimits.HEADER_BYTES + bodyLength) {
             in.skipBytes(WireLimits.HEADER_BYTES);
@@ -51,22 +53,21 @@ abstract class FrameDecoder<T extends FrameType> extends ByteToMessageDecoder {
         try {
             return read(type, body);
         } catch (ProtocolException broken) {
-            lose(in, "");
+            lose(in);
             throw broken;
         }
     }
 
-    private ProtocolException lose(ByteBuf in, String what) {
+    private void lose(ByteBuf in) {
         lost = true;
         in.skipBytes(in.readableBytes());
-        return new ProtocolException(what + " is none of wire 0.4.");
     }
 
     /** Reads a number that is never 0. */
     static long readNonZero(ByteBuf body, String name) {
         long number = body.readLong();
         if (number == 0) {
-            throw new ProtocolException("A frame with the " + name + " 0 is none of wire 0.4.");
+            throw new ProtocolException(Problem.of("wire.zero", name));
         }
         return number;
     }

@@ -2,6 +2,7 @@ package io.ticketing.wire.v04;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.ticketing.problem.Problem;
 import io.ticketing.wire.ProtocolException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -33,15 +34,14 @@ public record ServerHello(boolean isCluster, int slot, byte[] nonce) {
      */
     public static ServerHello read(byte[] bytes) {
         if (bytes.length != BYTES || !startsAsHello(bytes)) {
-            throw new ProtocolException("The server's first bytes are no hello of wire 0.4.");
+            throw new ProtocolException(Problem.of("wire.nohello"));
         }
         ByteBuf in = Unpooled.wrappedBuffer(bytes).skipBytes(MAGIC.length);
         int version = in.readUnsignedShort();
         int mode = in.readUnsignedByte();
         int slot = in.readUnsignedByte();
         if (version != VERSION || !belongTogether(mode, slot)) {
-            throw new ProtocolException("The server says hello with version " + version + ", mode " + mode
-                    + " and slot " + slot + ", which wire 0.4 does not have.");
+            throw new ProtocolException(Problem.of("wire.hello", version, mode, slot));
         }
         return new ServerHello(mode == 1, slot, Arrays.copyOfRange(bytes, BYTES - NONCE_BYTES, BYTES));
     }

@@ -13,6 +13,7 @@ import io.ticketing.observer.proto.Pong;
 import io.ticketing.observer.proto.RefusalReason;
 import io.ticketing.observer.proto.Refused;
 import io.ticketing.observer.proto.Welcome;
+import io.ticketing.problem.Problem;
 import io.ticketing.server.net.CalmLog;
 import io.ticketing.server.net.PeerErrorText;
 import io.ticketing.server.net.Ports;
@@ -95,7 +96,7 @@ final class ObserverConnection extends SimpleChannelInboundHandler<ObserverReque
             refuse(
                     context,
                     RefusalReason.REFUSAL_REASON_TOKEN,
-                    "The observer token is not the right one. It is not the client token; ask who runs the server.");
+                    Problem.of("token.observer").toString());
         } else if (hub.subscriberCount() >= maxObservers) {
             refuse(
                     context,
@@ -146,7 +147,10 @@ final class ObserverConnection extends SimpleChannelInboundHandler<ObserverReque
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event == ServerStops.EVENT && welcomed && !ended) {
-            end(context, RefusalReason.REFUSAL_REASON_STOPPING, "The server is stopping.");
+            end(
+                    context,
+                    RefusalReason.REFUSAL_REASON_STOPPING,
+                    Problem.of("closed.stopping").toString());
         }
     }
 

@@ -44,8 +44,8 @@ final class TlsOption {
     }
 
     private ClientTls checked(ClientTls tls) {
-        if (TlsSetup.of(tls) instanceof TlsSetup.Broken(String sentence)) {
-            throw new ParameterException(command.commandLine(), sentence);
+        if (TlsSetup.of(tls) instanceof TlsSetup.Broken broken) {
+            throw new ParameterException(command.commandLine(), broken.sentence());
         }
         if (tls instanceof ClientTls.Insecure) {
             command.commandLine()

@@ -66,7 +66,7 @@ final class Measurements {
                 queue.granted(),
                 history.operations().size(),
                 verdict instanceof Verdict.Broken(List<Violation> violations) ? violations : List.of(),
-                verdict instanceof Verdict.GaveUp(String reason) ? reason : "",
+                verdict instanceof Verdict.GaveUp gaveUp ? gaveUp.reason() : "",
                 tally.grantsPerTenth(endNanos),
                 tally.tenthOf(injection.atNanos()),
                 isUndone() ? OptionalInt.of(tally.tenthOf(undoneNanos)) : OptionalInt.empty());

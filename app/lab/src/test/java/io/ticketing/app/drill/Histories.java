@@ -39,7 +39,7 @@ final class Histories {
         switch (HistoryChecker.STRICT.check(history)) {
             case Verdict.Broken(List<Violation> violations) ->
                 fail(violations.stream().map(Histories::words).collect(Collectors.joining("\n")));
-            case Verdict.GaveUp(String reason) -> fail(reason);
+            case Verdict.GaveUp gaveUp -> fail(gaveUp.reason());
             case Verdict.Possible(int operations) ->
                 assertThat(operations).isEqualTo(history.operations().size());
         }

@@ -62,8 +62,8 @@ final class HarmlessRequests {
                     notes.passed(step, latency());
                 case ReleaseOutcome.Moved moved -> notes.passed(step, "sent on to the leader, " + moved.leader());
                 case ReleaseOutcome.Refused(Refusal refusal) -> notes.failed(step, refusal.sentence(), "");
-                case ReleaseOutcome.Unknown(String what) ->
-                    notes.failed(step, what, "Look at the server's log, and whether it is overloaded.");
+                case ReleaseOutcome.Unknown unknown ->
+                    notes.failed(step, unknown.what(), "Look at the server's log, and whether it is overloaded.");
             }
         }
 

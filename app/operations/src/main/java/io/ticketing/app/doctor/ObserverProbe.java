@@ -48,8 +48,8 @@ final class ObserverProbe implements AutoCloseable {
     private void happened(ObserverSignal signal) {
         switch (signal) {
             case ObserverSignal.Connected(var _, Welcome welcome) -> greeted.complete(new Greeting.Welcomed(welcome));
-            case ObserverSignal.Refused(var _, String sentence) -> greeted.complete(new Greeting.TurnedAway(sentence));
-            case ObserverSignal.Lost(var _, String reason, var _) -> greeted.complete(new Greeting.TurnedAway(reason));
+            case ObserverSignal.Refused refused -> greeted.complete(new Greeting.TurnedAway(refused.sentence()));
+            case ObserverSignal.Lost lost -> greeted.complete(new Greeting.TurnedAway(lost.reason()));
             case ObserverSignal.Figures(NodeFigures newest, var _) -> {
                 figures = newest;
                 described.complete(newest);

@@ -65,7 +65,7 @@ final class TlsProbe {
                 notes.skipped(STEP, "not asked for");
                 yield true;
             }
-            case TlsSetup.Broken(String sentence) -> failed(sentence, "");
+            case TlsSetup.Broken broken -> failed(broken.sentence(), "");
             case TlsSetup.Ready ready -> shake(ready);
         };
     }

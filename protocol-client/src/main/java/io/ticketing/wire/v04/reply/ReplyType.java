@@ -1,5 +1,6 @@
 package io.ticketing.wire.v04.reply;
 
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Field;
 import io.ticketing.wire.FrameType;
 import io.ticketing.wire.ProtocolException;
@@ -75,7 +76,7 @@ public enum ReplyType implements FrameType {
     private static ErrorCode errorCode(int number) {
         ErrorCode code = ErrorCode.of(number);
         if (code == null) {
-            throw new ProtocolException("An error with code " + number + " is none of wire 0.4.");
+            throw new ProtocolException(Problem.of("wire.code", number));
         }
         return code;
     }

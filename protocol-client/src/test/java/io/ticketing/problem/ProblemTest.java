@@ -1,0 +1,48 @@
+package io.ticketing.problem;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.ticketing.client.Refusal;
+import io.ticketing.protocol.AddressText;
+import java.util.List;
+import java.util.Locale;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ProblemTest {
+    @Test
+    void aProblemInAnotherIsSaidInTheSameLanguage() {
+        Problem lost = Problem.of("lost.reply", Problem.of("closed.server"));
+
+        assertThat(lost.in(Locale.GERMANY))
+                .isEqualTo(
+                        "Die Antwort ging verloren, und die Anfrage wurde vielleicht ausgeführt. Der Server hat die Verbindung beendet.");
+        assertThat(lost.in(Locale.FRANCE))
+                .isEqualTo(
+                        "The reply was lost, and the request may have been carried out. The server closed the connection.");
+    }
+
+    @Test
+    void aStoredSentenceIsShownAsStored() {
+        Refusal stored = new Refusal(Refusal.Reason.CLOSED, "The client was closed.");
+
+        assertThat(stored.problem().in(Locale.GERMANY)).isEqualTo("The client was closed.");
+        assertThat(stored).isEqualTo(new Refusal(Refusal.Reason.CLOSED, Problem.of("closed.client")));
+    }
+
+    @Test
+    void anExceptionKeepsCodeAndParts() {
+        assertThatThrownBy(() -> AddressText.clients("db7:x")).satisfies(bad -> {
+            assertThat(Problem.from(bad).code()).isEqualTo("address.port.number");
+            assertThat(Problem.from(bad).parts()).containsExactly("x");
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0 keys", "1, 1 key", "11, 11 keys", "1.0, 1.0 keys", "{0}$1, {0}$1 keys"})
+    void onlyOneIsSingular(String count, String said) {
+        assertThat(Template.fill("{0} {0|key|keys}", List.of(count))).isEqualTo(said);
+    }
+}
