@@ -63,6 +63,12 @@
       </dependency>
       <dependency>
         <groupId>io.ticketing</groupId>
+        <artifactId>ticketing-protocol-client</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.ticketing</groupId>
         <artifactId>ticketing-server</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -216,11 +222,6 @@
         <groupId>org.assertj</groupId>
         <artifactId>assertj-core</artifactId>
         <version>3.27.7</version>
-      </dependency>
-      <dependency>
-        <groupId>net.jqwik</groupId>
-        <artifactId>jqwik</artifactId>
-        <version>1.10.1</version>
       </dependency>
       <dependency>
         <groupId>org.awaitility</groupId>

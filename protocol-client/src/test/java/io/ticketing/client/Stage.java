@@ -94,7 +94,6 @@ final class Stage implements AutoCloseable {
         clients.forEach(NettyTicketingClient::close);
         servers.forEach(ScriptedServer::stop);
         settle();
-        loop.shutdownGracefully(0, 0, TimeUnit.MILLISECONDS);
-        settle();
+        // The loop has no thread or handle to give back, and its shutdown would sleep in real time.
     }
 }

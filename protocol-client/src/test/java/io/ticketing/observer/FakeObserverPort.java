@@ -17,7 +17,7 @@ final class FakeObserverPort implements AutoCloseable {
 
     FakeObserverPort() throws IOException {
         listening = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
-        listening.setSoTimeout(10_000);
+        listening.setSoTimeout(60_000);
     }
 
     HostPort address() {
@@ -27,7 +27,7 @@ final class FakeObserverPort implements AutoCloseable {
     /** The next observer that connects. */
     Guest accept() throws IOException {
         Socket socket = listening.accept();
-        socket.setSoTimeout(10_000);
+        socket.setSoTimeout(60_000);
         return new Guest(socket);
     }
 

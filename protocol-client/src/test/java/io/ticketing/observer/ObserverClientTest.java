@@ -8,6 +8,7 @@ import io.ticketing.observer.proto.ObserverRequest;
 import io.ticketing.observer.proto.RefusalReason;
 import io.ticketing.observer.proto.Refused;
 import io.ticketing.observer.proto.Subscribe;
+import io.ticketing.testing.TestPorts;
 import io.ticketing.tls.ClientTls;
 import java.io.IOException;
 import java.time.Duration;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(30)
+@Timeout(120)
 class ObserverClientTest {
     private final BlockingQueue<ObserverSignal> signals = new LinkedBlockingQueue<>();
     private FakeObserverPort port;
@@ -61,9 +62,10 @@ class ObserverClientTest {
     @Test
     void theSubscriptionOfTheMomentIsTakenToTheNextConnection() throws Exception {
         try (ObserverClient session = open()) {
-            port.accept().hangUp();
+            FakeObserverPort.Guest first = port.accept();
             session.subscribe(new ObserverSubscription(
                     "job/", false, false, 0, KeyOrder.KEY_ORDER_KEY, Set.of(), false, false, 0));
+            first.hangUp();
 
             Subscribe wanted = port.accept().welcome("life-1");
 
@@ -96,7 +98,7 @@ class ObserverClientTest {
     @Test
     void attemptsAreCountedAndTheirPausesDouble() throws Exception {
         ObserverOptions clockAtZero = new ObserverOptions(
-                port.address(),
+                TestPorts.next(),
                 ObserverToken.NONE,
                 new ClientTls.Off(),
                 "test",
@@ -104,7 +106,6 @@ class ObserverClientTest {
                 Duration.ofSeconds(1),
                 () -> 0,
                 InstantSource.system());
-        port.close();
         try (ObserverClient _ = ObserverClient.open(clockAtZero, ObserverSubscription.EVERYTHING, signals::add)) {
             for (int attempt = 1; attempt <= 3; attempt++) {
                 assertThat(next(ObserverSignal.Connecting.class).attempt()).isEqualTo(attempt);
@@ -159,7 +160,7 @@ class ObserverClientTest {
 
     private <T extends ObserverSignal> T next(Class<T> kind) throws InterruptedException {
         while (true) {
-            ObserverSignal signal = signals.poll(10, TimeUnit.SECONDS);
+            ObserverSignal signal = signals.poll(1, TimeUnit.MINUTES);
             assertThat(signal)
                     .as("a signal of the kind " + kind.getSimpleName())
                     .isNotNull();

@@ -11,9 +11,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.ratis.util.JavaUtils;
 import org.apache.ratis.util.StringUtils;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Elections, time-outs and retries of the replicated log are Ratis' own; so its clocks are looked at too. */
+@Tag("slow")
 final class ClocksOfTheLogTest {
     private static final JavaClasses RATIS = new ClassFileImporter()
             .withImportOption(location -> !location.contains("thirdparty") && !location.contains("ratis-proto"))

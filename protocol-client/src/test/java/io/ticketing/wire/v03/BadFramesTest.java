@@ -6,6 +6,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.ticketing.protocol.Key;
+import io.ticketing.testing.Seeds;
 import io.ticketing.wire.Channels;
 import io.ticketing.wire.v03.reply.Busy;
 import io.ticketing.wire.v03.reply.ReplyType;
@@ -17,9 +18,6 @@ import io.ticketing.wire.v03.request.Request;
 import io.ticketing.wire.v03.request.RequestType;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
 
 class BadFramesTest {
@@ -76,24 +74,30 @@ class BadFramesTest {
         }
     }
 
-    @Property(tries = 2_000)
-    void anyBytesEndInRequestsAndHoldNoMoreThanOneFrame(@ForAll @Size(max = 400) byte[] noise) {
-        RequestDecoder decoder = new RequestDecoder();
-        EmbeddedChannel channel = new EmbeddedChannel(decoder);
-        channel.writeInbound(Unpooled.copiedBuffer(noise));
+    @Test
+    void anyBytesEndInRequestsAndHoldNoMoreThanOneFrame() {
+        Seeds.each(2_000, random -> {
+            byte[] noise = Seeds.bytes(random, 0, 400);
+            RequestDecoder decoder = new RequestDecoder();
+            EmbeddedChannel channel = new EmbeddedChannel(decoder);
+            channel.writeInbound(Unpooled.copiedBuffer(noise));
 
-        assertThat(Channels.received(channel)).allMatch(message -> message instanceof Request);
-        channel.pipeline().remove(decoder);
-        ByteBuf held = channel.readInbound();
-        assertThat(held == null ? 0 : held.readableBytes())
-                .isLessThanOrEqualTo(1 + RequestType.ACQUIRE.fixedBytes() + Key.MAX_BYTES);
+            assertThat(Channels.received(channel)).allMatch(message -> message instanceof Request);
+            channel.pipeline().remove(decoder);
+            ByteBuf held = channel.readInbound();
+            assertThat(held == null ? 0 : held.readableBytes())
+                    .isLessThanOrEqualTo(1 + RequestType.ACQUIRE.fixedBytes() + Key.MAX_BYTES);
+        });
     }
 
-    @Property(tries = 2_000)
-    void afterAnyBytesAndEnoughLineEndsRepliesAreReadAgain(@ForAll @Size(max = 400) byte[] noise) {
-        byte[] next = bytes("\n".repeat(ReplyType.GRANTED.fixedBytes() + 1) + "B\0\0\0\0\0\0\0\2k\n");
-        assertThat(Channels.decode(new ReplyDecoder(), Channels.join(List.of(noise, next))))
-                .endsWith(new Busy(2, Key.of("k")));
+    @Test
+    void afterAnyBytesAndEnoughLineEndsRepliesAreReadAgain() {
+        Seeds.each(2_000, random -> {
+            byte[] noise = Seeds.bytes(random, 0, 400);
+            byte[] next = bytes("\n".repeat(ReplyType.GRANTED.fixedBytes() + 1) + "B\0\0\0\0\0\0\0\2k\n");
+            assertThat(Channels.decode(new ReplyDecoder(), Channels.join(List.of(noise, next))))
+                    .endsWith(new Busy(2, Key.of("k")));
+        });
     }
 
     private static List<Object> decoded(byte[] first, byte[] second) {

@@ -8,6 +8,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
+import io.ticketing.testing.Seeds;
 import io.ticketing.wire.Channels;
 import io.ticketing.wire.ProtocolException;
 import io.ticketing.wire.v04.reply.ErrorCode;
@@ -18,9 +19,6 @@ import io.ticketing.wire.v04.request.Request;
 import io.ticketing.wire.v04.request.RequestType;
 import java.util.HexFormat;
 import java.util.List;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -101,37 +99,47 @@ class BadFramesTest {
                 .hasMessageContaining("wire 0.4");
     }
 
-    @Property(tries = 2_000)
-    void anyBytesEndInRequestsOrTheProtocolErrorAndHoldNoMoreThanOneFrame(@ForAll @Size(max = 3_000) byte[] noise) {
-        RequestDecoder decoder = new RequestDecoder();
-        EmbeddedChannel channel = new EmbeddedChannel(decoder);
-        feed(channel, noise);
+    @Test
+    void anyBytesEndInRequestsOrTheProtocolErrorAndHoldNoMoreThanOneFrame() {
+        Seeds.each(2_000, random -> {
+            byte[] noise = Seeds.bytes(random, 0, 3_000);
+            RequestDecoder decoder = new RequestDecoder();
+            EmbeddedChannel channel = new EmbeddedChannel(decoder);
+            feed(channel, noise);
 
-        assertThat(Channels.received(channel)).allMatch(message -> message instanceof Request);
-        assertThat(heldBytes(channel, decoder))
-                .isLessThan(WireLimits.HEADER_BYTES + RequestType.RELEASE_SET.fixedBytes() + WireLimits.MAX_SET_BYTES);
+            assertThat(Channels.received(channel)).allMatch(message -> message instanceof Request);
+            assertThat(heldBytes(channel, decoder))
+                    .isLessThan(
+                            WireLimits.HEADER_BYTES + RequestType.RELEASE_SET.fixedBytes() + WireLimits.MAX_SET_BYTES);
+        });
     }
 
-    @Property(tries = 2_000)
-    void anyBodyOfARequestEndsInARequestOrTheProtocolError(@ForAll @Size(min = 17, max = 144) byte[] body) {
-        for (char opcode : new char[] {'A', 'R', 'S', 'G'}) {
-            EmbeddedChannel channel = new EmbeddedChannel(new RequestDecoder());
-            feed(channel, frame(opcode, HexFormat.of().formatHex(body)));
+    @Test
+    void anyBodyOfARequestEndsInARequestOrTheProtocolError() {
+        Seeds.each(2_000, random -> {
+            byte[] body = Seeds.bytes(random, 17, 144);
+            for (char opcode : new char[] {'A', 'R', 'S', 'G'}) {
+                EmbeddedChannel channel = new EmbeddedChannel(new RequestDecoder());
+                feed(channel, frame(opcode, HexFormat.of().formatHex(body)));
 
-            assertThat(Channels.received(channel))
-                    .hasSizeLessThanOrEqualTo(1)
-                    .allMatch(message -> message instanceof Request);
-        }
+                assertThat(Channels.received(channel))
+                        .hasSizeLessThanOrEqualTo(1)
+                        .allMatch(message -> message instanceof Request);
+            }
+        });
     }
 
-    @Property(tries = 2_000)
-    void anyBytesEndInRepliesOrTheProtocolError(@ForAll @Size(max = 400) byte[] noise) {
-        ReplyDecoder decoder = new ReplyDecoder();
-        EmbeddedChannel channel = new EmbeddedChannel(decoder);
-        feed(channel, noise);
+    @Test
+    void anyBytesEndInRepliesOrTheProtocolError() {
+        Seeds.each(2_000, random -> {
+            byte[] noise = Seeds.bytes(random, 0, 400);
+            ReplyDecoder decoder = new ReplyDecoder();
+            EmbeddedChannel channel = new EmbeddedChannel(decoder);
+            feed(channel, noise);
 
-        assertThat(Channels.received(channel)).allMatch(message -> message instanceof Reply);
-        assertThat(heldBytes(channel, decoder)).isLessThan(WireLimits.HEADER_BYTES + 16);
+            assertThat(Channels.received(channel)).allMatch(message -> message instanceof Reply);
+            assertThat(heldBytes(channel, decoder)).isLessThan(WireLimits.HEADER_BYTES + 16);
+        });
     }
 
     private static void feed(EmbeddedChannel channel, byte[] bytes) {

@@ -14,10 +14,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The clocks of the nodes are hours apart, and their time of day jumps an hour, there and back, each time that it is read. */
+@Tag("clusters")
 final class ClocksApartTest {
     private static final Duration APART = Duration.ofHours(1);
     private static final int LEASE_SECONDS = 3;

@@ -9,10 +9,12 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a lease has used up stays used up. Each start of a node has a clock of its own, and all can be put ahead together. */
+@Tag("clusters")
 final class LeaseOverRestartsTest {
     private static final long USED_NANOS = TimeUnit.SECONDS.toNanos(100);
 

@@ -10,14 +10,17 @@ import io.ticketing.server.raft.ClusterAdmin;
 import io.ticketing.server.raft.Member;
 import io.ticketing.server.raft.MembershipOutcome;
 import io.ticketing.server.raft.RaftStatus.Role;
+import io.ticketing.testing.TestPorts;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Leadership that is handed over, and nodes that are replaced for good. */
+@Tag("clusters")
 final class MembershipTest {
     private static final MembershipOutcome DONE = new MembershipOutcome.Done();
 
@@ -113,7 +116,7 @@ final class MembershipTest {
         cluster.moveLog(dead);
         cluster.startSuccessor(dead);
 
-        assertRefused(membership.add(dead, FreePorts.next()), "No node of this cluster answers at");
+        assertRefused(membership.add(dead, TestPorts.next()), "No node of this cluster answers at");
         assertRefused(membership.add(3, cluster.raftAddress(alive)), "has slot " + alive + ", not 3");
         assertRefused(membership.add(7, cluster.raftAddress(dead)), "A slot is 0 to 4");
         assertRefused(membership.remove(4), "no node at slot 4");

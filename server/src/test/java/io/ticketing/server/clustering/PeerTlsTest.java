@@ -19,10 +19,12 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes whose logs show each other certificates, and nodes that have none or a wrong one. */
+@Tag("clusters")
 final class PeerTlsTest {
     @TempDir
     private Path directory;

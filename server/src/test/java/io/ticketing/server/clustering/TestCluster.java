@@ -27,6 +27,7 @@ import io.ticketing.server.config.PeerTls;
 import io.ticketing.server.config.ServerConfig;
 import io.ticketing.server.lock.KeyView;
 import io.ticketing.server.loop.Clocks;
+import io.ticketing.testing.TestPorts;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -94,9 +95,9 @@ final class TestCluster implements AutoCloseable {
         List<ClusterNode> nodes = new ArrayList<>();
         for (int slot = 0; slot < SIZE; slot++) {
             nodes.add(new ClusterNode(
-                    Map.of(WireVersion.V0_3, FreePorts.next(), WireVersion.V0_4, FreePorts.next()),
-                    FreePorts.next(),
-                    FreePorts.next()));
+                    Map.of(WireVersion.V0_3, TestPorts.next(), WireVersion.V0_4, TestPorts.next()),
+                    TestPorts.next(),
+                    TestPorts.next()));
         }
         return nodes;
     }
@@ -184,7 +185,7 @@ final class TestCluster implements AutoCloseable {
     /** Nodes that start from now on are told another address of this one's log. */
     void moveLog(int slot) {
         ClusterNode node = nodes.get(slot);
-        nodes.set(slot, new ClusterNode(node.clients(), FreePorts.next(), node.observer()));
+        nodes.set(slot, new ClusterNode(node.clients(), TestPorts.next(), node.observer()));
     }
 
     /** Waits until each running node votes and knows a leader. */
@@ -269,8 +270,9 @@ final class TestCluster implements AutoCloseable {
 
     /** Waits for a leader. */
     int awaitLeader() {
-        await().atMost(PATIENCE).until(() -> leader().isPresent());
-        return leader().orElseThrow();
+        return await().atMost(PATIENCE)
+                .until(this::leader, OptionalInt::isPresent)
+                .orElseThrow();
     }
 
     /** Waits until every running node has applied the same and has the same state; says at which index. */

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,11 +31,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** What clients see of a cluster while its nodes come and go. */
 final class ThreeNodesTest {
     private static final int LEASE_SECONDS = 200;
+    private static final int WAIT_SECONDS = 60;
 
     @TempDir
     private Path directory;
 
-    private final OwnerSource owners = new OwnerSource(new Random(7)::nextLong);
+    private final OwnerSource owners = new OwnerSource(new Random(7));
     private TestCluster cluster;
 
     @BeforeEach
@@ -50,22 +52,24 @@ final class ThreeNodesTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("clusters")
     void aLockIsGrantedAndReleasedWhicheverNodeTheClientAsksFirst(WireVersion wire) {
         try (TicketingClient client = cluster.client(wire)) {
-            long first = granted(acquire(client, "stock", 1));
+            long first = granted(acquire(client, "stock", WAIT_SECONDS));
             assertThat(acquire(client, "stock", 0)).isEqualTo(new AcquireOutcome.TimedOut());
             assertThat(release(client, "stock", first)).isEqualTo(new ReleaseOutcome.Released());
             assertThat(release(client, "stock", first)).isEqualTo(new ReleaseOutcome.NotCurrent());
-            assertThat(granted(acquire(client, "stock", 1))).isGreaterThan(first);
+            assertThat(granted(acquire(client, "stock", WAIT_SECONDS))).isGreaterThan(first);
         }
     }
 
     @Test
+    @Tag("clusters")
     void allNodesHaveTheSameStateAtTheSamePlaceInTheLog() {
         try (TicketingClient client = cluster.client(WireVersion.V0_4)) {
             List<CompletableFuture<AcquireOutcome>> all = new ArrayList<>();
             for (int i = 0; i < 500; i++) {
-                all.add(client.acquire(request("key-" + i, 5, LEASE_SECONDS)));
+                all.add(client.acquire(request("key-" + i, WAIT_SECONDS, LEASE_SECONDS)));
             }
             assertThat(all).allSatisfy(each -> granted(each.join()));
             cluster.awaitAgreement();
@@ -78,19 +82,21 @@ final class ThreeNodesTest {
     @Test
     void whatWasGrantedIsHeldUnderTheNextLeaderToo() {
         try (TicketingClient client = cluster.client(WireVersion.V0_4)) {
-            long token = granted(acquire(client, "stock", 1));
+            long token = granted(acquire(client, "stock", WAIT_SECONDS));
             cluster.stop(cluster.awaitLeader());
+            // First one that waits: a request without a wait does not outlast a slow election.
+            assertThat(granted(acquire(client, "other", WAIT_SECONDS))).isGreaterThan(token);
             assertThat(acquire(client, "stock", 0)).isEqualTo(new AcquireOutcome.TimedOut());
-            assertThat(granted(acquire(client, "other", 5))).isGreaterThan(token);
             assertThat(release(client, "stock", token)).isEqualTo(new ReleaseOutcome.Released());
         }
     }
 
     @Test
+    @Tag("clusters")
     void aWaiterWaitsOnAtTheNextLeader() {
         try (TicketingClient client = cluster.client(WireVersion.V0_4)) {
-            long token = granted(acquire(client, "stock", 1));
-            CompletableFuture<AcquireOutcome> waiter = client.acquire(request("stock", 30, LEASE_SECONDS));
+            long token = granted(acquire(client, "stock", WAIT_SECONDS));
+            CompletableFuture<AcquireOutcome> waiter = client.acquire(request("stock", WAIT_SECONDS, LEASE_SECONDS));
             cluster.stop(cluster.awaitLeader());
             assertThat(release(client, "stock", token)).isEqualTo(new ReleaseOutcome.Released());
             assertThat(granted(waiter.join())).isGreaterThan(token);
@@ -98,21 +104,24 @@ final class ThreeNodesTest {
     }
 
     @Test
+    @Tag("clusters")
     void nothingIsForgottenWhenAllNodesStopAndStartAgain() {
         try (TicketingClient client = cluster.client(WireVersion.V0_4)) {
-            long token = granted(acquire(client, "stock", 1));
+            long token = granted(acquire(client, "stock", WAIT_SECONDS));
             cluster.stopAll();
             cluster.startAll();
             cluster.awaitLeader();
+            // First one that waits: a request without a wait does not outlast a slow election.
+            assertThat(granted(acquire(client, "other", WAIT_SECONDS))).isGreaterThan(token);
             assertThat(acquire(client, "stock", 0)).isEqualTo(new AcquireOutcome.TimedOut());
-            assertThat(granted(acquire(client, "other", 5))).isGreaterThan(token);
         }
     }
 
     @Test
+    @Tag("clusters")
     void aLeaseThatEndsIsEndedOnEveryNode() {
         try (TicketingClient client = cluster.client(WireVersion.V0_4)) {
-            granted(client.acquire(request("stock", 1, 1)).join());
+            granted(client.acquire(request("stock", WAIT_SECONDS, 1)).join());
             await().atMost(TestCluster.PATIENCE).untilAsserted(() -> assertThat(IntStream.range(0, TestCluster.SIZE)
                             .mapToObj(slot -> cluster.onLoop(
                                     slot, server -> server.loop().state().keyCount())))
@@ -122,12 +131,13 @@ final class ThreeNodesTest {
     }
 
     @Test
+    @Tag("clusters")
     void aNodeThatWasAwayCatchesUp() {
         int away = (cluster.awaitLeader() + 1) % TestCluster.SIZE;
         cluster.stop(away);
         try (TicketingClient client = cluster.client(WireVersion.V0_4)) {
             for (int i = 0; i < 50; i++) {
-                granted(acquire(client, "key-" + i, 5));
+                granted(acquire(client, "key-" + i, WAIT_SECONDS));
             }
             cluster.start(away);
             cluster.awaitAgreement();
@@ -138,6 +148,7 @@ final class ThreeNodesTest {
     }
 
     @Test
+    @Tag("clusters")
     void withoutAMajorityNothingIsGranted() {
         int leader = cluster.awaitLeader();
         cluster.stop((leader + 1) % TestCluster.SIZE);
@@ -148,6 +159,7 @@ final class ThreeNodesTest {
     }
 
     @Test
+    @Tag("clusters")
     void aSecondProcessOnTheSameDataIsRefused() {
         StartOutcome second = TicketingServer.start(cluster.onFreePorts(0));
         assertThat(second).isInstanceOfSatisfying(StartOutcome.Failed.class, failed -> assertThat(failed.problem())

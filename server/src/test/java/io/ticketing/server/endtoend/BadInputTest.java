@@ -319,13 +319,11 @@ class BadInputTest {
             }
         });
         long[] seen = {0};
-        await().atMost(Duration.ofSeconds(30))
-                .pollInterval(Duration.ofMillis(300))
-                .until(() -> {
-                    long before = seen[0];
-                    seen[0] = server.count(MatrixRow.R4);
-                    return seen[0] == before && before > 0;
-                });
+        await().pollInterval(Duration.ofMillis(300)).until(() -> {
+            long before = seen[0];
+            seen[0] = server.count(MatrixRow.R4);
+            return seen[0] == before && before > 0;
+        });
         return pouring;
     }
 }

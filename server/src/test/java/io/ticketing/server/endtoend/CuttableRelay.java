@@ -38,7 +38,7 @@ public final class CuttableRelay implements AutoCloseable {
         }
     }
 
-    private void join(Socket peer) throws IOException {
+    private synchronized void join(Socket peer) throws IOException {
         Socket server = new Socket(target.host(), target.port());
         sockets.add(peer);
         sockets.add(server);
@@ -66,7 +66,7 @@ public final class CuttableRelay implements AutoCloseable {
     }
 
     /** All are prepared before one is closed, since its threads close its other half. Returns when they have. */
-    private void end(Preparation preparation) {
+    private synchronized void end(Preparation preparation) {
         try {
             sockets.removeIf(Socket::isClosed);
             for (Socket socket : sockets) {

@@ -105,8 +105,15 @@ class LockContractTest extends WireContract {
     @Test
     void aWaiterGetsAKeyWhoseLeaseHasEndedAndTheOldTokenIsNotCurrentAnyMore() {
         TicketingClient client = client();
-        long token = granted(client.acquire(request("k", 0, 1)));
-        long next = granted(ask(client, "k", LONG_SECONDS));
+        // Both wait before the short lease begins.
+        long first = take(client, "k");
+        CompletableFuture<AcquireOutcome> brief = client.acquire(request("k", LONG_SECONDS, 1));
+        server.awaitWaiters(1);
+        CompletableFuture<AcquireOutcome> waiter = queue(client, "k");
+        releases(client, "k", first);
+
+        long token = granted(brief);
+        long next = granted(waiter);
 
         assertThat(next).isGreaterThan(token);
         assertThat(server.count(MatrixRow.EXPIRY)).isOne();
@@ -139,11 +146,11 @@ class LockContractTest extends WireContract {
         TicketingClient client = client();
         take(client, "k");
         take(client, "l");
-        queue(client, "k");
+        var _ = queue(client, "k");
 
         isBusy(ask(client, "k", LONG_SECONDS));
         timesOut(ask(client, "k", 0));
-        queue(client, "l");
+        var _ = queue(client, "l");
     }
 
     @Test
@@ -152,7 +159,7 @@ class LockContractTest extends WireContract {
         TicketingClient client = client();
         take(client, "k");
         take(client, "l");
-        queue(client, "k");
+        var _ = queue(client, "k");
 
         isBusy(ask(client, "l", LONG_SECONDS));
         take(client, "m");
@@ -166,7 +173,7 @@ class LockContractTest extends WireContract {
 
         isBusy(ask(client, "l", 0));
         isBusy(ask(client, "l", LONG_SECONDS));
-        queue(client, "k");
+        var _ = queue(client, "k");
         assertThat(server.count(MatrixRow.A5)).isEqualTo(2);
         releases(client, "k", token);
     }

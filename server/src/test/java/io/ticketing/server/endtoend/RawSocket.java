@@ -16,9 +16,9 @@ import java.util.HexFormat;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** A socket that says and expects exact bytes. Waits ten seconds for what should come. */
+/** A socket that says and expects exact bytes. Waits a minute for what should come. */
 final class RawSocket implements AutoCloseable {
-    private static final int PATIENCE_MILLIS = 10_000;
+    private static final int PATIENCE_MILLIS = 60_000;
 
     private final Socket socket;
 

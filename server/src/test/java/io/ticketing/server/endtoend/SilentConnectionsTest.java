@@ -9,15 +9,16 @@ import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.config.LockLimits;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Thousands of connections that never say anything, on either wire, and a client that works meanwhile. */
+@Tag("slow")
 class SilentConnectionsTest {
     private static final int SILENT = 5_000;
     /** Both ends of each are in this process. */
@@ -66,7 +67,7 @@ class SilentConnectionsTest {
             worker.acquireAndRelease();
             await().until(() -> server.read(it -> it.figures().acceptedCount()) == SILENT + 1);
 
-            await().atMost(Duration.ofSeconds(30)).until(() -> {
+            await().until(() -> {
                 worker.acquireAndRelease();
                 return server.read(it -> it.figures().openCount()) == 1;
             });

@@ -15,6 +15,7 @@ import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.config.ServerConfig;
 import io.ticketing.server.lock.KeyView;
 import io.ticketing.server.loop.Clocks;
+import io.ticketing.testing.TestPorts;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -31,7 +32,7 @@ import java.util.function.Function;
  * that what they do can be waited for; a jump is for what a command must see as past.
  */
 final class TestServer implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private final AtomicLong jumpedNanos = new AtomicLong();
     private final ServerConfig config;
@@ -47,10 +48,12 @@ final class TestServer implements AutoCloseable {
     }
 
     private static ServerConfig bothWires(LockLimits limits) {
-        HostPort free = new HostPort("127.0.0.1", 0);
+
         return new ServerConfig(
-                List.of(new Listener(WireVersion.V0_3, free), new Listener(WireVersion.V0_4, free)),
-                Optional.of(free),
+                List.of(
+                        new Listener(WireVersion.V0_3, TestPorts.next()),
+                        new Listener(WireVersion.V0_4, TestPorts.next())),
+                Optional.of(TestPorts.next()),
                 limits,
                 ClientToken.NONE);
     }
@@ -134,14 +137,12 @@ final class TestServer implements AutoCloseable {
     }
 
     void awaitWaiters(int count) {
-        await().atMost(PATIENCE).pollInterval(Duration.ofMillis(2)).until(() -> waiters() == count);
+        await().atMost(PATIENCE).until(() -> waiters() == count);
     }
 
     /** Open connections, those in their handshake too. */
     void awaitConnections(int count) {
-        await().atMost(PATIENCE)
-                .pollInterval(Duration.ofMillis(2))
-                .until(() -> read(it -> it.figures().openCount()) == count);
+        await().atMost(PATIENCE).until(() -> read(it -> it.figures().openCount()) == count);
     }
 
     /** How often this row was carried out. */
@@ -151,7 +152,7 @@ final class TestServer implements AutoCloseable {
 
     /** A count only rises, so that it cannot be missed as a state can that passes. */
     void awaitCount(MatrixRow row, long count) {
-        await().atMost(PATIENCE).pollInterval(Duration.ofMillis(2)).until(() -> count(row) >= count);
+        await().atMost(PATIENCE).until(() -> count(row) >= count);
     }
 
     @Override

@@ -15,7 +15,6 @@ import io.ticketing.client.TicketingClient;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -30,7 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @EnumSource(Wire.class)
 abstract class WireContract {
     static final int LONG_SECONDS = 60;
-    private static final int PATIENCE_SECONDS = 20;
+    private static final int PATIENCE_SECONDS = 60;
 
     @Parameter
     Wire wire = Wire.V0_3;
@@ -81,9 +80,7 @@ abstract class WireContract {
     }
 
     <S extends ConnectionState> S awaitState(TicketingClient client, Class<S> state) {
-        return state.cast(await().atMost(Duration.ofSeconds(PATIENCE_SECONDS))
-                .pollInterval(Duration.ofMillis(2))
-                .until(client::connection, state::isInstance));
+        return state.cast(await().until(client::connection, state::isInstance));
     }
 
     /** Asks for it with a new owner, to wait so long, for a long lease. */

@@ -11,7 +11,6 @@ import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.server.check.Checked;
 import io.ticketing.server.check.StartCheck;
-import io.ticketing.server.clustering.FreePorts;
 import io.ticketing.server.config.ClusterConfig;
 import io.ticketing.server.config.ClusterConfigs;
 import io.ticketing.server.config.ClusterNode;
@@ -21,6 +20,7 @@ import io.ticketing.server.config.TlsFiles;
 import io.ticketing.server.endtoend.LogLines;
 import io.ticketing.server.loop.Clocks;
 import io.ticketing.server.tls.Pki;
+import io.ticketing.testing.TestPorts;
 import java.math.BigInteger;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -39,6 +39,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -83,6 +84,7 @@ class CertificateExpiryTest {
     }
 
     @Test
+    @Tag("slow")
     void aSingleServerWarnsThenIsNotReadyAndIsWellAgainOnceRenewed() throws Exception {
         now = end.minus(Duration.ofHours(60));
         try (LogLines log = new LogLines();
@@ -149,7 +151,7 @@ class CertificateExpiryTest {
 
     private ServerConfig node() {
         List<ClusterNode> nodes = Stream.generate(() ->
-                        new ClusterNode(Map.of(WireVersion.V0_3, FreePorts.next()), FreePorts.next(), FreePorts.next()))
+                        new ClusterNode(Map.of(WireVersion.V0_3, TestPorts.next()), TestPorts.next(), TestPorts.next()))
                 .limit(3)
                 .toList();
         ClusterConfig place =
@@ -163,7 +165,7 @@ class CertificateExpiryTest {
     }
 
     private static void eventually(ThrowingRunnable assertion) {
-        await().atMost(Duration.ofSeconds(60)).untilAsserted(assertion);
+        await().untilAsserted(assertion);
     }
 
     private static double metric(TicketingServer server, String part) throws Exception {

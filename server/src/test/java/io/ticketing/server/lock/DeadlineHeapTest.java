@@ -2,16 +2,11 @@ package io.ticketing.server.lock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.testing.Seeds;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Combinators;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
-import net.jqwik.api.Tuple;
+import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -59,21 +54,24 @@ class DeadlineHeapTest {
 
     record Move(Act act, int figure) {}
 
-    @Property(tries = 1_000)
-    void itDoesWhatASortedListDoes(@ForAll("moves") List<Move> moves) {
-        DeadlineHeap<Item> heap = new DeadlineHeap<>();
-        List<Item> model = new ArrayList<>();
-        long orders = Long.MAX_VALUE - 10;
-        for (Move move : moves) {
-            switch (move.act()) {
-                case ADD -> add(new Item(move.figure(), ++orders), heap, model);
-                case FORGET -> forget(move.figure(), heap, model);
-                case POLL -> assertThat(heap.pollEnded(move.figure())).isEqualTo(poll(move.figure(), model));
+    @Test
+    void itDoesWhatASortedListDoes() {
+        Seeds.each(1_000, random -> {
+            DeadlineHeap<Item> heap = new DeadlineHeap<>();
+            List<Item> model = new ArrayList<>();
+            long orders = Long.MAX_VALUE - 10;
+            for (Move move : moves(random)) {
+                switch (move.act()) {
+                    case ADD -> add(new Item(move.figure(), ++orders), heap, model);
+                    case FORGET -> forget(move.figure(), heap, model);
+                    case POLL -> assertThat(heap.pollEnded(move.figure())).isEqualTo(poll(move.figure(), model));
+                }
+                assertThat(heap.nextNanos())
+                        .isEqualTo(
+                                model.stream().mapToLong(Item::endNanos).min().orElse(DeadlineHeap.NEVER));
+                assertThat(heap.size()).isBetween(model.size(), 2 * model.size() + 64);
             }
-            assertThat(heap.nextNanos())
-                    .isEqualTo(model.stream().mapToLong(Item::endNanos).min().orElse(DeadlineHeap.NEVER));
-            assertThat(heap.size()).isBetween(model.size(), 2 * model.size() + 64);
-        }
+        });
     }
 
     private static void add(Item item, DeadlineHeap<Item> heap, List<Item> model) {
@@ -97,14 +95,9 @@ class DeadlineHeapTest {
         return first;
     }
 
-    @Provide
-    Arbitrary<List<Move>> moves() {
-        Arbitrary<Act> acts =
-                Arbitraries.frequency(Tuple.of(4, Act.ADD), Tuple.of(3, Act.FORGET), Tuple.of(1, Act.POLL));
-        return Combinators.combine(acts, Arbitraries.integers().between(0, 50))
-                .as(Move::new)
-                .list()
-                .ofMaxSize(300);
+    private static List<Move> moves(Random random) {
+        List<Act> acts = List.of(Act.ADD, Act.ADD, Act.ADD, Act.ADD, Act.FORGET, Act.FORGET, Act.FORGET, Act.POLL);
+        return Seeds.list(random, 300, () -> new Move(Seeds.oneOf(random, acts), random.nextInt(51)));
     }
 
     @Test

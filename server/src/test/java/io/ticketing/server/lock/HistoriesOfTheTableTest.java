@@ -10,90 +10,96 @@ import io.ticketing.history.Request;
 import io.ticketing.history.Verdict;
 import io.ticketing.history.Violation;
 import io.ticketing.server.config.LockLimits;
+import io.ticketing.testing.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
-import net.jqwik.api.statistics.Statistics;
+import org.junit.jupiter.api.Test;
 
 /** Whatever the table does is a possible history; what no table does is none, and few operations show it. */
 class HistoriesOfTheTableTest {
     private static final LockLimits LIMITS = new LockLimits(3, 6, 3, 100, 100);
 
-    @Provide
-    Arbitrary<List<Step>> runs() {
-        return Step.runs(80);
+    @Test
+    void whatTheTableDoesIsPossible() {
+        Seeds.each(1_500, random -> {
+            List<Operation> operations = Seen.by(run(random), random);
+
+            assertThat(check(operations)).isInstanceOf(Verdict.Possible.class);
+        });
     }
 
-    @Property(tries = 1_500)
-    void whatTheTableDoesIsPossible(@ForAll("runs") List<Step> steps, @ForAll long seed) {
-        List<Operation> operations = Seen.by(run(steps), new Random(seed));
+    @Test
+    void aTokenThatIsUsedAgainIsFound() {
+        Seeds.each(500, random -> {
+            List<Operation> operations = Seen.by(run(random), random);
+            List<Operation> grants = only(operations, Outcome.Granted.class);
+            if (grants.size() > 1) {
+                Operation copied = grants.get(random.nextInt(grants.size() - 1));
 
-        assertThat(check(operations)).isInstanceOf(Verdict.Possible.class);
-    }
-
-    @Property(tries = 500)
-    void aTokenThatIsUsedAgainIsFound(@ForAll("runs") List<Step> steps, @ForAll long seed) {
-        List<Operation> operations = Seen.by(run(steps), new Random(seed));
-        List<Operation> grants = only(operations, Outcome.Granted.class);
-        if (grants.size() > 1) {
-            Operation copied = grants.get(new Random(seed).nextInt(grants.size() - 1));
-
-            isBroken(
-                    changed(operations, grants.getLast(), last -> last.returned(copied.outcome(), last.returnNanos())));
-        }
-    }
-
-    @Property(tries = 500)
-    void aReleaseThatIsCarriedOutAgainIsFound(@ForAll("runs") List<Step> steps, @ForAll long seed) {
-        List<Operation> operations = Seen.by(run(steps), new Random(seed));
-        for (Operation released : only(operations, Outcome.Released.class)) {
-            List<Operation> more = new ArrayList<>(operations);
-            more.add(new Operation(
-                    1_000_000,
-                    "again",
-                    released.request(),
-                    released.callNanos(),
-                    released.returnNanos() + 50,
-                    new Outcome.Released()));
-
-            isBroken(more);
-        }
-    }
-
-    @Property(tries = 500)
-    void aHolderThatIsToldThatItIsNoneIsFound(@ForAll("runs") List<Step> steps, @ForAll long seed) {
-        List<Operation> operations = longLeases(Seen.by(run(steps), new Random(seed)));
-        if (!(check(operations) instanceof Verdict.Possible)) {
-            return;
-        }
-        for (Operation released : only(operations, Outcome.Released.class)) {
-            if (isAloneToRelease(released, operations)) {
                 isBroken(changed(
-                        operations,
-                        released,
-                        release -> release.returned(new Outcome.NotCurrent(), release.returnNanos())));
+                        operations, grants.getLast(), last -> last.returned(copied.outcome(), last.returnNanos())));
             }
-        }
+        });
     }
 
-    @Property(tries = 500)
-    void aLeaseThatEndsTooSoonIsFound(@ForAll("runs") List<Step> steps, @ForAll long seed) {
-        Run run = run(steps);
-        List<Operation> operations = Seen.by(run, new Random(seed));
-        boolean overtaken = run.history.stream()
-                .flatMap(applied -> applied.effects().stream())
-                .filter(Effect.Expired.class::isInstance)
-                .map(Effect.Expired.class::cast)
-                .anyMatch(expired -> isOvertaken(expired, operations));
-        Statistics.label("overtaken").collect(overtaken);
-        if (overtaken) {
-            isBroken(longLeases(operations));
-        }
+    @Test
+    void aReleaseThatIsCarriedOutAgainIsFound() {
+        Seeds.each(500, random -> {
+            List<Operation> operations = Seen.by(run(random), random);
+            for (Operation released : only(operations, Outcome.Released.class)) {
+                List<Operation> more = new ArrayList<>(operations);
+                more.add(new Operation(
+                        1_000_000,
+                        "again",
+                        released.request(),
+                        released.callNanos(),
+                        released.returnNanos() + 50,
+                        new Outcome.Released()));
+
+                isBroken(more);
+            }
+        });
+    }
+
+    @Test
+    void aHolderThatIsToldThatItIsNoneIsFound() {
+        Seeds.each(500, random -> {
+            List<Operation> operations = longLeases(Seen.by(run(random), random));
+            if (!(check(operations) instanceof Verdict.Possible)) {
+                return;
+            }
+            for (Operation released : only(operations, Outcome.Released.class)) {
+                if (isAloneToRelease(released, operations)) {
+                    isBroken(changed(
+                            operations,
+                            released,
+                            release -> release.returned(new Outcome.NotCurrent(), release.returnNanos())));
+                }
+            }
+        });
+    }
+
+    @Test
+    void aLeaseThatEndsTooSoonIsFound() {
+        AtomicInteger found = new AtomicInteger();
+        Seeds.each(500, random -> {
+            Run run = run(random);
+            List<Operation> operations = Seen.by(run, random);
+            boolean overtaken = run.history.stream()
+                    .flatMap(applied -> applied.effects().stream())
+                    .filter(Effect.Expired.class::isInstance)
+                    .map(Effect.Expired.class::cast)
+                    .anyMatch(expired -> isOvertaken(expired, operations));
+
+            if (overtaken) {
+                isBroken(longLeases(operations));
+                found.incrementAndGet();
+            }
+        });
+        assertThat(found).as("runs in which a lease was overtaken").hasPositiveValue();
     }
 
     /** Whether its grant is known, nobody may have released it, and somebody was granted one of its keys afterwards. */
@@ -150,9 +156,9 @@ class HistoriesOfTheTableTest {
                 .toList();
     }
 
-    private static Run run(List<Step> steps) {
+    private static Run run(Random random) {
         Run run = new Run(LIMITS);
-        steps.forEach(run::take);
+        Step.sequence(random, 80).forEach(run::take);
         return run;
     }
 

@@ -8,47 +8,43 @@ import io.ticketing.protocol.MatrixRow;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.lock.ReferenceTable.Held;
 import io.ticketing.server.lock.ReferenceTable.Waiting;
+import io.ticketing.testing.Seeds;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Combinators;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
+import java.util.Random;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** The table does what the plain reference model does, effect by effect, and shows the same. */
 class ReferenceModelTest {
     private record Change(MatrixRow row, long nanos) {}
 
-    @Property(tries = 10_000)
-    void everyEffectAndEveryViewIsThatOfTheModel(
-            @ForAll("runs") List<Step> steps, @ForAll("limits") LockLimits limits) {
+    @Test
+    void everyEffectAndEveryViewIsThatOfTheModel() {
+        Seeds.each(1_000, ReferenceModelTest::compare);
+    }
+
+    @Test
+    @Tag("slow")
+    void theyAgreeInTenThousandRuns() {
+        Seeds.each(10_000, ReferenceModelTest::compare);
+    }
+
+    private static void compare(Random random) {
+        LockLimits limits = new LockLimits(random.nextInt(1, 5), random.nextInt(1, 5), random.nextInt(1, 5), 1, 1);
         Run run = new Run(limits);
         ReferenceTable model = new ReferenceTable(limits);
         Map<Key, Change> changes = new HashMap<>();
-        for (Step step : steps) {
+        for (Step step : Step.sequence(random, 60)) {
             Run.Applied applied = run.take(step);
             assertThat(applied.effects()).isEqualTo(model.apply(applied.command(), applied.nowNanos()));
             applied.effects().forEach(effect -> note(effect, applied.nowNanos(), changes));
             assertSameFigures(run.table, model);
             Step.KEYS.forEach(key -> assertSameKey(key, run.table, model, changes));
         }
-    }
-
-    @Provide
-    Arbitrary<List<Step>> runs() {
-        return Step.runs(60);
-    }
-
-    @Provide
-    Arbitrary<LockLimits> limits() {
-        Arbitrary<Integer> few = Arbitraries.integers().between(1, 4);
-        return Combinators.combine(few, few, few)
-                .as((perKey, waiters, keys) -> new LockLimits(perKey, waiters, keys, 1, 1));
     }
 
     private static void assertSameFigures(LockTable table, ReferenceTable model) {

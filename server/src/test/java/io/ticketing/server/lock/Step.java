@@ -2,16 +2,15 @@ package io.ticketing.server.lock;
 
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
+import io.ticketing.testing.Seeds;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Combinators;
-import net.jqwik.api.Tuple;
+import java.util.Random;
 
 /**
  * One step of a random run: first time goes by, then something happens. Grants are named by how many grants ago they
- * were made, so that a run can be shrunk.
+ * were made, so that steps can be drawn before any is taken.
  */
 sealed interface Step {
     /** The keys of a random run. */
@@ -33,64 +32,30 @@ sealed interface Step {
 
     record Sweep(int pause) implements Step {}
 
-    /** Runs of any steps; many instants are the same, many leases and waits end together. */
-    static Arbitrary<List<Step>> runs(int longest) {
-        return Arbitraries.frequencyOf(
-                        Tuple.of(10, acquires()),
-                        Tuple.of(5, releases()),
-                        Tuple.of(1, releasesOfOtherKeys()),
-                        Tuple.of(1, grantsAgo(ReturnGrant::new)),
-                        Tuple.of(1, Combinators.combine(pauses(), connections()).as(Disconnect::new)),
-                        Tuple.of(3, pauses().map(Advance::new)),
-                        Tuple.of(1, pauses().map(Sweep::new)))
-                .list()
-                .ofMinSize(1)
-                .ofMaxSize(longest);
+    /** Any steps; many instants are the same, many leases and waits end together. */
+    static List<Step> sequence(Random random, int longest) {
+        return Seeds.list(random, longest, () -> any(random));
     }
 
-    private static Arbitrary<Step> acquires() {
-        return Combinators.combine(
-                        pauses(),
-                        connections(),
-                        keySets(),
-                        Arbitraries.frequencyOf(
-                                Tuple.of(1, Arbitraries.just(0)),
-                                Tuple.of(3, Arbitraries.integers().between(1, 9))),
-                        Arbitraries.integers().between(1, 6))
-                .as(Acquire::new);
+    private static Step any(Random random) {
+        int pause = Seeds.oneOf(random, List.of(0, 0, 0, 0, 1, 1, 3));
+        int connection = random.nextInt(1, 5);
+        int grantsAgo = random.nextInt(6);
+        int patience = random.nextInt(4) == 0 ? 0 : random.nextInt(1, 10);
+        return switch (random.nextInt(22)) {
+            case 0, 1, 2, 3, 4 -> new Release(pause, grantsAgo);
+            case 5 -> new ReleaseOtherKeys(pause, grantsAgo, keySet(random));
+            case 6 -> new ReturnGrant(pause, grantsAgo);
+            case 7 -> new Disconnect(pause, connection);
+            case 8, 9, 10 -> new Advance(pause);
+            case 11 -> new Sweep(pause);
+            default -> new Acquire(pause, connection, keySet(random), patience, random.nextInt(1, 7));
+        };
     }
 
-    private static Arbitrary<Step> releases() {
-        return grantsAgo(Release::new);
-    }
-
-    private static Arbitrary<Step> releasesOfOtherKeys() {
-        return Combinators.combine(pauses(), Arbitraries.integers().between(0, 5), keySets())
-                .as(ReleaseOtherKeys::new);
-    }
-
-    private static Arbitrary<Step> grantsAgo(Combinators.F2<Integer, Integer, Step> step) {
-        return Combinators.combine(pauses(), Arbitraries.integers().between(0, 5))
-                .as(step);
-    }
-
-    private static Arbitrary<Integer> pauses() {
-        return Arbitraries.frequency(Tuple.of(4, 0), Tuple.of(2, 1), Tuple.of(1, 3));
-    }
-
-    private static Arbitrary<Integer> connections() {
-        return Arbitraries.integers().between(1, 4);
-    }
-
-    private static Arbitrary<KeySet> keySets() {
-        return Arbitraries.frequencyOf(
-                Tuple.of(3, Arbitraries.of(KEYS).map(KeySet::of)),
-                Tuple.of(
-                        2,
-                        Arbitraries.of(KEYS)
-                                .set()
-                                .ofMinSize(2)
-                                .ofMaxSize(3)
-                                .map(keys -> KeySet.sorted(new ArrayList<>(keys)))));
+    private static KeySet keySet(Random random) {
+        List<Key> keys = new ArrayList<>(KEYS);
+        Collections.shuffle(keys, random);
+        return KeySet.sorted(keys.subList(0, Seeds.oneOf(random, List.of(1, 1, 1, 2, 3))));
     }
 }

@@ -32,6 +32,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -69,8 +70,7 @@ class MetricsPortTest {
     }
 
     private void awaitMetric(String line) {
-        await().atMost(Duration.ofSeconds(20))
-                .untilAsserted(() -> assertThat(get("/metrics").body().lines()).contains(line));
+        await().untilAsserted(() -> assertThat(get("/metrics").body().lines()).contains(line));
     }
 
     private NettyTicketingClient client() {
@@ -132,7 +132,7 @@ class MetricsPortTest {
     @Test
     void healthIsJsonWithItsReasons() throws Exception {
         assertThat(get("/health/live").body()).isEqualTo("{\"status\":\"up\",\"reasons\":[],\"warnings\":[]}\n");
-        await().atMost(Duration.ofSeconds(20)).until(() -> get("/health/ready").statusCode() == 200);
+        await().until(() -> get("/health/ready").statusCode() == 200);
         assertThat(get("/health/ready?verbose").headers().firstValue("content-type"))
                 .contains("application/json; charset=utf-8");
     }
@@ -184,10 +184,13 @@ class MetricsPortTest {
             ended.await();
         }
         assertThat(answered).hasPositiveValue();
-        assertThat(get("/metrics").statusCode()).isEqualTo(200);
+        // The server sees the ends of those connections a moment later.
+        await().ignoreExceptionsInstanceOf(IOException.class)
+                .until(() -> get("/metrics").statusCode() == 200);
     }
 
     @Test
+    @Tag("slow")
     void beyondTheLimitConnectionsAreClosedAndSlowOnesMakeRoomInTime() throws Exception {
         List<Socket> silent = new ArrayList<>();
         try {

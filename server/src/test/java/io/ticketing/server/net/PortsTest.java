@@ -28,7 +28,7 @@ class PortsTest {
         BindOutcome bound = Ports.bind(Transport.nio(), threads, free, new Acceptance(), "port", "--port");
         HostPort port = ((BindOutcome.Bound) bound).address();
         try (Socket _ = new Socket(port.host(), port.port())) {
-            Channel channel = accepted.get(10, TimeUnit.SECONDS);
+            Channel channel = accepted.get(1, TimeUnit.MINUTES);
             assertThat(channel.config().getOption(ChannelOption.SO_KEEPALIVE)).isTrue();
             assertThat(PeerProbes.times()).isNotEmpty().allSatisfy((option, value) -> assertThat(
                             channel.config().getOption(option))

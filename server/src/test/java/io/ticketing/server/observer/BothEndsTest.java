@@ -67,13 +67,14 @@ class BothEndsTest {
     @ValueSource(longs = {1, 2, 3})
     void whatTheObserverShowsIsTheTable(long seed) {
         try (Sight sight = new Sight(observerAddress(), TOKEN)) {
+            await().until(sight::isConnected);
             Crowd crowd = onLoop(loop -> new Crowd(loop, seed));
             for (int i = 0; i < 40; i++) {
                 onLoop(_ -> crowd.act(200));
             }
 
             await().untilAsserted(() -> assertThat(sight.table()).isEqualTo(table()));
-            assertThat(sight.eventsSeenOrMissed()).isEqualTo(sight.lastSequence());
+            await().untilAsserted(() -> assertThat(sight.eventsSeenOrMissed()).isEqualTo(sight.lastSequence()));
         }
     }
 
@@ -271,6 +272,8 @@ class BothEndsTest {
                     keys.clear();
                     snapshot.keys().forEach(key -> keys.put(key.key(), key));
                     snapshots++;
+                    // Only now is it known that the server has the subscription.
+                    connected = true;
                 }
                 case ObserverSignal.Delta delta -> {
                     delta.changed().forEach(key -> keys.put(key.key(), key));
@@ -280,13 +283,14 @@ class BothEndsTest {
                     missed += events.missed();
                     events.events().forEach(this::see);
                 }
-                case ObserverSignal.Connected _ -> connected = true;
+
                 case ObserverSignal.Refused refused -> refusal = refused.sentence();
                 case ObserverSignal.Lost lost -> {
                     connected = false;
                     losses.append(lost.reason());
                 }
                 case ObserverSignal.Connecting _,
+                        ObserverSignal.Connected _,
                         ObserverSignal.Silent _,
                         ObserverSignal.Heard _,
                         ObserverSignal.Figures _,

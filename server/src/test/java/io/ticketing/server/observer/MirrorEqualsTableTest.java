@@ -13,18 +13,15 @@ import io.ticketing.observer.proto.StateFilter;
 import io.ticketing.observer.proto.Subscribe;
 import io.ticketing.protocol.Key;
 import io.ticketing.server.lock.KeyView;
+import io.ticketing.testing.Seeds;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Combinators;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
+import org.junit.jupiter.api.Test;
 
 /** Whatever happens, and however slowly an observer reads: once it is quiet, it sees what is. */
 class MirrorEqualsTableTest {
@@ -48,35 +45,39 @@ class MirrorEqualsTableTest {
         }
     }
 
-    @Property(tries = 600)
-    void theKeysThatAreShownAreTheTableOnceAllIsQuiet(
-            @ForAll("steps") List<Step> steps, @ForAll("filters") StateFilter filter) {
-        try (Bench bench = new Bench()) {
-            Observer observer = bench.observer();
-            observer.subscribe(filter.toBuilder());
+    @Test
+    void theKeysThatAreShownAreTheTableOnceAllIsQuiet() {
+        Seeds.each(600, random -> {
+            StateFilter filter = filter(random);
+            try (Bench bench = new Bench()) {
+                Observer observer = bench.observer();
+                observer.subscribe(filter.toBuilder());
 
-            steps.forEach(step -> take(step, bench, observer));
-            quieten(bench, observer);
+                steps(random).forEach(step -> take(step, bench, observer));
+                quieten(bench, observer);
 
-            assertThat(shown(observer)).isEqualTo(expected(bench, filter));
-        }
+                assertThat(shown(observer)).isEqualTo(expected(bench, filter));
+            }
+        });
     }
 
-    @Property(tries = 300)
-    void everyEventIsSeenOrCountedAsMissed(@ForAll("steps") List<Step> steps) {
-        try (Bench bench = new Bench(8, ObserverToken.NONE)) {
-            Observer observer = bench.observer();
-            observer.subscribe(Subscribe.newBuilder().setEvents(EventFilter.newBuilder()));
-            bench.tick();
+    @Test
+    void everyEventIsSeenOrCountedAsMissed() {
+        Seeds.each(300, random -> {
+            try (Bench bench = new Bench(8, ObserverToken.NONE)) {
+                Observer observer = bench.observer();
+                observer.subscribe(Subscribe.newBuilder().setEvents(EventFilter.newBuilder()));
+                bench.tick();
 
-            steps.forEach(step -> take(step, bench, observer));
-            quieten(bench, observer);
+                steps(random).forEach(step -> take(step, bench, observer));
+                quieten(bench, observer);
 
-            assertThat(observer.events.size() + observer.missed).isEqualTo(observer.nextSequence - 1);
-            assertThat(observer.events.stream().map(Event::getSequence))
-                    .isSorted()
-                    .doesNotHaveDuplicates();
-        }
+                assertThat(observer.events.size() + observer.missed).isEqualTo(observer.nextSequence - 1);
+                assertThat(observer.events.stream().map(Event::getSequence))
+                        .isSorted()
+                        .doesNotHaveDuplicates();
+            }
+        });
     }
 
     private static void take(Step step, Bench bench, Observer observer) {
@@ -175,32 +176,25 @@ class MirrorEqualsTableTest {
                         holder.keys().isSingle() ? 0 : holder.keys().size());
     }
 
-    @Provide
-    Arbitrary<List<Step>> steps() {
-        return Combinators.combine(
-                        Arbitraries.of(Step.Kind.class),
-                        Arbitraries.integers().between(1, 3),
-                        Arbitraries.integers().between(0, KEYS.size() - 1),
-                        Arbitraries.integers().between(0, 4))
-                .as(Step::new)
-                .list()
-                .ofMaxSize(60);
+    private static List<Step> steps(Random random) {
+        return Seeds.list(
+                random,
+                60,
+                () -> new Step(
+                        Seeds.oneOf(random, List.of(Step.Kind.values())),
+                        random.nextInt(1, 4),
+                        random.nextInt(KEYS.size()),
+                        random.nextInt(5)));
     }
 
-    @Provide
-    Arbitrary<StateFilter> filters() {
-        return Combinators.combine(
-                        Arbitraries.of("", "", "a", "b1"),
-                        Arbitraries.of(false, false, true),
-                        Arbitraries.of(false, false, true),
-                        Arbitraries.integers().between(0, 3),
-                        Arbitraries.of(KeyOrder.class).filter(order -> order != KeyOrder.UNRECOGNIZED))
-                .as((prefix, contended, expired, first, order) -> StateFilter.newBuilder()
-                        .setKeyPrefix(ByteString.copyFromUtf8(prefix))
-                        .setContendedOnly(contended)
-                        .setExpiredOnly(expired)
-                        .setFirstCount(first)
-                        .setOrder(order)
-                        .build());
+    private static StateFilter filter(Random random) {
+        return StateFilter.newBuilder()
+                .setKeyPrefix(ByteString.copyFromUtf8(Seeds.oneOf(random, List.of("", "", "a", "b1"))))
+                .setContendedOnly(random.nextInt(3) == 0)
+                .setExpiredOnly(random.nextInt(3) == 0)
+                .setFirstCount(random.nextInt(4))
+                .setOrder(KeyOrder.valueOf(
+                        Seeds.oneOf(random, KeyOrder.getDescriptor().getValues())))
+                .build();
     }
 }

@@ -15,11 +15,9 @@ import io.ticketing.observer.proto.Row;
 import io.ticketing.observer.proto.RowCount;
 import io.ticketing.observer.proto.StateFilter;
 import io.ticketing.observer.proto.Subscribe;
+import io.ticketing.testing.Seeds;
 import java.io.ByteArrayOutputStream;
-import java.util.Random;
 import java.util.concurrent.TimeUnit;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -190,23 +188,26 @@ class ObserverConnectionTest {
         assertThat(observer.channel.isOpen()).isFalse();
     }
 
-    @Property(tries = 300)
-    void noBytesOfAStrangerDoHarm(@ForAll long seed, @ForAll boolean afterHello) {
-        byte[] bytes = new byte[200];
-        new Random(seed).nextBytes(bytes);
-        bytes[0] &= 0x3F;
-        try (Bench own = new Bench(64, TOKEN)) {
-            Observer observer = afterHello ? own.observer() : own.stranger();
-            observer.sendBytes(bytes);
-            own.hold(1, 30, "a");
-            own.pass(0.2);
+    @Test
+    void noBytesOfAStrangerDoHarm() {
+        Seeds.each(300, random -> {
+            boolean afterHello = random.nextBoolean();
+            byte[] bytes = new byte[200];
+            random.nextBytes(bytes);
+            bytes[0] &= 0x3F;
+            try (Bench own = new Bench(64, TOKEN)) {
+                Observer observer = afterHello ? own.observer() : own.stranger();
+                observer.sendBytes(bytes);
+                own.hold(1, 30, "a");
+                own.pass(0.2);
 
-            Observer other = own.observer();
-            other.subscribe(StateFilter.newBuilder());
-            own.tick();
-            other.read();
-            assertThat(other.keyTexts()).containsExactly("a");
-        }
+                Observer other = own.observer();
+                other.subscribe(StateFilter.newBuilder());
+                own.tick();
+                other.read();
+                assertThat(other.keyTexts()).containsExactly("a");
+            }
+        });
     }
 
     @Test

@@ -16,13 +16,18 @@ import io.ticketing.observer.ObserverClient;
 import io.ticketing.observer.ObserverOptions;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.MatrixRow;
+import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
+import io.ticketing.server.config.Listener;
+import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.config.ServerConfig;
+import io.ticketing.testing.TestPorts;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,18 +37,24 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ObserverEndToEndTest {
     private static final Key KEY = Key.of("order-1");
 
+    private final ServerConfig config = new ServerConfig(
+            List.of(new Listener(WireVersion.V0_3, TestPorts.next())),
+            Optional.of(TestPorts.next()),
+            LockLimits.DEFAULT,
+            ClientToken.NONE);
     private TicketingServer server;
     private NettyTicketingClient client;
     private NettyTicketingClient other;
 
     @BeforeEach
     void start() {
-        server = ((StartOutcome.Started) TicketingServer.start(ServerConfig.sandbox())).server();
+        server = started();
         client = NettyTicketingClient.open(
                 ClientOptions.to(server.addresses().getFirst().address()));
         other = NettyTicketingClient.open(
@@ -73,21 +84,22 @@ class ObserverEndToEndTest {
             release(client, token);
             AcquireOutcome.Granted next = (AcquireOutcome.Granted) waiting.join();
             await().untilAsserted(() -> assertThat(eye.holder().fencingToken()).isEqualTo(next.fencingToken()));
-            assertThat(eye.events).anySatisfy(event -> {
+            await().untilAsserted(() -> assertThat(eye.events).anySatisfy(event -> {
                 assertThat(event.kind()).isEqualTo(ObservedEvent.Kind.GRANTED);
                 assertThat(event.row()).isEqualTo(MatrixRow.A4);
                 assertThat(event.cause()).isEqualTo(MatrixRow.R1);
                 assertThat(event.previousToken()).isEqualTo(token);
-            });
+            }));
             release(other, next.fencingToken());
             await().untilAsserted(() -> assertThat(eye.keys).isEmpty());
         }
     }
 
     @Test
+    @Tag("slow")
     void everyGrantOfABusyRunIsSeenOrCountedAsMissed() {
         try (Eye eye = new Eye(observerAddress(), ObserverSubscription.EVERYTHING)) {
-            await().until(() -> eye.connected);
+            await().until(() -> eye.snapshots > 0);
             IntStream.range(0, 20_000).forEach(i -> release(client, acquire(client, i, 1)));
 
             await().untilAsserted(() -> assertThat(eye.grants() + eye.missed).isGreaterThanOrEqualTo(20_000));
@@ -103,7 +115,7 @@ class ObserverEndToEndTest {
             await().until(() -> eye.snapshots == 1);
             server.close();
             await().until(() -> eye.lost);
-            server = restartedOnTheSamePorts();
+            server = started();
             await().until(() -> eye.snapshots == 2);
             assertThat(eye.keys).isEmpty();
         }
@@ -117,11 +129,8 @@ class ObserverEndToEndTest {
         }
     }
 
-    private TicketingServer restartedOnTheSamePorts() {
-        ServerConfig config = ServerConfig.sandbox();
-        ServerConfig same =
-                new ServerConfig(server.addresses(), server.observerAddress(), config.limits(), config.clientToken());
-        return ((StartOutcome.Started) TicketingServer.start(same)).server();
+    private TicketingServer started() {
+        return ((StartOutcome.Started) TicketingServer.start(config)).server();
     }
 
     private HostPort observerAddress() {
@@ -144,7 +153,7 @@ class ObserverEndToEndTest {
         final Map<Key, ObservedKey> keys = new ConcurrentHashMap<>();
         final List<ObservedEvent> events = new CopyOnWriteArrayList<>();
         private final ObserverClient session;
-        volatile boolean connected;
+
         volatile boolean lost;
         volatile int snapshots;
         volatile long missed;
@@ -188,10 +197,11 @@ class ObserverEndToEndTest {
                         events.addAll(batch.events());
                     }
                 }
-                case ObserverSignal.Connected _ -> connected = true;
+
                 case ObserverSignal.Lost _ -> lost = true;
                 case ObserverSignal.Refused refused -> refusal = refused.sentence();
                 case ObserverSignal.Connecting _,
+                        ObserverSignal.Connected _,
                         ObserverSignal.Silent _,
                         ObserverSignal.Heard _,
                         ObserverSignal.Figures _,

@@ -9,7 +9,6 @@ import io.ticketing.protocol.IdentityFingerprint;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.WireVersion;
-import io.ticketing.server.clustering.FreePorts;
 import io.ticketing.server.config.ClusterConfig;
 import io.ticketing.server.config.ClusterConfigs;
 import io.ticketing.server.config.ClusterNode;
@@ -19,6 +18,7 @@ import io.ticketing.server.raft.rpc.SocketSettings;
 import io.ticketing.server.replica.Decision;
 import io.ticketing.server.replica.LogEntry;
 import io.ticketing.server.replica.Replica;
+import io.ticketing.testing.TestPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,10 +34,12 @@ import org.apache.ratis.client.RaftClient;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.util.MD5FileUtil;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node that starts again from a snapshot that it took itself. */
+@Tag("clusters")
 class SnapshotsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final int SIZE = 3;
@@ -71,7 +73,7 @@ class SnapshotsTest {
         List<ClusterNode> nodes = new ArrayList<>();
         for (int slot = 0; slot < SIZE; slot++) {
             HostPort unused = new HostPort("127.0.0.1", 1 + slot);
-            nodes.add(new ClusterNode(Map.of(WireVersion.V0_4, unused), FreePorts.next(), unused));
+            nodes.add(new ClusterNode(Map.of(WireVersion.V0_4, unused), TestPorts.next(), unused));
         }
         return nodes;
     }

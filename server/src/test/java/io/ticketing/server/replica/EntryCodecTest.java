@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -64,6 +65,7 @@ class EntryCodecTest {
     /** Whatever a damaged byte makes of it: another entry, or none, but nothing else goes wrong. */
     @ParameterizedTest
     @MethodSource("entries")
+    @Tag("slow")
     void aDamagedByteIsAnIoFailureAtWorst(LogEntry entry) {
         byte[] whole = EntryCodec.encode(entry);
         for (int at = 0; at < whole.length; at++) {

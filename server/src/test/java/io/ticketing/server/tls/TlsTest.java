@@ -66,6 +66,7 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -74,7 +75,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** TLS between real clients and a real server. */
 final class TlsTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(15);
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     @TempDir
     private Path directory;
@@ -223,6 +224,7 @@ final class TlsTest {
     }
 
     @Test
+    @Tag("slow")
     void aClientAndAnObserverWithoutTlsAreToldToUseIt() throws Exception {
         serve(pki.issue(Pki.ofLoopback()));
         try (NettyTicketingClient client = open(WireVersion.V0_4, new ClientTls.Off())) {
@@ -259,7 +261,7 @@ final class TlsTest {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(pki.issue(Pki.ofLoopback()).toKeyManagerFactory().getKeyManagers(), null, null);
         try (SSLServerSocket one = (SSLServerSocket)
-                context.getServerSocketFactory().createServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+                context.getServerSocketFactory().createServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             one.setEnabledProtocols(new String[] {version});
             HostPort port = new HostPort("127.0.0.1", one.getLocalPort());
             try (NettyTicketingClient client = NettyTicketingClient.open(
@@ -277,7 +279,8 @@ final class TlsTest {
         serve(pki.issue(Pki.ofLoopback()));
         try (LogLines log = new LogLines()) {
             for (WireVersion wire : WireVersion.values()) {
-                try (Socket cut = new Socket("127.0.0.1", address(wire).port())) {
+                try (Socket cut = new Socket(
+                        InetAddress.getLoopbackAddress(), address(wire).port())) {
                     cut.getOutputStream().write(new byte[] {22, 3, 1, 0, 50, 1});
                 }
             }
@@ -349,6 +352,7 @@ final class TlsTest {
     }
 
     @Test
+    @Tag("slow")
     void aRenewalThatCannotBeUsedLeavesTheOldCertificateInPlace() throws Exception {
         X509Bundle first = pki.issue(Pki.ofLoopback());
         TlsFiles files = serve(first);
@@ -377,7 +381,9 @@ final class TlsTest {
     void aPeerThatSpeaksPlainTextIsClosedWithOneLineInTheLogAndNobodyElseNotices() throws Exception {
         serve(pki.issue(Pki.ofLoopback()));
         try (LogLines log = new LogLines();
-                Socket plain = new Socket("127.0.0.1", address(WireVersion.V0_4).port())) {
+                Socket plain = new Socket(
+                        InetAddress.getLoopbackAddress(),
+                        address(WireVersion.V0_4).port())) {
             plain.getOutputStream().write("GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
             InputStream in = plain.getInputStream();
             plain.setSoTimeout((int) PATIENCE.toMillis());
@@ -432,7 +438,7 @@ final class TlsTest {
         try (NettyTicketingClient client =
                 NettyTicketingClient.open(ClientOptions.to(port).withTls(tls))) {
             KeySet key = KeySet.of(Key.of(tls.getClass().getSimpleName()));
-            assertThat(client.acquire(new AcquireRequest(key, 5, 30, 1)).join())
+            assertThat(client.acquire(new AcquireRequest(key, 60, 30, 1)).join())
                     .isInstanceOf(AcquireOutcome.Granted.class);
         }
     }

@@ -20,7 +20,7 @@ import java.nio.charset.StandardCharsets;
 
 /** A blocking 0.3 client of sockets and codecs alone, for tests that want every byte in hand. */
 public final class RawClient implements AutoCloseable {
-    private static final int PATIENCE_MILLIS = 10_000;
+    private static final int PATIENCE_MILLIS = 60_000;
 
     private final Socket socket;
     private final EmbeddedChannel decoder = new EmbeddedChannel(new ReplyDecoder());

@@ -34,6 +34,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -144,6 +145,7 @@ class Wire03ServerTest {
     }
 
     @Test
+    @Tag("slow")
     void aClientThatReadsLateStillGetsWhatWasWrittenBeforeTheClose() throws IOException {
         try (RawClient deaf = connect()) {
             pourUntilTheServerReadsNoMore(deaf);
@@ -228,8 +230,7 @@ class Wire03ServerTest {
     }
 
     private void awaitWaiters(int count) {
-        await().pollInterval(ofMillis(2))
-                .until(() -> onLoop(() -> server.loop().state().waiterCount()) == count);
+        await().until(() -> onLoop(() -> server.loop().state().waiterCount()) == count);
     }
 
     /** Releases of nothing, whose replies the client leaves where they are. */

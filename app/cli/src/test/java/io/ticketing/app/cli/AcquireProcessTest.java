@@ -77,6 +77,7 @@ class AcquireProcessTest {
     }
 
     @Test
+    @Tag("clusters")
     void aStepThatWasLeftInTheBackgroundKeepsTheLock() throws Exception {
         Process ticketing = guarding("(" + WORK + " &)").start();
 
@@ -87,6 +88,7 @@ class AcquireProcessTest {
     }
 
     @Test
+    @Tag("clusters")
     void aDaemonDoesNotKeepTheLock() throws Exception {
         Process ticketing =
                 guarding("setsid sh -c '" + WORK + "; echo outlived' &").start();
@@ -98,6 +100,7 @@ class AcquireProcessTest {
     }
 
     @Test
+    @Tag("clusters")
     void toldToEndInTheQueueItRunsNothing() throws Exception {
         assertThat(acquire()).isZero();
         Process ticketing = guarding("echo begun").start();
@@ -123,6 +126,7 @@ class AcquireProcessTest {
     }
 
     @Test
+    @Tag("clusters")
     void withoutAHomeFolderTheCommandRunsAndNothingIsWritten() throws Exception {
         assertThat(exitOf(withoutHome(guarding("echo begun")))).isZero();
 

@@ -16,6 +16,7 @@ import io.ticketing.server.TicketingServer;
 import io.ticketing.server.config.Listener;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.config.ServerConfig;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.ServerSocket;
@@ -27,6 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -189,20 +191,19 @@ class CommandLinesTest {
     }
 
     @Test
-    void aCommandThatOutlivesItsLeaseIsWarnedAbout() {
-        onServer("acquire", "k", "--lease", "1", "--", "sleep", "1.5");
+    void aCommandThatOutlivesItsLeaseIsWarnedAboutAndEndsNotCurrentIfAnotherGotTheLock(@TempDir Path folder)
+            throws IOException {
+        Path busy = Files.createFile(folder.resolve("busy"));
+        String work = "while [ -e '" + busy + "' ]; do sleep 0.1; done";
+        try (RunningCommand outlived =
+                new RunningCommand("acquire", "k", "-s", address(), "--lease", "1", "--", "sh", "-c", work)) {
+            await().untilAsserted(() ->
+                    assertThat(outlived.err()).contains("The lease of 1 s has ended while sh still runs"));
+            assertThat(onServer("acquire", "k", "--wait", "60")).isZero();
 
-        assertThat(err.toString()).contains("The lease of 1 s has ended while sleep still runs");
-    }
-
-    @Test
-    void aCommandWhoseLockWentToSomebodyElseMeanwhileEndsNotCurrent() {
-        CompletableFuture<Integer> outlived = CompletableFuture.supplyAsync(() ->
-                run(new StringWriter(), "acquire", "k", "--server", address(), "--lease", "2", "--", "sleep", "4"));
-        await().until(() -> onServer("keys") == 0 && out.toString().contains("held"));
-
-        assertThat(onServer("acquire", "k", "--wait", "10")).isZero();
-        assertThat(outlived.join()).isEqualTo(ExitCode.NOT_CURRENT.number());
+            Files.delete(busy);
+            outlived.endedWith(ExitCode.NOT_CURRENT.number());
+        }
     }
 
     @Test
@@ -276,29 +277,27 @@ class CommandLinesTest {
     }
 
     @Test
-    void watchPrintsEventsAsJsonLines() throws InterruptedException {
-        Thread acquires = Thread.ofPlatform().start(() -> {
-            for (int i = 0; i < 40; i++) {
-                run(new StringWriter(), "acquire", "w", "--server", address());
-            }
-        });
-        assertThat(onServer("watch", "--events", "--json", "--seconds", "4")).isZero();
-        acquires.join();
+    void watchPrintsEventsAsJsonLines() {
+        String observer = server.observerAddress().orElseThrow().toString();
+        RunningCommand watch = new RunningCommand("watch", "--events", "--json", "-s", address(), "-o", observer);
+        try (watch) {
+            await().until(() -> onServer("acquire", "w") != 0 && watch.out().contains("TIMED_OUT"));
+        }
 
-        List<JsonNode> events =
-                out.toString().lines().map(CommandLinesTest::json).toList();
+        List<JsonNode> events = watch.out().lines().map(CommandLinesTest::json).toList();
         assertThat(events)
                 .anyMatch(event -> event.path("event").asString().equals("TIMED_OUT")
                         && event.path("row").asString().equals("A3"));
     }
 
     @Test
+    @Tag("slow")
     void whatWasRecordedIsReadWithoutTheServer(@TempDir Path folder) {
         String file = folder.resolve("a.rec").toString();
         onServer("acquire", "recorded");
         CompletableFuture<Integer> recording =
                 CompletableFuture.supplyAsync(() -> onServer("record", "--seconds", "4", file));
-        await().until(() -> Files.exists(Path.of(file)));
+        await().until(() -> err.toString().contains("recording "));
         onServer("acquire", "meanwhile");
         assertThat(recording.join()).isZero();
         server.close();

@@ -4,40 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.ticketing.protocol.HostPort;
-import io.ticketing.server.StartOutcome;
-import io.ticketing.server.TicketingServer;
-import io.ticketing.server.config.ServerConfig;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The program as a process in locales that are missing, not UTF-8, or not English. */
-class LocalesTest {
-    private final TicketingServer server =
-            ((StartOutcome.Started) TicketingServer.start(ServerConfig.sandbox())).server();
-    private final HostPort address = server.addresses().getFirst().address();
-    private final String there =
-            " -s " + address + " -o " + server.observerAddress().orElseThrow();
-    private final Shell shell;
-
-    LocalesTest(@TempDir Path directory) throws IOException {
-        shell = new Shell(directory);
-    }
-
-    @AfterEach
-    void stop() {
-        server.close();
-    }
+class LocalesTest extends ShellWithServer {
 
     private void acquire(String key) {
         new RunningCommand("acquire", key, "--lease", "240", "-s", address.toString()).endedWith(0);
@@ -54,8 +31,9 @@ class LocalesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"LANG=xx_XX.UTF-8", "LANG=C.UTF-8 LC_TIME=xx_XX.UTF-8", "LC_ALL=C"})
+    @Tag("clusters")
     void argumentsArriveWholeInALocaleThatTheMachineLacks(String forwarded) throws Exception {
-        assertThat(shell.run(forwarded + " ticketing acquire größe" + there + " -- echo /srv/Müller"))
+        assertThat(shell.run(forwarded + " ticketing acquire größe --wait 60" + there + " -- echo /srv/Müller"))
                 .isEqualTo("/srv/Müller\n");
     }
 
@@ -66,6 +44,7 @@ class LocalesTest {
                 "TICKETING_OBSERVER_TOKEN=größe ticketing-without-launcher keys",
                 "ticketing acquire $(printf 'gr\\366sse')"
             })
+    @Tag("clusters")
     void whatDidNotArriveWholeIsRefused(String line) throws Exception {
         assertThat(shell.run(line + there + "; echo $?"))
                 .contains("did not arrive whole", "LC_ALL")
@@ -74,10 +53,12 @@ class LocalesTest {
 
     @Test
     void aKeyMayHaveTheReplacementCharacterItself() throws Exception {
-        assertThat(shell.run("ticketing acquire a\uFFFD --json" + there)).contains("granted", "a\uFFFD");
+        assertThat(shell.run("ticketing acquire a\uFFFD --json --wait 60" + there))
+                .contains("granted", "a\uFFFD");
     }
 
     @Test
+    @Tag("clusters")
     void inLatin1WordsAreLatin1WithEscapesAndJsonStaysUtf8() throws Exception {
         String latin1 = locale("de_DE", "ISO-8859-1");
         acquire("größe:주");

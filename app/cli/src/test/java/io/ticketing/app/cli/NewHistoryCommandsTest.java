@@ -53,6 +53,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -166,6 +167,7 @@ final class NewHistoryCommandsTest {
     }
 
     @Test
+    @Tag("clusters")
     void aServerThatIsKilledLeavesWhatWasSeenAWarningAndExitCode13() throws IOException {
         Process server = TicketingProcess.of("serve", "--listen", "0.3=" + self())
                 .redirectError(ProcessBuilder.Redirect.DISCARD)

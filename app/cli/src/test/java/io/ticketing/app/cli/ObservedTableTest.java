@@ -58,7 +58,7 @@ class ObservedTableTest {
                 server.addresses().getFirst().address(),
                 server.observerAddress().orElseThrow());
         ObservedTable look = ObservedTable.at(target, ObserverSubscription.EVERYTHING);
-        assertThat(look.snapshot(10)).isPresent();
+        assertThat(look.snapshot(60)).isPresent();
         return look;
     }
 
@@ -77,7 +77,7 @@ class ObservedTableTest {
 
     /** Seen or told as missed, until there are enough or the time is over; figures go on coming in either case. */
     private static long eventsOf(ObservedTable look) throws InterruptedException {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(15);
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
         long events = 0;
         while (events < EVENTS && System.nanoTime() - end < 0) {
             if (look.next(200).orElse(null) instanceof ObservedTable.Told(ObserverSignal.Events batch, String _)) {

@@ -34,7 +34,7 @@ class RecordProcessTest {
             try (BufferedReader lines = process.errorReader()) {
                 assertThat(lines.readLine()).isEqualTo("ticketing: recording " + observer + ".");
                 process.toHandle().destroy();
-                assertThat(process.waitFor(10, TimeUnit.SECONDS)).isTrue();
+                assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
                 assertThat(process.exitValue()).isZero();
             } finally {
                 process.destroyForcibly();

@@ -18,10 +18,12 @@ import io.ticketing.protocol.KeySet;
 import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.server.config.ServerConfig;
+import io.ticketing.testing.TestPorts;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ScenarioOnServerTest {
@@ -103,6 +105,7 @@ class ScenarioOnServerTest {
     }
 
     @Test
+    @Tag("slow")
     void aServerThatIsNotThereIsTold() {
         assertThat(CommandLines.run(
                         new PrintWriter(out),
@@ -110,7 +113,7 @@ class ScenarioOnServerTest {
                         "scenario",
                         "run",
                         "--server",
-                        "127.0.0.1:1",
+                        TestPorts.next().toString(),
                         "a3-held-key-without-wait"))
                 .isEqualTo(11);
         assertThat(out.toString()).contains("The server gave ada no reply: ");

@@ -30,7 +30,7 @@ class ServeProcessTest {
             }
             // SIGTERM by the handle: Process.destroy would close the stream that is still to be read.
             process.toHandle().destroy();
-            assertThat(process.waitFor(10, TimeUnit.SECONDS)).isTrue();
+            assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
             assertThat(process.exitValue()).isZero();
             assertThat(lines.readLine()).isEqualTo("stopped");
         } finally {

@@ -24,9 +24,7 @@ final class Shell {
         String java = TicketingProcess.of().command().stream()
                 .map(word -> "'" + word + "'")
                 .collect(Collectors.joining(" "))
-                .replaceFirst(
-                        " '-",
-                        " '@" + Path.of("../../.mvn/ticketing.jvm").toAbsolutePath() + "' -XX:TieredStopAtLevel=1 '-");
+                .replaceFirst(" '-", " '@" + Path.of("../../.mvn/ticketing.jvm").toAbsolutePath() + "' '-");
         program("ticketing-without-launcher", "exec " + java + " \"$@\"");
         program(
                 "ticketing",

@@ -6,44 +6,22 @@ import static org.awaitility.Awaitility.await;
 import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.client.NettyTicketingClient;
-import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
-import io.ticketing.server.StartOutcome;
-import io.ticketing.server.TicketingServer;
-import io.ticketing.server.config.ServerConfig;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The program under an interactive shell, on a terminal of its own. */
-class TerminalTest {
+class TerminalTest extends ShellWithServer {
     private static final String ENTER_SCREEN = "\u001b[?1049h";
     private static final String LEAVE_SCREEN = "\u001b[?1049l";
     private static final String SHOW_CURSOR = "\u001b[?25h";
     private static final String YELLOW = "\u001b[33m";
-
-    private final TicketingServer server =
-            ((StartOutcome.Started) TicketingServer.start(ServerConfig.sandbox())).server();
-    private final HostPort address = server.addresses().getFirst().address();
-    private final String there =
-            " -s " + address + " -o " + server.observerAddress().orElseThrow();
-    private final Shell shell;
-
-    TerminalTest(@TempDir Path directory) throws IOException {
-        shell = new Shell(directory);
-    }
-
-    @AfterEach
-    void stop() {
-        server.close();
-    }
 
     /** Dash leaves the terminal's modes as a stopped job left them; bash would put them right itself. */
     private Process terminal() throws Exception {
@@ -85,6 +63,7 @@ class TerminalTest {
 
     @ParameterizedTest
     @CsvSource({"'', true", "1, false"})
+    @Tag("clusters")
     void noColorCountsOnlyWithAValue(String value, boolean coloured) throws Exception {
         Process terminal = terminal();
         try (NettyTicketingClient client = NettyTicketingClient.open(ClientOptions.to(address))) {

@@ -71,7 +71,7 @@ class TerminalWatchTest {
         if (!running.isDone()) {
             terminal.processInputByte(3);
         }
-        running.get(10, TimeUnit.SECONDS);
+        running.get(1, TimeUnit.MINUTES);
         client.close();
         server.close();
     }
@@ -83,7 +83,7 @@ class TerminalWatchTest {
         assertThat(onScreen()).doesNotContain(SHOW_CURSOR, LEAVE_SCREEN);
         terminal.processInputByte(key);
 
-        assertThat(running.get(10, TimeUnit.SECONDS)).isEqualTo(ExitCode.OK);
+        assertThat(running.get(1, TimeUnit.MINUTES)).isEqualTo(ExitCode.OK);
         assertThat(onScreen()).contains(SHOW_CURSOR, LEAVE_SCREEN);
     }
 

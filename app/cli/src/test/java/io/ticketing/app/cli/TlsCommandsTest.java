@@ -1,6 +1,7 @@
 package io.ticketing.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
@@ -75,8 +76,14 @@ class TlsCommandsTest {
         assertThat(run("acquire", "k", "--tls-ca", ca)).isZero();
         assertThat(run("keys", "--tls-ca", ca)).isZero();
         assertThat(out.toString()).contains("k");
-        assertThat(run("watch", "--events", "--json", "--seconds", "1", "--tls-ca", ca))
-                .isZero();
+        try (RunningCommand watch = new RunningCommand(
+                "watch",
+                "--events",
+                "--tls-ca=" + ca,
+                "--server=" + server.addresses().getFirst().address(),
+                "--observer=" + server.observerAddress().orElseThrow())) {
+            await().untilAsserted(() -> assertThat(watch.out()).containsIgnoringCase("granted"));
+        }
         assertThat(run("force-release", "k", "--yes", "--token", "1", "--tls-ca", ca))
                 .isZero();
         assertThat(run("acquire", "k", "--tls-ca", ca)).isZero();

@@ -11,13 +11,13 @@ import io.ticketing.protocol.KeySet;
 import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.server.config.ServerConfig;
-import java.io.IOException;
+import io.ticketing.testing.TestPorts;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code watch --fail-if} against a server. */
@@ -57,31 +57,36 @@ class WatchCommandTest {
     void waitersOfAKeyAreFoundAndTheKeyNamed() {
         try (NettyTicketingClient client = NettyTicketingClient.open(
                 ClientOptions.to(SERVER.addresses().getFirst().address()))) {
-            KeySet key = KeySet.of(Key.of("order:42"));
-            client.acquire(new AcquireRequest(key, 0, 60, 1)).join();
-            var _ = client.acquire(new AcquireRequest(key, 60, 60, 2));
-            var _ = client.acquire(new AcquireRequest(key, 60, 60, 3));
+            queueTwo(client, "order:42");
 
             assertThat(watch("--fail-if", "waiters>1", "--json")).isEqualTo(12);
             assertThat(out.toString()).contains("\"threshold\":\"waiters>1\",\"key\":\"order:42\",\"worst\":2.0}");
-            assertThat(watch("--fail-if", "waiters>1", "--prefix", "stock:", "--seconds", "1"))
-                    .isZero();
+
+            queueTwo(client, "stock:7");
+            out.getBuffer().setLength(0);
+            assertThat(watch("--fail-if", "waiters>1", "--prefix", "stock:")).isEqualTo(12);
+            assertThat(out.toString()).contains("stock:7").doesNotContain("order:42");
         }
     }
 
+    private static void queueTwo(NettyTicketingClient client, String name) {
+        KeySet key = KeySet.of(Key.of(name));
+        client.acquire(new AcquireRequest(key, 240, 240, 1)).join();
+        var _ = client.acquire(new AcquireRequest(key, 240, 240, 2));
+        var _ = client.acquire(new AcquireRequest(key, 240, 240, 3));
+    }
+
     @Test
+    @Tag("slow")
     void nothingPassedIsZeroAndSilent() {
-        assertThat(watch("--fail-if", "expiries>3/min", "--fail-if", "node-down", "--seconds", "1"))
+        assertThat(watch("--fail-if", "expiries>3/min", "--fail-if", "node-down", "--seconds", "5"))
                 .isZero();
         assertThat(out.toString() + err).isEmpty();
     }
 
     @Test
-    void whereNothingListensIsSix() throws IOException {
-        String nobody;
-        try (ServerSocket taken = new ServerSocket(0)) {
-            nobody = "127.0.0.1:" + taken.getLocalPort();
-        }
+    void whereNothingListensIsSix() {
+        String nobody = TestPorts.next().toString();
         assertThat(run(nobody, nobody, "--fail-if", "waiters>1", "--seconds", "1"))
                 .isEqualTo(6);
         assertThat(err.toString()).contains("Nothing is seen of the server");

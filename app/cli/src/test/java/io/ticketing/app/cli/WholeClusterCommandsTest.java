@@ -32,10 +32,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands that look, against three nodes as real processes. One story, since a cluster takes seconds to start. */
+@Tag("clusters")
 class WholeClusterCommandsTest {
     private static final ConditionFactory SOON = await().atMost(RunningCommand.PATIENCE);
 

@@ -15,10 +15,12 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes as real processes. */
+@Tag("clusters")
 class ClusterDoctorTest {
     @TempDir
     private Path directory;
@@ -41,7 +43,7 @@ class ClusterDoctorTest {
         List<String> addresses = List.of(plan.addressList(WireVersion.V0_4).split(","));
         try (LocalCluster cluster = new LocalCluster(plan, new NodeEvents() {})) {
             cluster.start();
-            cluster.awaitWhole(ObserverToken.NONE, Duration.ofSeconds(120));
+            cluster.awaitWhole(ObserverToken.NONE, Duration.ofMinutes(2));
 
             List<Diagnosis> sound = examine(plan, addresses);
             assertThat(sound).hasSize(4);

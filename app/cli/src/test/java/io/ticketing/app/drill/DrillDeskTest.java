@@ -7,15 +7,17 @@ import io.ticketing.app.state.Safeguards;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.protocol.HostPort;
+import io.ticketing.testing.TestPorts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** On real processes, which must not outlive their drill. */
 final class DrillDeskTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(120);
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private final Notes notes = new Notes();
 
@@ -45,6 +47,7 @@ final class DrillDeskTest {
     }
 
     @Test
+    @Tag("clusters")
     void closingDuringADrillStopsTheNodesThatItStarted() {
         try (DrillDesk desk = new DrillDesk()) {
             desk.start(new DrillOrder(new DrillOrder.Own(3), Fault.BY_HAND, 2, 2, 1), notes);
@@ -72,7 +75,7 @@ final class DrillDeskTest {
 
     @Test
     void nodesThatAreNotItsOwnAreNeitherStoppedNorCutOff() {
-        HostPort nobody = new HostPort("127.0.0.1", 1);
+        HostPort nobody = TestPorts.next();
         DrillOrder.Place theirs =
                 new DrillOrder.Running(ClientOptions.to(nobody), List.of(nobody), ObserverToken.NONE, Safeguards.USUAL);
         try (DrillDesk desk = new DrillDesk()) {
@@ -84,7 +87,7 @@ final class DrillDeskTest {
 
     @Test
     void nothingIsSentToAClusterThatMayOnlyBeLookedAt() {
-        HostPort nobody = new HostPort("127.0.0.1", 1);
+        HostPort nobody = TestPorts.next();
         DrillOrder.Place theirs = new DrillOrder.Running(
                 ClientOptions.to(nobody), List.of(nobody), ObserverToken.NONE, new Safeguards(false, true));
         try (DrillDesk desk = new DrillDesk()) {

@@ -25,6 +25,7 @@ final class DrillTest {
 
     @ParameterizedTest
     @EnumSource(names = {"SIGKILL", "PAUSE", "CUT_SENDING"})
+    @Tag("clusters")
     void nothingIsWrongAfterTheLeaderIsGone(Fault fault) throws Exception {
         drill(fault);
     }
@@ -40,7 +41,7 @@ final class DrillTest {
         ClusterPlan plan = planFor(fault);
         try (LocalCluster cluster = new LocalCluster(plan, new NodeEvents() {})) {
             cluster.start();
-            cluster.awaitWhole(ObserverToken.NONE, Duration.ofSeconds(120));
+            cluster.awaitWhole(ObserverToken.NONE, Duration.ofMinutes(2));
             DrillResult result = drill(plan, new LocalFaults(cluster, DrillTest::noTransfer), fault)
                     .run();
 

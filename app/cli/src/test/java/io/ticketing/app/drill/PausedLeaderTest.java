@@ -6,6 +6,7 @@ import io.ticketing.history.History;
 import io.ticketing.history.Outcome;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * A leader that is held still for longer than a lease, with requests on their way to it, and goes on. It does not know yet that
  * another one leads; what it answers then must fit to what that one did meanwhile.
  */
+@Tag("clusters")
 final class PausedLeaderTest {
     @TempDir
     private Path directory;

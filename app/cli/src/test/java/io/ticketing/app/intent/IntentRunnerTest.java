@@ -20,6 +20,7 @@ import io.ticketing.client.TicketingClient;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
+import io.ticketing.testing.TestPorts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -79,7 +80,7 @@ class IntentRunnerTest {
     }
 
     private static long tokenOf(CompletableFuture<AcquireOutcome> acquire) throws Exception {
-        return ((AcquireOutcome.Granted) acquire.get(5, TimeUnit.SECONDS)).fencingToken();
+        return ((AcquireOutcome.Granted) acquire.get(1, TimeUnit.MINUTES)).fencingToken();
     }
 
     private void awaitWaiter() {
@@ -91,7 +92,8 @@ class IntentRunnerTest {
     }
 
     private RequestEntry newest() {
-        return store.state().requests().getFirst();
+        return await().until(() -> store.state().requests(), requests -> !requests.isEmpty())
+                .getFirst();
     }
 
     @Test
@@ -142,7 +144,7 @@ class IntentRunnerTest {
         long seen = tokenOf(acquire(holder, 0, 1));
         CompletableFuture<AcquireOutcome> waiter = acquire(other(), 60, 2);
         awaitWaiter();
-        assertThat(holder.release(new ReleaseRequest(KeySet.of(KEY), seen)).get(5, TimeUnit.SECONDS))
+        assertThat(holder.release(new ReleaseRequest(KeySet.of(KEY), seen)).get(1, TimeUnit.MINUTES))
                 .isEqualTo(new ReleaseOutcome.Released());
         long next = tokenOf(waiter);
 
@@ -154,7 +156,7 @@ class IntentRunnerTest {
                                 .isEqualTo(next))));
         assertThat(others.getLast()
                         .release(new ReleaseRequest(KeySet.of(KEY), next))
-                        .get(5, TimeUnit.SECONDS))
+                        .get(1, TimeUnit.MINUTES))
                 .as("the new holder still held it")
                 .isEqualTo(new ReleaseOutcome.Released());
     }
@@ -178,7 +180,7 @@ class IntentRunnerTest {
     @Test
     void withoutAnObserverPortTheConsoleStillAcquiresAndShowsWhatItDidItself() throws Exception {
         HostPort client = store.state().target().orElseThrow().client();
-        Target blind = new Target("blind", client, client.withPort(closedPort()));
+        Target blind = new Target("blind", client, TestPorts.next());
         runner.run(new Intent.Connect(blind));
         eventually(() -> assertThat(store.state().link()).isInstanceOf(Link.Lost.class));
 
@@ -187,12 +189,6 @@ class IntentRunnerTest {
         runner.run(new Intent.Release(KEY, newest().fencingToken()));
         eventually(() -> assertThat(newest().fate()).isEqualTo(new RequestStatus.Released(new After.NotYetKnown())));
         assertThat(store.state().ourTokens()).isEmpty();
-    }
-
-    private static int closedPort() throws Exception {
-        try (var socket = new java.net.ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,9 +21,10 @@ import org.junit.jupiter.api.io.TempDir;
  * hold a key, tokens must rise, and no request may fail that its client can still bring to a good end: waits are far longer
  * than an election. What was under way to a node that died cannot always be: its reply is gone. That is printed.
  */
+@Tag("clients")
 final class DyingNodesInteropTest {
     private static final String SECONDS = "18";
-    private static final Duration PATIENCE = Duration.ofSeconds(120);
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     @TempDir
     private Path directory;

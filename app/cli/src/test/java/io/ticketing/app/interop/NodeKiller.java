@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class NodeKiller implements AutoCloseable {
     private static final long PAUSE_SECONDS = 2;
     private static final long DEAD_SECONDS = 1;
-    private static final Duration PATIENCE = Duration.ofSeconds(120);
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private final LocalCluster cluster;
     private final Random random;

@@ -13,15 +13,16 @@ import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.config.ServerConfig;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The published crate 0.4.0 runs against our server unchanged. Where cargo is missing it is skipped, except in CI. */
+@Tag("clients")
 class RustClientInteropTest {
     private TicketingServer server;
     private Watcher watcher;
@@ -82,7 +83,7 @@ class RustClientInteropTest {
         holder.destroyForcibly();
         assertThat(holder.waitFor()).isNotZero();
         assertThat(watcher.key("k")).isPresent();
-        await().atMost(Duration.ofSeconds(12)).until(() -> watcher.key("k").isEmpty());
+        await().until(() -> watcher.key("k").isEmpty());
     }
 
     private void passes(String check) throws Exception {

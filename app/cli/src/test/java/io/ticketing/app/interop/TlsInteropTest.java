@@ -50,6 +50,7 @@ final class TlsInteropTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("clients")
     void itLocksWithTheCertificateForTrying(Client client) throws Exception {
         TlsFiles files = ManualCertificates.makeIn(directory);
         try (SingleServer server = new SingleServer(client.wire(), Optional.of(files))) {

@@ -23,12 +23,13 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes as real processes. */
 final class LocalClusterTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(120);
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     @TempDir
     private Path directory;
@@ -38,6 +39,7 @@ final class LocalClusterTest {
     private final AtomicInteger leader = new AtomicInteger(-1);
 
     @Test
+    @Tag("clusters")
     void aNodeThatIsKilledIsTheOnlyOneToGoAndComesBack() throws IOException {
         ClusterPlan plan = FreePorts.planOn(WireVersion.V0_4, directory);
         try (LocalCluster cluster = new LocalCluster(plan, new Notes());
@@ -59,6 +61,7 @@ final class LocalClusterTest {
     }
 
     @Test
+    @Tag("clusters")
     void aNodeThatIsPausedLosesItsPartAndGoesOnAfterwards() throws IOException {
         ClusterPlan plan = FreePorts.planOn(WireVersion.V0_3, directory);
         try (LocalCluster cluster = new LocalCluster(plan, new Notes());
@@ -77,6 +80,7 @@ final class LocalClusterTest {
     }
 
     @Test
+    @Tag("clusters")
     void aClusterThatMissesANodeIsNotWholeAndTheNodeIsNamed() throws Exception {
         ClusterPlan plan = FreePorts.planOn(WireVersion.V0_4, directory);
         try (LocalCluster cluster = new LocalCluster(plan, new Notes())) {
@@ -115,6 +119,7 @@ final class LocalClusterTest {
     }
 
     @Test
+    @Tag("clusters")
     void aNodeEndsWhenItsParentIsGone() throws Exception {
         ClusterPlan plan = FreePorts.planOn(WireVersion.V0_4, directory);
         ProcessBuilder builder = Program.with(plan.arguments(0));
@@ -140,7 +145,7 @@ final class LocalClusterTest {
                 .withAddresses(plan.clients(wire))
                 .withIdentity(wire == WireVersion.V0_4 ? Optional.of(plan.fingerprint()) : Optional.empty());
         try (TicketingClient client = NettyTicketingClient.open(options)) {
-            AcquireOutcome outcome = client.acquire(new AcquireRequest(KeySet.of(Key.of(key)), 20, 200, 7))
+            AcquireOutcome outcome = client.acquire(new AcquireRequest(KeySet.of(Key.of(key)), 120, 200, 7))
                     .join();
             assertThat(outcome).isInstanceOf(AcquireOutcome.Granted.class);
             return ((AcquireOutcome.Granted) outcome).fencingToken();

@@ -7,16 +7,16 @@ import io.ticketing.app.Observed;
 import io.ticketing.app.state.Action;
 import io.ticketing.app.state.Store;
 import io.ticketing.app.state.Target;
+import io.ticketing.app.ui.shell.UiRobot;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.protocol.HostPort;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.testfx.framework.junit5.ApplicationExtension;
 import org.testfx.util.WaitForAsyncUtils;
 
-@ExtendWith(ApplicationExtension.class)
+@ExtendWith(UiRobot.class)
 class FxBridgeTest {
     private static final int STEPS = 5_000;
     private static final Target TARGET = Target.at(new HostPort("10.0.3.1", 5225));

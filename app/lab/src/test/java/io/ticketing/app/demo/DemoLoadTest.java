@@ -12,9 +12,10 @@ import io.ticketing.observer.ObserverOptions;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.protocol.Key;
-import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class DemoLoadTest {
@@ -23,12 +24,23 @@ class DemoLoadTest {
     private volatile int longestQueue;
 
     @Test
+    void keysAreGrantedWaitedForAndReleased() {
+        watchUntil(() -> assertThat(kinds)
+                .contains(ObservedEvent.Kind.GRANTED, ObservedEvent.Kind.QUEUED, ObservedEvent.Kind.RELEASED));
+    }
+
+    @Test
+    @Tag("slow")
     void showsWithinAShortWhileAllThatCanHappenToAKey() {
+        watchUntil(this::assertAllWasSeen);
+    }
+
+    private void watchUntil(ThrowingRunnable seen) {
         try (Sandbox sandbox = new EmbeddedSandbox(DemoLoad::start)) {
             Sandbox.Start.Running running = (Sandbox.Start.Running) sandbox.start(true);
             ObserverOptions options = ObserverOptions.to(running.target().observer(), "test");
             try (ObserverClient _ = ObserverClient.open(options, ObserverSubscription.EVERYTHING, this::see)) {
-                await().atMost(Duration.ofSeconds(45)).untilAsserted(this::assertAllWasSeen);
+                await().untilAsserted(seen);
             }
         }
     }

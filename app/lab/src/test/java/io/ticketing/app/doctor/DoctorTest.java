@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
+import io.ticketing.app.localcluster.FreePorts;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.HostPort;
@@ -15,6 +16,7 @@ import io.ticketing.server.config.Listener;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.config.ServerConfig;
 import io.ticketing.server.config.TlsFiles;
+import io.ticketing.testing.TestPorts;
 import io.ticketing.tls.ClientTls;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -29,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +41,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 class DoctorTest {
     private static final String TOKEN = "a token of more than sixteen bytes";
 
+    /** Where the doctor has to wait a silence out. */
+    private static final Duration SHORT_PATIENCE = Duration.ofSeconds(2);
+
     @TempDir
     private Path folder;
 
@@ -45,6 +51,7 @@ class DoctorTest {
     private ClientToken clientToken = ClientToken.NONE;
     private ObserverToken observerToken = ObserverToken.NONE;
     private ClientTls tls = new ClientTls.Off();
+    private Duration patience = Duration.ofMinutes(1);
 
     @AfterEach
     void closeAll() throws Exception {
@@ -80,7 +87,7 @@ class DoctorTest {
                 observerToken,
                 Optional.empty(),
                 tls,
-                Duration.ofSeconds(2));
+                patience);
         return new Doctor(question, InstantSource.system()).examine().getFirst();
     }
 
@@ -142,18 +149,12 @@ class DoctorTest {
 
     @Test
     void anIpv6AddressMayHaveBracketsAndWithoutThemHasNoPort() throws Exception {
-        int port = aFreePort();
+        int port = TestPorts.next().port();
         assertThat(step(examine("[::1]:" + port, Optional.empty()), "address"))
                 .isEqualTo(new CheckResult("address", CheckStatus.PASSED, "host ::1, port " + port, ""));
         CheckResult bare = step(examine("::1", Optional.empty()), "address");
         assertThat(bare.verdict()).isEqualTo(CheckStatus.WARNED);
         assertThat(bare.detail()).contains("IPv6 address ::1 and port 5225");
-    }
-
-    private static int aFreePort() throws Exception {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
     }
 
     @Test
@@ -165,13 +166,14 @@ class DoctorTest {
 
     @Test
     void aPortWhereNothingListensEndsAtTheConnection() throws Exception {
-        CheckResult connection = step(examine("127.0.0.1:" + aFreePort(), Optional.empty()), "connection");
+        CheckResult connection = step(examine(TestPorts.next().toString(), Optional.empty()), "connection");
         assertThat(connection.detail()).startsWith("Nothing listens on ");
         assertThat(connection.advice()).contains("Start the server");
     }
 
     @Test
     void aWebServerIsToldByItsAnswer() throws Exception {
+        patience = SHORT_PATIENCE;
         HttpServer web = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         web.start();
         open.add(() -> web.stop(0));
@@ -181,7 +183,9 @@ class DoctorTest {
     }
 
     @Test
+    @Tag("slow")
     void anObserverPortThatWantsATokenIsToldFromAClientPortToo() throws Exception {
+        patience = SHORT_PATIENCE;
         TicketingServer server =
                 serve(ServerConfig.sandbox().withObserverToken(ObserverToken.of("what observers know")));
         Diagnosis findings = examine(server.observerAddress().orElseThrow().toString(), Optional.empty());
@@ -189,14 +193,18 @@ class DoctorTest {
     }
 
     @Test
+    @Tag("slow")
     void anObserverPortIsToldFromAClientPort() throws Exception {
+        patience = SHORT_PATIENCE;
         TicketingServer server = serve(ServerConfig.sandbox());
         Diagnosis findings = examine(server.observerAddress().orElseThrow().toString(), Optional.empty());
         assertThat(step(findings, "wire").advice()).startsWith("It is an observer port.");
     }
 
     @Test
+    @Tag("slow")
     void aServerThatStaysSilentForAllIsSaidToBeSilent() throws Exception {
+        patience = SHORT_PATIENCE;
         ServerSocket silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
         open.add(silent);
         CheckResult wire = step(examine("127.0.0.1:" + silent.getLocalPort(), Optional.empty()), "wire");
@@ -232,7 +240,12 @@ class DoctorTest {
 
     @Test
     void aServerWithoutObserverPortIsFineForClients() throws Exception {
-        TicketingServer server = serve(ServerConfig.sandbox());
+        HostPort client = FreePorts.planOn(WireVersion.V0_3, folder).client(0);
+        TicketingServer server = serve(new ServerConfig(
+                List.of(new Listener(WireVersion.V0_3, client)),
+                Optional.empty(),
+                LockLimits.DEFAULT,
+                ClientToken.NONE));
         Diagnosis findings = examine(clientPort(server).toString(), Optional.empty());
         assertThat(step(findings, "observer").verdict()).isEqualTo(CheckStatus.WARNED);
         assertThat(findings.count(CheckStatus.FAILED)).isZero();
@@ -241,7 +254,8 @@ class DoctorTest {
     @Test
     void anObserverPortThatWasNamedMustBeThere() throws Exception {
         TicketingServer server = serve(ServerConfig.sandbox());
-        Diagnosis findings = examine(clientPort(server).toString(), Optional.of("127.0.0.1:" + aFreePort()));
+        Diagnosis findings = examine(
+                clientPort(server).toString(), Optional.of(TestPorts.next().toString()));
         assertThat(step(findings, "observer").verdict()).isEqualTo(CheckStatus.FAILED);
     }
 
@@ -260,7 +274,9 @@ class DoctorTest {
     }
 
     @Test
+    @Tag("slow")
     void aTlsPortIsToldToWhoDoesNotSpeakIt() throws Exception {
+        patience = SHORT_PATIENCE;
         TlsFiles files = certificate(Instant.now().plus(300, ChronoUnit.DAYS));
         TicketingServer server = serve(ServerConfig.sandbox().withTls(files));
         assertThat(step(examine(server), "wire").advice())

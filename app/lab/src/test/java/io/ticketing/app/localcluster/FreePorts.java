@@ -3,21 +3,16 @@ package io.ticketing.app.localcluster;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.IdentityFingerprint;
 import io.ticketing.protocol.WireVersion;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
+import io.ticketing.testing.TestPorts;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-/** Finds room for a whole cluster among the ports of this machine. */
+/** Finds room for a whole cluster among the {@link TestPorts}. */
 public final class FreePorts {
-    private static final int FIRST = 21_000;
     private static final int STEP = 20;
-    private static final int STEPS = 450;
-    /** Runs beside this one begin elsewhere: to them the ports of a node that is down look free. */
-    private static final long OFFSET = ProcessHandle.current().pid() * 37;
+    private static final int STEPS = (TestPorts.COUNT - ClusterPlan.HIGHEST_OFFSET) / STEP;
 
     private FreePorts() {}
 
@@ -41,32 +36,23 @@ public final class FreePorts {
             int port = firstPortAt(i);
             ClusterPlan plan = change.apply(
                     new ClusterPlan(3, wires, port, directory, IdentityFingerprint.parse("cd".repeat(32))));
-            if (plan.addresses().allMatch(FreePorts::isFree)) {
+            if (plan.addresses().map(HostPort::port).allMatch(TestPorts::isFree)) {
                 return plan;
             }
         }
-        throw new IllegalStateException("No free ports from " + FIRST + " on.");
+        throw new IllegalStateException("No free ports from " + TestPorts.first() + " on.");
     }
 
     /** What to add to these ports, the lowest first, so that all are free on loopback now. */
     public static int offsetFor(List<Integer> ports) {
         return IntStream.range(0, STEPS)
                 .map(i -> firstPortAt(i) - ports.getFirst())
-                .filter(offset -> ports.stream().allMatch(port -> isFree(HostPort.DEFAULT.withPort(port + offset))))
+                .filter(offset -> ports.stream().allMatch(port -> TestPorts.isFree(port + offset)))
                 .findFirst()
                 .orElseThrow();
     }
 
     private static int firstPortAt(int step) {
-        return FIRST + (int) ((OFFSET + step) % STEPS) * STEP;
-    }
-
-    private static boolean isFree(HostPort address) {
-        try (ServerSocket socket = new ServerSocket()) {
-            socket.bind(new InetSocketAddress(address.host(), address.port()));
-            return true;
-        } catch (IOException taken) {
-            return false;
-        }
+        return TestPorts.first() + step * STEP;
     }
 }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 final class ProxyNetworkTest {
     private static final HostPort ANY = new HostPort("127.0.0.1", 0);
-    private static final int PATIENCE_MILLIS = 20_000;
+    private static final int PATIENCE_MILLIS = 60_000;
     /** What was not held back is there long before. */
     private static final int SILENCE_MILLIS = 150;
 

@@ -34,7 +34,8 @@ class NotifySendTest {
         new NotifySend(command.toString(), handedBack::add).offer("prod-eu", "Alarm: <b>a&b", () -> {});
         await().until(() -> Files.exists(written));
 
-        assertThat(Files.readAllLines(written)).endsWith("--", "prod-eu", "Alarm: &lt;b&gt;a&amp;b");
+        await().untilAsserted(() ->
+                assertThat(Files.readAllLines(written)).endsWith("--", "prod-eu", "Alarm: &lt;b&gt;a&amp;b"));
         assertThat(handedBack).isEmpty();
     }
 
@@ -42,9 +43,9 @@ class NotifySendTest {
     void aDesktopThatCannotShowItHandsItBack() throws Exception {
         Path refusing = command("exit 1");
         new NotifySend(refusing.toString(), handedBack::add).offer("t", "refused", () -> {});
-        assertThat(handedBack.poll(20, TimeUnit.SECONDS)).isNotNull();
+        assertThat(handedBack.poll(1, TimeUnit.MINUTES)).isNotNull();
 
         new NotifySend(folder.resolve("missing").toString(), handedBack::add).offer("t", "missing", () -> {});
-        assertThat(handedBack.poll(20, TimeUnit.SECONDS)).isNotNull();
+        assertThat(handedBack.poll(1, TimeUnit.MINUTES)).isNotNull();
     }
 }

@@ -6,32 +6,30 @@ import io.ticketing.history.Operation;
 import io.ticketing.history.Verdict;
 import io.ticketing.history.Violation;
 import io.ticketing.history.Violation.Rule;
+import io.ticketing.testing.Seeds;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * Thousands of short runs with faults. {@code -Dticketing.sim.seeds} says how many; {@code -Dticketing.sim.seed} runs one
- * alone.
- */
+/** Short runs with faults, one for each of the {@link Seeds}. */
 class ClusterSimulationTest {
-    private static final int FAILURES_SHOWN = 3;
+
     private static final int FLAWED_RUNS = 200;
 
     @Test
     void noRunBreaksAPromise() {
-        List<String> failures = seeds().parallel()
-                .mapToObj(ClusterSimulationTest::failureOf)
-                .flatMap(Optional::stream)
-                .limit(FAILURES_SHOWN)
-                .toList();
+        Seeds.each(Seeds.first(200).parallel(), ClusterSimulationTest::operations);
+    }
 
-        assertThat(failures).isEmpty();
+    @Test
+    @Tag("slow")
+    void noneOfThousandsBreaksAPromise() {
+        Seeds.each(Seeds.first(3_000).parallel(), ClusterSimulationTest::operations);
     }
 
     @Test
@@ -52,6 +50,7 @@ class ClusterSimulationTest {
     }
 
     @Test
+    @Tag("slow")
     void runsSeeEveryTrouble() {
         assertThat(LongStream.range(0, 400)
                         .mapToObj(Simulation::new)
@@ -64,6 +63,7 @@ class ClusterSimulationTest {
     /** Were the cluster wrong in this way, would its clients' histories show it? */
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+    @Tag("slow")
     void aFlawIsSeenByTheClients(Flaw flaw) {
         List<Rule> broken = LongStream.range(0, FLAWED_RUNS)
                 .parallel()
@@ -83,21 +83,7 @@ class ClusterSimulationTest {
                 : Stream.empty();
     }
 
-    private static LongStream seeds() {
-        Long one = Long.getLong("ticketing.sim.seed");
-        return one == null ? LongStream.range(0, Long.getLong("ticketing.sim.seeds", 3_000)) : LongStream.of(one);
-    }
-
     private static List<Operation> operations(long seed) {
         return new Simulation(seed).run().history().operations();
-    }
-
-    private static Optional<String> failureOf(long seed) {
-        try {
-            operations(seed);
-            return Optional.empty();
-        } catch (AssertionError | RuntimeException broken) {
-            return Optional.of("Run it alone with -Dticketing.sim.seed=" + seed + ": " + broken.getMessage());
-        }
     }
 }

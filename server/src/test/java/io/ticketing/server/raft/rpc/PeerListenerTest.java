@@ -3,9 +3,10 @@ package io.ticketing.server.raft.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.ticketing.server.clustering.FreePorts;
+import io.ticketing.testing.TestPorts;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +26,8 @@ class PeerListenerTest {
 
     @BeforeEach
     void open() throws IOException {
-        address = new InetSocketAddress("127.0.0.1", FreePorts.next().port());
+        address = new InetSocketAddress(
+                InetAddress.getLoopbackAddress(), TestPorts.next().port());
         door = new PeerListener(
                 address,
                 new PeerSecurity.None(),

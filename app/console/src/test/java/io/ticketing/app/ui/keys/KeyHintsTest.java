@@ -3,6 +3,7 @@ package io.ticketing.app.ui.keys;
 import static io.ticketing.app.Observed.SECOND;
 import static io.ticketing.app.Observed.held;
 import static io.ticketing.app.Observed.inSet;
+import static io.ticketing.app.ui.shell.UiRobot.onFx;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.fx.Frame;
@@ -10,24 +11,22 @@ import io.ticketing.app.settings.Layout;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Observations;
 import io.ticketing.app.ui.kit.WindowClocks;
+import io.ticketing.app.ui.shell.UiRobot;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import javafx.scene.Scene;
 import javafx.scene.control.TableCell;
 import javafx.scene.control.Tooltip;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.testfx.framework.junit5.ApplicationExtension;
 import org.testfx.framework.junit5.Start;
-import org.testfx.util.WaitForAsyncUtils;
 
 /** A cell outlives what it shows: its hint must not. */
-@ExtendWith(ApplicationExtension.class)
+@ExtendWith(UiRobot.class)
 class KeyHintsTest {
     private static final ObservedKey HELD = held("a", 12, 30 * SECOND);
 
@@ -62,7 +61,7 @@ class KeyHintsTest {
             model.accept(new Frame(ConsoleState.EMPTY, true, false, keys, List.of(), 0));
             return null;
         });
-        WaitForAsyncUtils.waitForFxEvents();
+        UiRobot.settle();
         return onFx(() -> {
             table.render(now);
             return Optional.ofNullable(cell(column).getTooltip()).map(Tooltip::getText);
@@ -75,10 +74,6 @@ class KeyHintsTest {
                 .filter(cell -> !cell.isEmpty() && cell.getTableColumn().getId().equals(column))
                 .findFirst()
                 .orElseThrow();
-    }
-
-    private static <T> T onFx(Callable<T> task) throws Exception {
-        return WaitForAsyncUtils.asyncFx(task).get();
     }
 
     @Test

@@ -4,11 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.state.RequestEntry.Frame;
 import io.ticketing.protocol.WireVersion;
+import io.ticketing.testing.Seeds;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Collectors;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
 class FrameFieldTest {
@@ -69,12 +68,17 @@ class FrameFieldTest {
         assertThat(fields(true, WireVersion.V0_3, "")).isEmpty();
     }
 
-    @Property
-    void noByteIsLeftOut(@ForAll byte[] bytes, @ForAll boolean sent, @ForAll WireVersion wire) {
-        assertThat(FrameField.of(new Frame(sent, wire, bytes)).stream()
-                        .map(field -> HexFormat.of().formatHex(field.bytes()))
-                        .collect(Collectors.joining()))
-                .isEqualTo(HexFormat.of().formatHex(bytes));
+    @Test
+    void noByteIsLeftOut() {
+        Seeds.each(1_000, random -> {
+            byte[] bytes = Seeds.bytes(random, 0, 255);
+            boolean sent = random.nextBoolean();
+            WireVersion wire = Seeds.oneOf(random, List.of(WireVersion.values()));
+            assertThat(FrameField.of(new Frame(sent, wire, bytes)).stream()
+                            .map(field -> HexFormat.of().formatHex(field.bytes()))
+                            .collect(Collectors.joining()))
+                    .isEqualTo(HexFormat.of().formatHex(bytes));
+        });
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.ticketing.app.ui.shell;
 import static io.ticketing.app.Observed.SECOND;
 import static io.ticketing.app.Observed.held;
 import static io.ticketing.app.Observed.waiter;
+import static io.ticketing.app.ui.shell.UiRobot.onFx;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -17,7 +18,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import javafx.event.Event;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Node;
@@ -39,12 +39,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.testfx.api.FxRobot;
-import org.testfx.framework.junit5.ApplicationExtension;
 import org.testfx.framework.junit5.Start;
-import org.testfx.util.WaitForAsyncUtils;
 
 /** The console without eyes and without a mouse: every control has a name and a role, and the Tab key comes to each. */
-@ExtendWith(ApplicationExtension.class)
+@ExtendWith(UiRobot.class)
 class AccessUiTest {
     private static final int MORE_THAN_ANY_VIEW_HAS = 200;
 
@@ -112,7 +110,7 @@ class AccessUiTest {
             robot.type(opening);
             nameless.addAll(inDialog(robot));
         }
-        robot.press(KeyCode.CONTROL).type(KeyCode.K).release(KeyCode.CONTROL);
+        robot.push(KeyCode.CONTROL, KeyCode.K);
         nameless.addAll(inDialog(robot));
         onFx(() -> {
             robot.lookup("#rail-preferences").queryAs(ButtonBase.class).fire();
@@ -167,14 +165,15 @@ class AccessUiTest {
     private static boolean hasName(Node node, List<Node> all) {
         boolean labelled = all.stream()
                 .anyMatch(other -> other instanceof Label label
-                        && label.getLabelFor() == node
+                        && node.equals(label.getLabelFor())
                         && !label.getText().isBlank());
         boolean says = node instanceof Labeled labeled
                 && labeled.getText() != null
                 && !labeled.getText().isBlank();
         return labelled
                 || says
-                || node.getAccessibleText() != null && !node.getAccessibleText().isBlank();
+                || (node.getAccessibleText() != null
+                        && !node.getAccessibleText().isBlank());
     }
 
     private static String words(Node node) {
@@ -226,10 +225,6 @@ class AccessUiTest {
             way.fire();
             return null;
         });
-        WaitForAsyncUtils.waitForFxEvents();
-    }
-
-    private static <T> T onFx(Callable<T> task) throws Exception {
-        return WaitForAsyncUtils.asyncFx(task).get();
+        UiRobot.settle();
     }
 }

@@ -3,6 +3,7 @@ package io.ticketing.app.ui.shell;
 import static io.ticketing.app.Observed.SECOND;
 import static io.ticketing.app.Observed.held;
 import static io.ticketing.app.Observed.waiter;
+import static io.ticketing.app.ui.shell.UiRobot.onFx;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -13,24 +14,22 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.Callable;
 import java.util.concurrent.LinkedBlockingQueue;
 import javafx.scene.control.TableView;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.testfx.api.FxRobot;
-import org.testfx.framework.junit5.ApplicationExtension;
 import org.testfx.framework.junit5.Start;
-import org.testfx.util.WaitForAsyncUtils;
 
 /** From a threshold that is typed to the key that passed it, by badge, notice, mouse and keyboard. */
-@ExtendWith(ApplicationExtension.class)
+@ExtendWith(UiRobot.class)
 class AlarmsUiTest {
-    private final FxRobot robot = new CalmRobot();
+    private final UiRobot robot = new UiRobot();
 
     @TempDir
     private Path folder;
@@ -44,7 +43,14 @@ class AlarmsUiTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"LIGHT, 1240, 760, ENGLISH", "DARK, 1240, 760, ENGLISH", "LIGHT, 900, 600, GERMAN"})
+    @CsvSource({"LIGHT, 1240, 760, ENGLISH", "DARK, 1240, 760, ENGLISH"})
+    @Tag("pictures")
+    void alarmsDrawInBothThemes(Theme theme, double width, double height, Language language) throws Exception {
+        aThresholdThatIsPassedLeadsToItsKey(theme, width, height, language);
+    }
+
+    @ParameterizedTest
+    @CsvSource("LIGHT, 900, 600, GERMAN")
     void aThresholdThatIsPassedLeadsToItsKey(Theme theme, double width, double height, Language language)
             throws Exception {
         ConsoleFixture console = onFx(() -> new ConsoleFixture(stage, folder.resolve("s.json"), theme, width, height));
@@ -98,9 +104,5 @@ class AlarmsUiTest {
 
     private static TableView<?> alarms(FxRobot robot) {
         return robot.lookup("#alarms-table").queryTableView();
-    }
-
-    private static <T> T onFx(Callable<T> task) throws Exception {
-        return WaitForAsyncUtils.asyncFx(task).get();
     }
 }

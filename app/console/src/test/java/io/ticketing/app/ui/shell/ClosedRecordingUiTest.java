@@ -1,5 +1,6 @@
 package io.ticketing.app.ui.shell;
 
+import static io.ticketing.app.ui.shell.UiRobot.onFx;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.Observed;
@@ -14,7 +15,6 @@ import java.lang.ref.WeakReference;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.concurrent.Callable;
 import javafx.scene.Parent;
 import javafx.stage.Stage;
 import javafx.stage.Window;
@@ -22,11 +22,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import org.testfx.framework.junit5.ApplicationExtension;
 import org.testfx.framework.junit5.Start;
-import org.testfx.util.WaitForAsyncUtils;
 
-@ExtendWith(ApplicationExtension.class)
+@ExtendWith(UiRobot.class)
 class ClosedRecordingUiTest {
     @TempDir
     private Path folder;
@@ -68,7 +66,7 @@ class ClosedRecordingUiTest {
             console.recordings.open(new Replay(Recording.open(file), System::nanoTime));
             return true;
         });
-        WaitForAsyncUtils.waitForFxEvents();
+        UiRobot.settle();
         return onFx(() -> {
             Window window = Window.getWindows().getLast();
             WeakReference<Parent> content =
@@ -76,9 +74,5 @@ class ClosedRecordingUiTest {
             window.hide();
             return content;
         });
-    }
-
-    private static <T> T onFx(Callable<T> task) throws Exception {
-        return WaitForAsyncUtils.asyncFx(task).get();
     }
 }

@@ -9,6 +9,8 @@ import static io.ticketing.app.state.ClusterObservations.leads;
 import static io.ticketing.app.state.ClusterObservations.lost;
 import static io.ticketing.app.state.ClusterObservations.observer;
 import static io.ticketing.app.state.ClusterObservations.says;
+import static io.ticketing.app.ui.shell.UiRobot.isShown;
+import static io.ticketing.app.ui.shell.UiRobot.onFx;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.settings.Settings.Theme;
@@ -21,21 +23,19 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
-import javafx.scene.Node;
-import javafx.scene.control.Labeled;
 import javafx.stage.Stage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.testfx.api.FxRobot;
-import org.testfx.framework.junit5.ApplicationExtension;
 import org.testfx.framework.junit5.Start;
 import org.testfx.util.WaitForAsyncUtils;
 
 /** Pictures of a cluster: calm, with a replica that differs, without a leader, and with states that differ. */
-@ExtendWith(ApplicationExtension.class)
+@ExtendWith(UiRobot.class)
+@Tag("pictures")
 class ClusterScreenshotsTest {
     @TempDir
     private Path folder;
@@ -156,15 +156,5 @@ class ClusterScreenshotsTest {
 
     private static void say(ConsoleFixture console, int slot, NodeFigures.Builder figures) {
         console.network.say(observer(slot), says(figures, System.nanoTime()));
-    }
-
-    private static boolean isShown(FxRobot robot, String text) {
-        return robot.lookup((Node node) -> node instanceof Labeled labeled && text.equals(labeled.getText()))
-                .tryQuery()
-                .isPresent();
-    }
-
-    private static <T> T onFx(Callable<T> task) throws Exception {
-        return WaitForAsyncUtils.asyncFx(task).get();
     }
 }

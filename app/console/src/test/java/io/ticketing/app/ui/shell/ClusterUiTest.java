@@ -8,6 +8,8 @@ import static io.ticketing.app.state.ClusterObservations.leads;
 import static io.ticketing.app.state.ClusterObservations.lost;
 import static io.ticketing.app.state.ClusterObservations.observer;
 import static io.ticketing.app.state.ClusterObservations.says;
+import static io.ticketing.app.ui.shell.UiRobot.isShown;
+import static io.ticketing.app.ui.shell.UiRobot.onFx;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -17,7 +19,6 @@ import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.proto.NodeFigures;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import javafx.scene.Node;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.ListView;
@@ -28,15 +29,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import org.testfx.api.FxRobot;
-import org.testfx.framework.junit5.ApplicationExtension;
 import org.testfx.framework.junit5.Start;
-import org.testfx.util.WaitForAsyncUtils;
 
 /** Three nodes, of which the leader dies, the others disagree, or one differs. */
-@ExtendWith(ApplicationExtension.class)
+@ExtendWith(UiRobot.class)
 class ClusterUiTest {
-    private final FxRobot robot = new CalmRobot();
+    private final UiRobot robot = new UiRobot();
 
     @TempDir
     private Path folder;
@@ -69,7 +67,8 @@ class ClusterUiTest {
 
     @Test
     void requestsGoToAllNodesAndKeysComeFromTheLeaderAlone() {
-        assertThat(network.clientAddresses).containsExactly(client(0), client(1), client(2));
+        await().untilAsserted(
+                        () -> assertThat(network.clientAddresses).containsExactly(client(0), client(1), client(2)));
         assertThat(network.asked(observer(1)).keys()).isFalse();
         assertThat(network.asked(observer(2)).events()).isFalse();
     }
@@ -79,7 +78,8 @@ class ClusterUiTest {
         robot.clickOn("#rail-nodes");
         network.say(observer(0), lost(0, System.nanoTime()));
         await().until(() -> isShown(robot, "lost"));
-        assertThat(robot.lookup("#leaderless").query().isVisible()).isTrue();
+        await().untilAsserted(() ->
+                assertThat(robot.lookup("#leaderless").query().isVisible()).isTrue());
         robot.clickOn("#rail-keys");
         await().until(() -> hasPseudoClass(robot.lookup(".keys-table").query(), "stale"));
         assertThat(shownKeys()).as("the last known").isEqualTo(2);
@@ -93,13 +93,14 @@ class ClusterUiTest {
         network.say(observer(2), snapshot(held("order:3", 14, later())));
         await().until(() -> shownKeys() == 1);
         await().until(() -> !hasPseudoClass(robot.lookup(".keys-table").query(), "stale"));
-        assertThat(network.asked(observer(0)).keys()).isFalse();
+        await().untilAsserted(
+                        () -> assertThat(network.asked(observer(0)).keys()).isFalse());
 
         robot.clickOn("#rail-nodes");
         await().until(() -> isShown(robot, "n0 → n2"));
         assertThat(robot.lookup("#leader-changes").<ListView<?>>query().getItems())
                 .hasSize(2);
-        assertThat(isShown(robot, "term 6")).isTrue();
+        await().untilAsserted(() -> assertThat(isShown(robot, "term 6")).isTrue());
     }
 
     @Test
@@ -121,11 +122,13 @@ class ClusterUiTest {
         robot.clickOn("#differences-only");
         await().until(() ->
                 robot.lookup("#replica-keys").<TableView<?>>query().getItems().size() == 1);
-        assertThat(robot.lookup("#replica-summary").<Labeled>query().getText()).contains("1 differ");
+        await().untilAsserted(() -> assertThat(
+                        robot.lookup("#replica-summary").<Labeled>query().getText())
+                .contains("1 differ"));
 
         robot.clickOn(client(0).toString());
         await().until(() -> !network.asked(observer(1)).keys());
-        assertThat(isShown(robot, "n0 leads")).isTrue();
+        await().untilAsserted(() -> assertThat(isShown(robot, "n0 leads")).isTrue());
     }
 
     @Test
@@ -150,29 +153,15 @@ class ClusterUiTest {
     }
 
     private static long later() {
-        return System.nanoTime() + 30 * SECOND;
+        return System.nanoTime() + 600 * SECOND;
     }
 
     private int shownKeys() {
-        try {
-            return onFx(() -> console.window.keys().shown().size());
-        } catch (Exception impossible) {
-            throw new IllegalStateException(impossible);
-        }
+        return onFx(() -> console.window.keys().shown().size());
     }
 
     private static boolean hasPseudoClass(Node node, String name) {
         return node.getPseudoClassStates().stream()
                 .anyMatch(state -> state.getPseudoClassName().equals(name));
-    }
-
-    private static boolean isShown(FxRobot robot, String text) {
-        return robot.lookup((Node node) -> node instanceof Labeled labeled && text.equals(labeled.getText()))
-                .tryQuery()
-                .isPresent();
-    }
-
-    private static <T> T onFx(Callable<T> task) throws Exception {
-        return WaitForAsyncUtils.asyncFx(task).get();
     }
 }

@@ -4,6 +4,7 @@ import static io.ticketing.app.Observed.SECOND;
 import static io.ticketing.app.Observed.granted;
 import static io.ticketing.app.Observed.held;
 import static io.ticketing.app.Observed.waiter;
+import static io.ticketing.app.ui.shell.UiRobot.onFx;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.offset;
 import static org.awaitility.Awaitility.await;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import javafx.scene.Node;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.ComboBox;
@@ -26,18 +26,17 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.layout.Region;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.testfx.api.FxRobot;
-import org.testfx.framework.junit5.ApplicationExtension;
 import org.testfx.framework.junit5.Start;
-import org.testfx.util.WaitForAsyncUtils;
 
 /** Sizes from 100 to 200 percent, in German since its words are longer, with pictures in target/screenshots. */
-@ExtendWith(ApplicationExtension.class)
+@ExtendWith(UiRobot.class)
 class ComfortUiTest {
     @TempDir
     private Path folder;
@@ -65,8 +64,16 @@ class ComfortUiTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"LIGHT, 100, 1280, 800", "DARK, 200, 1280, 800", "LIGHT, 150, 1920, 1080"})
-    void noButtonIsCutInAnySize(Settings.Theme theme, int percent, double width, double height, FxRobot robot)
+    @CsvSource({"LIGHT, 100, 1280, 800", "LIGHT, 150, 1920, 1080"})
+    @Tag("pictures")
+    void noButtonIsCutInOtherSizes(Settings.Theme theme, int percent, double width, double height, FxRobot robot)
+            throws Exception {
+        everyViewDrawsAndNoButtonIsCut(theme, percent, width, height, robot);
+    }
+
+    @ParameterizedTest
+    @CsvSource("DARK, 200, 1280, 800")
+    void everyViewDrawsAndNoButtonIsCut(Settings.Theme theme, int percent, double width, double height, FxRobot robot)
             throws Exception {
         open(robot, theme, width, height);
         fill();
@@ -78,7 +85,7 @@ class ComfortUiTest {
                 way.fire();
                 return null;
             });
-            WaitForAsyncUtils.waitForFxEvents();
+            UiRobot.settle();
             Screenshots.take(
                     "de-" + way.getId().substring("rail-".length()) + "-"
                             + theme.name().toLowerCase(Locale.ROOT) + "-" + (int) width + "-" + percent,
@@ -107,14 +114,14 @@ class ComfortUiTest {
         fill();
         double before =
                 onFx(() -> robot.lookup(".keys-table").queryAs(TableView.class).getFixedCellSize());
-        robot.press(KeyCode.CONTROL).type(KeyCode.EQUALS).type(KeyCode.EQUALS).release(KeyCode.CONTROL);
-        WaitForAsyncUtils.waitForFxEvents();
+        robot.push(KeyCode.CONTROL, KeyCode.EQUALS).push(KeyCode.CONTROL, KeyCode.EQUALS);
+        UiRobot.settle();
         assertThat(onFx(() ->
                         robot.lookup(".keys-table").queryAs(TableView.class).getFixedCellSize()))
                 .isEqualTo(before * 1.25);
 
-        robot.press(KeyCode.CONTROL).type(KeyCode.DIGIT0).release(KeyCode.CONTROL);
-        WaitForAsyncUtils.waitForFxEvents();
+        robot.push(KeyCode.CONTROL, KeyCode.DIGIT0);
+        UiRobot.settle();
         assertThat(onFx(() ->
                         robot.lookup(".keys-table").queryAs(TableView.class).getFixedCellSize()))
                 .isEqualTo(before);
@@ -126,7 +133,7 @@ class ComfortUiTest {
         TableView<?> table = robot.lookup(".keys-table").query();
         double before = onFx(() -> table.getColumns().getFirst().getWidth());
         resize(robot, 200);
-        WaitForAsyncUtils.waitForFxEvents();
+        UiRobot.settle();
 
         assertThat(onFx(() -> table.getColumns().getFirst().getWidth())).isCloseTo(2 * before, offset(2.0));
         assertThat(onFx(() -> table.localToScene(0, 0).getY()))
@@ -235,9 +242,5 @@ class ComfortUiTest {
             console.window.speak(language);
             return null;
         });
-    }
-
-    private static <T> T onFx(Callable<T> task) throws Exception {
-        return WaitForAsyncUtils.asyncFx(task).get();
     }
 }

@@ -1,6 +1,7 @@
 package io.ticketing.app.ui.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.archive.DiskArchive;
 import io.ticketing.app.audit.AuditFile;
@@ -40,10 +41,11 @@ import java.util.concurrent.TimeUnit;
 import javafx.scene.Scene;
 import javafx.stage.Stage;
 import javafx.stage.Window;
+import org.testfx.framework.junit5.Start;
 import org.testfx.util.WaitForAsyncUtils;
 
 /** The whole console on a stage, with a fake network behind it. */
-final class ConsoleFixture implements AutoCloseable {
+final class ConsoleFixture {
     static final Target TARGET = new Target("prod-eu", new HostPort("10.0.3.1", 5225), new HostPort("10.0.3.1", 5325));
 
     final FakeNetwork network = new FakeNetwork();
@@ -117,6 +119,13 @@ final class ConsoleFixture implements AutoCloseable {
         runner.run(new Intent.Connect(TARGET));
     }
 
+    /** Until the window has turned to the keys, which it does whatever was opened meanwhile. Not on the JavaFX thread. */
+    void connectAndAwaitKeys() {
+        connect();
+        await().until(() ->
+                !network.subscriptions.isEmpty() && UiRobot.onFx(() -> window.lookup("#key-filter") != null));
+    }
+
     void connect(Safeguards care) {
         runner.run(new Intent.Connect(TARGET.with(care)));
     }
@@ -127,14 +136,14 @@ final class ConsoleFixture implements AutoCloseable {
     }
 
     /** Closes whatever stands open, then ends. Not on the JavaFX thread. */
-    @Override
-    public void close() throws Exception {
+    void close() throws Exception {
         WaitForAsyncUtils.asyncFx(() -> {
+                    ticker.stop();
                     window.closeDialogs();
                     List.copyOf(Window.getWindows()).forEach(Window::hide);
                 })
                 .get();
-        ticker.stop();
+
         bridge.close();
         runner.close();
         recorder.close();
@@ -144,7 +153,7 @@ final class ConsoleFixture implements AutoCloseable {
         store.close();
         worker.shutdownNow();
         // What it was writing must be there or not before the test's folder goes.
-        assertThat(worker.awaitTermination(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(worker.awaitTermination(1, TimeUnit.MINUTES)).isTrue();
         keeper.close();
     }
 

@@ -3,6 +3,8 @@ package io.ticketing.app.ui.shell;
 import static io.ticketing.app.Observed.SECOND;
 import static io.ticketing.app.Observed.held;
 import static io.ticketing.app.Observed.waiter;
+import static io.ticketing.app.ui.shell.UiRobot.isShown;
+import static io.ticketing.app.ui.shell.UiRobot.onFx;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -19,9 +21,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
-import javafx.application.Platform;
-import javafx.scene.Node;
 import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TableView;
@@ -33,13 +32,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
-import org.testfx.framework.junit5.ApplicationExtension;
 import org.testfx.framework.junit5.Start;
-import org.testfx.util.WaitForAsyncUtils;
 
-@ExtendWith(ApplicationExtension.class)
+@ExtendWith(UiRobot.class)
 class ConsoleUiTest {
-    private final FxRobot robot = new CalmRobot();
+    private final UiRobot robot = new UiRobot();
 
     @TempDir
     private Path folder;
@@ -71,7 +68,7 @@ class ConsoleUiTest {
         String alone = "eu-west/payments/settlement/".repeat(4) + "customer-1001";
         String ofSet = alone.replace("1001", "1002");
         showKeys();
-        long end = System.nanoTime() + 30 * SECOND;
+        long end = System.nanoTime() + 600 * SECOND;
         network.snapshot(held(alone, 1, end), Observed.inSet(held(ofSet, 2, end), ofSet, "other"));
         await().untilAsserted(() -> assertThat(shownKeys()).contains(alone, ofSet));
 
@@ -103,7 +100,7 @@ class ConsoleUiTest {
         chooseTls(robot, 1);
         robot.clickOn("#connect-button");
         await().until(() -> !robot.lookup("#insecure-mark").query().isVisible());
-        assertThat(network.targets.getLast().tls()).isEqualTo(new ClientTls.SystemRoots());
+        await().untilAsserted(() -> assertThat(network.targets.getLast().tls()).isEqualTo(new ClientTls.SystemRoots()));
     }
 
     @Test
@@ -125,7 +122,7 @@ class ConsoleUiTest {
                     .select(index);
             return null;
         });
-        WaitForAsyncUtils.waitForFxEvents();
+        UiRobot.settle();
     }
 
     @Test
@@ -134,8 +131,8 @@ class ConsoleUiTest {
         select(robot, "order:1");
 
         await().until(() -> isShown(robot, "10.0.5.2:5000 #0008"));
-        assertThat(network.subscriptions)
-                .anySatisfy(wanted -> assertThat(wanted.queuesOf()).isEqualTo(Set.of(Key.of("order:1"))));
+        await().untilAsserted(() -> assertThat(network.subscriptions)
+                .anySatisfy(wanted -> assertThat(wanted.queuesOf()).isEqualTo(Set.of(Key.of("order:1")))));
     }
 
     @Test
@@ -174,7 +171,7 @@ class ConsoleUiTest {
     void whenTheHolderChangesWhileTheDialogIsOpenNothingCanBeReleased() {
         showKeys();
         openForceRelease(robot, "order:1");
-        network.change(held("order:1", 13, System.nanoTime() + 30 * SECOND));
+        network.change(held("order:1", 13, System.nanoTime() + 600 * SECOND));
 
         await().until(() -> robot.lookup("#force-release").queryButton().isDisabled());
         assertThat(robot.lookup("#force-standing").<Labeled>query().getText())
@@ -182,7 +179,7 @@ class ConsoleUiTest {
                 .contains("13");
         robot.clickOn("#force-release");
         robot.type(KeyCode.ENTER);
-        WaitForAsyncUtils.waitForFxEvents();
+        UiRobot.settle();
         assertThat(network.releases).isEmpty();
     }
 
@@ -192,7 +189,8 @@ class ConsoleUiTest {
         showKeys();
         openForceRelease(robot, "order:1");
         robot.clickOn("#force-release");
-        network.change(held("order:1", 13, System.nanoTime() + 30 * SECOND));
+        await().until(() -> !network.releases.isEmpty());
+        network.change(held("order:1", 13, System.nanoTime() + 600 * SECOND));
         robot.clickOn("#rail-requests");
 
         await().until(() ->
@@ -217,7 +215,7 @@ class ConsoleUiTest {
 
         await().until(() -> robot.lookup("#action-force").queryButton().isDisabled());
         robot.type(KeyCode.F);
-        WaitForAsyncUtils.waitForFxEvents();
+        UiRobot.settle();
         assertThat(robot.lookup("#force-release").tryQuery()).isEmpty();
         assertThat(console.window.keys().selectedKeyProperty().get()).isEqualTo(Key.of("order:1"));
     }
@@ -227,10 +225,10 @@ class ConsoleUiTest {
         showKeys();
         select(robot, "order:1");
         for (int i = 0; i < 6; i++) {
-            network.change(held("a:" + i, 100 + i, System.nanoTime() + 30 * SECOND));
+            network.change(held("a:" + i, 100 + i, System.nanoTime() + 600 * SECOND));
             int shown = 3 + i;
             await().until(() -> shownKeys().size() == shown);
-            WaitForAsyncUtils.waitForFxEvents(10);
+            UiRobot.settle();
             assertThat(onFx(() -> console.window.keys().selectedKeyProperty().get()))
                     .isEqualTo(Key.of("order:1"));
             assertThat(onFx(() -> table(robot).getSelectionModel().getSelectedIndex()))
@@ -245,8 +243,8 @@ class ConsoleUiTest {
         network.say(new ObserverSignal.Silent(System.nanoTime()));
 
         await().until(() -> robot.lookup("#action-force").queryButton().isDisabled());
-        assertThat(table(robot).getPseudoClassStates())
-                .anySatisfy(state -> assertThat(state.getPseudoClassName()).isEqualTo("stale"));
+        await().untilAsserted(() -> assertThat(table(robot).getPseudoClassStates())
+                .anySatisfy(state -> assertThat(state.getPseudoClassName()).isEqualTo("stale")));
     }
 
     @Test
@@ -262,11 +260,11 @@ class ConsoleUiTest {
 
     private void showKeys() {
         console.connect();
-        long end = System.nanoTime() + 30 * SECOND;
+        long end = System.nanoTime() + 600 * SECOND;
         await().until(() -> !network.subscriptions.isEmpty());
         network.snapshot(held("order:1", 12, end, List.of(waiter(8, System.nanoTime()))), held("stock:A", 7, end));
         await().untilAsserted(() -> assertThat(shownKeys()).containsExactly("order:1", "stock:A"));
-        WaitForAsyncUtils.waitForFxEvents();
+        UiRobot.settle();
     }
 
     private void select(FxRobot robot, String key) {
@@ -287,19 +285,7 @@ class ConsoleUiTest {
                 .toList());
     }
 
-    private static boolean isShown(FxRobot robot, String text) {
-        return robot.lookup((Node node) -> node instanceof Labeled labeled && text.equals(labeled.getText()))
-                .tryQuery()
-                .isPresent();
-    }
-
     private static TableView<?> table(FxRobot robot) {
         return robot.lookup(".keys-table").query();
-    }
-
-    private static <T> T onFx(Callable<T> read) throws Exception {
-        return Platform.isFxApplicationThread()
-                ? read.call()
-                : WaitForAsyncUtils.asyncFx(read).get();
     }
 }

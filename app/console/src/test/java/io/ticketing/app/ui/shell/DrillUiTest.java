@@ -1,5 +1,6 @@
 package io.ticketing.app.ui.shell;
 
+import static io.ticketing.app.ui.shell.UiRobot.onFx;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -10,24 +11,23 @@ import io.ticketing.app.drill.Fault;
 import io.ticketing.app.settings.Settings.Theme;
 import java.nio.file.Path;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TextField;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.testfx.api.FxRobot;
-import org.testfx.framework.junit5.ApplicationExtension;
 import org.testfx.framework.junit5.Start;
 import org.testfx.util.WaitForAsyncUtils;
 
 /** A drill from its order to its result, on the screen. */
-@ExtendWith(ApplicationExtension.class)
+@ExtendWith(UiRobot.class)
 class DrillUiTest {
     @TempDir
     private Path folder;
@@ -78,6 +78,7 @@ class DrillUiTest {
 
     @ParameterizedTest
     @CsvSource({"LIGHT, 1240, 760", "DARK, 1240, 760", "LIGHT, 1000, 640", "DARK, 1000, 640"})
+    @Tag("pictures")
     void everyStateOfADrillDraws(Theme theme, double width, double height, FxRobot robot) throws Exception {
         openAnew(theme, width, height);
         String suffix = theme.name().toLowerCase(Locale.ROOT) + "-" + (int) width;
@@ -129,9 +130,5 @@ class DrillUiTest {
                 .tryQuery()
                 .map(node -> ((Labeled) node).getText())
                 .orElse("");
-    }
-
-    private static <T> T onFx(Callable<T> task) throws Exception {
-        return WaitForAsyncUtils.asyncFx(task).get();
     }
 }

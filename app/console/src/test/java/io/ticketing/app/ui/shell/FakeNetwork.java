@@ -55,9 +55,10 @@ final class FakeNetwork implements Network {
     public ObserverSession observe(
             Target target, HostPort node, ObserverSubscription subscription, Consumer<ObserverSignal> listener) {
         sessions.put(node, listener);
+        listener.accept(new ObserverSignal.Connected(node, welcomes.apply(node)));
+        // Last, since tests wait for these and then speak at once.
         subscriptions.add(subscription);
         asked.put(node, subscription);
-        listener.accept(new ObserverSignal.Connected(node, welcomes.apply(node)));
         return new ObserverSession() {
             @Override
             public void subscribe(ObserverSubscription next) {

@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import io.ticketing.app.settings.Settings.Theme;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.control.ComboBox;
@@ -21,12 +20,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
-import org.testfx.framework.junit5.ApplicationExtension;
 import org.testfx.framework.junit5.Start;
 import org.testfx.util.WaitForAsyncUtils;
 
 /** One way through the events, in memory and on disk, and from there into a file. */
-@ExtendWith(ApplicationExtension.class)
+@ExtendWith(UiRobot.class)
 class HistoryUiTest {
     @TempDir
     private Path folder;
@@ -36,7 +34,6 @@ class HistoryUiTest {
     @Start
     void start(Stage stage) {
         console = new ConsoleFixture(stage, folder.resolve("s.json"), Theme.LIGHT, 1240, 760);
-        console.connect();
     }
 
     @AfterEach
@@ -56,38 +53,37 @@ class HistoryUiTest {
 
     @Test
     void eventsAreFoundInMemoryAndOnDiskAndExportedByKeys(FxRobot robot) throws Exception {
-        await().atMost(1, TimeUnit.MINUTES).until(() -> !console.network.subscriptions.isEmpty());
+        console.connectAndAwaitKeys();
         robot.clickOn("#rail-events");
         choose(robot, "#events-kept-disk", 1);
         for (long i = 1; i <= 40; i++) {
             console.network.happen(granted(i, i % 2 == 0 ? "order" : "stock", i));
         }
-        await().atMost(1, TimeUnit.MINUTES).until(() -> rows(robot, ".history-view .events-table") == 40);
+        await().until(() -> rows(robot, ".history-view .events-table") == 40);
         robot.clickOn("#event-key").write("stock");
-        await().atMost(1, TimeUnit.MINUTES).until(() -> rows(robot, ".history-view .events-table") == 20);
+        await().until(() -> rows(robot, ".history-view .events-table") == 20);
         robot.clickOn("#event-token").write("7");
-        await().atMost(1, TimeUnit.MINUTES).until(() -> rows(robot, ".history-view .events-table") == 1);
+        await().until(() -> rows(robot, ".history-view .events-table") == 1);
         Screenshots.take("history-light-1240", console.window);
 
         Path file = folder.resolve("found.csv");
-        robot.press(KeyCode.CONTROL, KeyCode.E).release(KeyCode.E, KeyCode.CONTROL);
+        robot.push(KeyCode.CONTROL, KeyCode.E);
         TextInputControl name = robot.lookup("#export-file").query();
         robot.interact(() -> name.setText(file.toString()));
         Screenshots.take("export-light-1240", name);
         robot.type(KeyCode.ENTER);
-        await().atMost(1, TimeUnit.MINUTES)
-                .until(() ->
-                        robot.lookup("#export-note").<Labeled>query().getText().startsWith("1 rows written"));
+        await().until(() ->
+                robot.lookup("#export-note").<Labeled>query().getText().startsWith("1 rows written"));
         assertThat(Files.readAllLines(file)).hasSize(2).last().asString().contains(",GRANTED,A1,,stock,7000,7,");
         robot.type(KeyCode.ESCAPE);
 
         robot.clickOn("#events-disk");
-        await().atMost(1, TimeUnit.MINUTES).until(() -> {
+        await().until(() -> {
             robot.clickOn("#archive-again");
             return rows(robot, "#archive-table") == 1 + 1;
         });
         robot.clickOn("#event-search-clear");
-        await().atMost(1, TimeUnit.MINUTES).until(() -> rows(robot, "#archive-table") == 40 + 1);
+        await().until(() -> rows(robot, "#archive-table") == 40 + 1);
         Screenshots.take("history-disk-light-1240", console.window);
         Bounds kept = onScreen(robot.lookup("#events-kept-disk").query());
         assertThat(kept.getMaxY()).isLessThanOrEqualTo(onScreen(console.window).getMaxY());

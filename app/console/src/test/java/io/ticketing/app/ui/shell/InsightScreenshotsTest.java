@@ -1,5 +1,7 @@
 package io.ticketing.app.ui.shell;
 
+import static io.ticketing.app.ui.shell.UiRobot.isShown;
+import static io.ticketing.app.ui.shell.UiRobot.onFx;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -7,24 +9,22 @@ import io.ticketing.app.settings.Settings.Theme;
 import io.ticketing.protocol.Key;
 import java.nio.file.Path;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import javafx.geometry.Pos;
-import javafx.scene.Node;
-import javafx.scene.control.Labeled;
 import javafx.stage.Stage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.testfx.api.FxRobot;
-import org.testfx.framework.junit5.ApplicationExtension;
 import org.testfx.framework.junit5.Start;
 import org.testfx.util.WaitForAsyncUtils;
 
 /** Pictures of the views that say why, and the way through them: each row, link and bar leads on. */
-@ExtendWith(ApplicationExtension.class)
+@ExtendWith(UiRobot.class)
+@Tag("pictures")
 class InsightScreenshotsTest {
-    private final FxRobot robot = new CalmRobot();
+    private final UiRobot robot = new UiRobot();
 
     @TempDir
     private Path folder;
@@ -44,8 +44,7 @@ class InsightScreenshotsTest {
         try {
             open(console, "contention");
             Screenshots.take("contention-empty-" + suffix, console.window);
-            console.connect();
-            await().until(() -> !console.network.subscriptions.isEmpty());
+            console.connectAndAwaitKeys();
             new BusyServer(console.network, System.nanoTime()).tell();
             open(console, "contention");
             await().until(() -> isShown(robot, "stock:A"));
@@ -77,7 +76,9 @@ class InsightScreenshotsTest {
         robot.clickOn("#wait-badge");
         await().until(() -> isShown(robot, "Deadlock"));
         await().until(() -> isShown(robot, "10.0.3.7:4000, 2 owners"));
-        assertThat(robot.lookup("#fairness-verdict").queryLabeled().getText()).startsWith("No: 1 of ");
+        await().untilAsserted(() -> assertThat(
+                        robot.lookup("#fairness-verdict").queryLabeled().getText())
+                .startsWith("No: 1 of "));
         Screenshots.take("waitgraph-" + suffix, console.window);
         robot.clickOn("#waits-picture");
         Screenshots.take("waitgraph-picture-" + suffix, console.window);
@@ -107,15 +108,5 @@ class InsightScreenshotsTest {
             return null;
         });
         WaitForAsyncUtils.waitForFxEvents(20);
-    }
-
-    private static boolean isShown(FxRobot robot, String text) {
-        return robot.lookup((Node node) -> node instanceof Labeled labeled && text.equals(labeled.getText()))
-                .tryQuery()
-                .isPresent();
-    }
-
-    private static <T> T onFx(Callable<T> task) throws Exception {
-        return WaitForAsyncUtils.asyncFx(task).get();
     }
 }

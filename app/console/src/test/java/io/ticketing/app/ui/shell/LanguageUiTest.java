@@ -4,6 +4,7 @@ import static io.ticketing.app.Observed.SECOND;
 import static io.ticketing.app.Observed.granted;
 import static io.ticketing.app.Observed.held;
 import static io.ticketing.app.Observed.waiter;
+import static io.ticketing.app.ui.shell.UiRobot.onFx;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -14,7 +15,6 @@ import io.ticketing.protocol.Key;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
@@ -27,12 +27,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
-import org.testfx.framework.junit5.ApplicationExtension;
 import org.testfx.framework.junit5.Start;
-import org.testfx.util.WaitForAsyncUtils;
 
 /** Another language without a restart, and nothing else changes. */
-@ExtendWith(ApplicationExtension.class)
+@ExtendWith(UiRobot.class)
 class LanguageUiTest {
     @TempDir
     private Path folder;
@@ -103,7 +101,8 @@ class LanguageUiTest {
         assertThat(onFx(() -> console.window.keys().selectedKeyProperty().get()))
                 .isEqualTo(Key.of("stock:A"));
         assertThat(onFx(() -> console.window.keys().shown().size())).isEqualTo(1);
-        assertThat(onFx(() -> ShownTexts.of(console.window))).contains("1234567", "1 von 2");
+        await().untilAsserted(() ->
+                assertThat(onFx(() -> ShownTexts.of(console.window))).contains("1234567", "1 von 2"));
     }
 
     /** Opened in English first, so that each view has drawn what it then has to say in other words. */
@@ -127,7 +126,7 @@ class LanguageUiTest {
     }
 
     private List<String> shown() throws Exception {
-        WaitForAsyncUtils.waitForFxEvents();
+        UiRobot.settle();
         return onFx(() -> {
             console.window.tick(System.nanoTime());
             console.window.layout();
@@ -148,7 +147,7 @@ class LanguageUiTest {
             way.fire();
             return null;
         });
-        WaitForAsyncUtils.waitForFxEvents();
+        UiRobot.settle();
     }
 
     private void speak(Language language) throws Exception {
@@ -159,13 +158,9 @@ class LanguageUiTest {
     }
 
     private static void palette(FxRobot robot, String typed) {
-        robot.press(KeyCode.CONTROL).type(KeyCode.K).release(KeyCode.CONTROL);
+        robot.push(KeyCode.CONTROL, KeyCode.K);
         await().until(() -> robot.lookup("#palette-typed").tryQuery().isPresent());
         robot.write(typed).type(KeyCode.ENTER);
         await().until(() -> robot.lookup("#palette-typed").tryQuery().isEmpty());
-    }
-
-    private static <T> T onFx(Callable<T> task) throws Exception {
-        return WaitForAsyncUtils.asyncFx(task).get();
     }
 }

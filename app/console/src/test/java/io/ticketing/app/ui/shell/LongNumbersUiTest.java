@@ -25,11 +25,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
-import org.testfx.framework.junit5.ApplicationExtension;
 import org.testfx.framework.junit5.Start;
 
 /** What is long is read whole in a small window. */
-@ExtendWith(ApplicationExtension.class)
+@ExtendWith(UiRobot.class)
 class LongNumbersUiTest {
     private static final long NUMBER = 1_030_931_200_005_012L;
 

@@ -6,20 +6,23 @@ import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.settings.Settings.Theme;
 import java.nio.file.Path;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import javafx.collections.SetChangeListener;
 import javafx.css.PseudoClass;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TableView;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
-import org.testfx.framework.junit5.ApplicationExtension;
 import org.testfx.framework.junit5.Start;
 
 /** One way through the rows: live, and through a scenario with predictions. */
-@ExtendWith(ApplicationExtension.class)
+@ExtendWith(UiRobot.class)
 class MatrixUiTest {
     @TempDir
     private Path folder;
@@ -29,7 +32,11 @@ class MatrixUiTest {
     @Start
     void start(Stage stage) {
         console = new ConsoleFixture(stage, folder.resolve("s.json"), Theme.LIGHT, 1240, 760);
-        console.connect();
+    }
+
+    @BeforeEach
+    void connect() {
+        console.connectAndAwaitKeys();
     }
 
     @AfterEach
@@ -54,10 +61,16 @@ class MatrixUiTest {
 
     @Test
     void aRowLightsUpWhenItFiresAndAClickShowsItsEventsAlone(FxRobot robot) {
-        await().until(() -> !console.network.subscriptions.isEmpty());
+
         robot.clickOn("#rail-rows");
+        // The light goes out by itself, on a busy machine between two looks.
+        Set<String> states = ConcurrentHashMap.newKeySet();
+        robot.interact(
+                () -> robot.lookup("#row-A1").query().getPseudoClassStates().addListener((SetChangeListener<
+                                PseudoClass>)
+                        change -> change.getSet().forEach(state -> states.add(state.getPseudoClassName()))));
         console.network.happen(granted(1, "order:1", 12));
-        await().until(() -> isLit(robot, "A1"));
+        await().until(() -> states.contains("lit"));
         assertThat(isLit(robot, "A2")).isFalse();
         await().until(() -> shownEvents(robot) == 1);
 

@@ -2,6 +2,8 @@ package io.ticketing.app.ui.shell;
 
 import static io.ticketing.app.Observed.SECOND;
 import static io.ticketing.app.Observed.held;
+import static io.ticketing.app.ui.shell.UiRobot.isShown;
+import static io.ticketing.app.ui.shell.UiRobot.onFx;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -13,9 +15,6 @@ import io.ticketing.observer.ObserverSignal;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
-import javafx.scene.Node;
-import javafx.scene.control.Labeled;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
@@ -24,14 +23,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
-import org.testfx.framework.junit5.ApplicationExtension;
 import org.testfx.framework.junit5.Start;
-import org.testfx.util.WaitForAsyncUtils;
 
 /** What an operator does by hand, and what a reflex must not do. */
-@ExtendWith(ApplicationExtension.class)
+@ExtendWith(UiRobot.class)
 class OperatorActionsTest {
-    private final FxRobot robot = new CalmRobot();
+    private final UiRobot robot = new UiRobot();
 
     private static final ReleaseRequest FORCED = new ReleaseRequest(KeySet.of(Key.of("order:1")), 12);
 
@@ -70,7 +67,7 @@ class OperatorActionsTest {
         connect();
         select(robot);
         robot.type(KeyCode.R);
-        WaitForAsyncUtils.waitForFxEvents();
+        UiRobot.settle();
 
         assertThat(robot.lookup("#action-release").queryButton().isDisabled()).isTrue();
         assertThat(console.network.releases).isEmpty();
@@ -91,7 +88,7 @@ class OperatorActionsTest {
         connect();
         select(robot);
         robot.clickOn("#key-filter").write("far");
-        WaitForAsyncUtils.waitForFxEvents();
+        UiRobot.settle();
 
         assertThat(robot.lookup("#force-release").tryQuery()).isEmpty();
         assertThat(robot.lookup("#acquire-key").tryQuery()).isEmpty();
@@ -140,7 +137,7 @@ class OperatorActionsTest {
 
         await().until(() -> robot.lookup("#force-release").queryButton().isDisabled());
         robot.clickOn("#force-release").type(KeyCode.ENTER);
-        WaitForAsyncUtils.waitForFxEvents();
+        UiRobot.settle();
         assertThat(console.network.releases).isEmpty();
     }
 
@@ -162,7 +159,7 @@ class OperatorActionsTest {
         connect(new Safeguards(false, true));
         select(robot);
         robot.type(KeyCode.F);
-        WaitForAsyncUtils.waitForFxEvents();
+        UiRobot.settle();
 
         assertThat(robot.lookup("#force-release").tryQuery()).isEmpty();
         assertThat(robot.lookup("#care-readonly").query().isVisible()).isTrue();
@@ -173,7 +170,7 @@ class OperatorActionsTest {
         connect();
         openForceRelease(robot);
         robot.type(KeyCode.F).type(KeyCode.F);
-        WaitForAsyncUtils.waitForFxEvents();
+        UiRobot.settle();
 
         assertThat(robot.lookup("#force-release-dialog").queryAll()).hasSize(1);
     }
@@ -196,7 +193,7 @@ class OperatorActionsTest {
         await().until(() -> isShown(robot, "A token is an unsigned 64-bit number above 0."));
         assertThat(robot.lookup("#release-button").queryButton().isDisabled()).isTrue();
         robot.type(KeyCode.ENTER);
-        WaitForAsyncUtils.waitForFxEvents();
+        UiRobot.settle();
         assertThat(console.network.releases).isEmpty();
     }
 
@@ -218,9 +215,9 @@ class OperatorActionsTest {
     private void connect(Safeguards care) throws Exception {
         console.connect(care);
         await().until(() -> !console.network.subscriptions.isEmpty());
-        console.network.snapshot(held("order:1", 12, System.nanoTime() + 30 * SECOND));
+        console.network.snapshot(held("order:1", 12, System.nanoTime() + 600 * SECOND));
         await().until(() -> onFx(() -> console.window.keys().shown().size()) == 1);
-        WaitForAsyncUtils.waitForFxEvents();
+        UiRobot.settle();
     }
 
     private void select(FxRobot robot) {
@@ -233,15 +230,5 @@ class OperatorActionsTest {
         select(robot);
         robot.type(KeyCode.F);
         await().until(() -> robot.lookup("#force-release").tryQuery().isPresent());
-    }
-
-    private static boolean isShown(FxRobot robot, String text) {
-        return robot.lookup((Node node) -> node instanceof Labeled labeled && text.equals(labeled.getText()))
-                .tryQuery()
-                .isPresent();
-    }
-
-    private static <T> T onFx(Callable<T> task) throws Exception {
-        return WaitForAsyncUtils.asyncFx(task).get();
     }
 }

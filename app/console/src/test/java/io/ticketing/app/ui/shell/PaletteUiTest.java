@@ -2,6 +2,7 @@ package io.ticketing.app.ui.shell;
 
 import static io.ticketing.app.Observed.SECOND;
 import static io.ticketing.app.Observed.held;
+import static io.ticketing.app.ui.shell.UiRobot.onFx;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,7 +10,6 @@ import io.ticketing.app.settings.Settings;
 import io.ticketing.app.ui.palette.PaletteCommand;
 import io.ticketing.protocol.Key;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import javafx.scene.control.ListView;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
@@ -19,12 +19,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
-import org.testfx.framework.junit5.ApplicationExtension;
 import org.testfx.framework.junit5.Start;
-import org.testfx.util.WaitForAsyncUtils;
 
 /** Everything by typing. */
-@ExtendWith(ApplicationExtension.class)
+@ExtendWith(UiRobot.class)
 class PaletteUiTest {
     @TempDir
     private Path folder;
@@ -72,7 +70,7 @@ class PaletteUiTest {
     void whatIsOffSaysWhyAndDoesNothing(FxRobot robot) {
         open(robot);
         robot.write("force release").type(KeyCode.ENTER);
-        WaitForAsyncUtils.waitForFxEvents();
+        UiRobot.settle();
 
         assertThat(chosen(robot).off()).isEqualTo("Select a key first.");
         assertThat(robot.lookup("#force-release").tryQuery()).isEmpty();
@@ -92,7 +90,7 @@ class PaletteUiTest {
     @Test
     void whatWasFoundHasRoomBelowTheField(FxRobot robot) throws Exception {
         open(robot);
-        WaitForAsyncUtils.waitForFxEvents();
+        UiRobot.settle();
 
         double bottom = onFx(
                 () -> found(robot).localToScene(0, found(robot).getHeight()).getY());
@@ -110,7 +108,7 @@ class PaletteUiTest {
     }
 
     private static void open(FxRobot robot) {
-        robot.press(KeyCode.CONTROL).type(KeyCode.K).release(KeyCode.CONTROL);
+        robot.push(KeyCode.CONTROL, KeyCode.K);
         await().until(() -> robot.lookup("#palette-typed").tryQuery().isPresent());
     }
 
@@ -120,9 +118,5 @@ class PaletteUiTest {
 
     private static ListView<PaletteCommand> found(FxRobot robot) {
         return robot.lookup("#palette-found").query();
-    }
-
-    private static <T> T onFx(Callable<T> task) throws Exception {
-        return WaitForAsyncUtils.asyncFx(task).get();
     }
 }

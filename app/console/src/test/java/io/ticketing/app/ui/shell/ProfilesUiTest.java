@@ -24,11 +24,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
-import org.testfx.framework.junit5.ApplicationExtension;
 import org.testfx.framework.junit5.Start;
 import org.testfx.util.WaitForAsyncUtils;
 
-@ExtendWith(ApplicationExtension.class)
+@ExtendWith(UiRobot.class)
 class ProfilesUiTest {
     private static final Tokens CLIENT = Tokens.of("client-secret", "");
 
@@ -49,7 +48,7 @@ class ProfilesUiTest {
 
     private static void onFx(Runnable work) throws Exception {
         WaitForAsyncUtils.asyncFx(work).get();
-        WaitForAsyncUtils.waitForFxEvents();
+        UiRobot.settle();
     }
 
     private void save(String name, String place, Marks marks) throws Exception {
@@ -60,6 +59,8 @@ class ProfilesUiTest {
 
     private void connectedTo(int count) {
         await().until(() -> console.network.targets.size() >= count);
+        // The window turns to the keys a moment later, whatever was clicked meanwhile.
+        await().until(() -> UiRobot.onFx(() -> console.window.lookup("#key-filter") != null));
     }
 
     @Test
@@ -103,7 +104,7 @@ class ProfilesUiTest {
         robot.type(KeyCode.ENTER);
         assertThat(saved()).containsExactlyInAnyOrder("orders", "stock");
         robot.clickOn("orders").type(KeyCode.DELETE).clickOn("#connect-forget");
-        assertThat(saved()).containsExactly("stock");
+        await().untilAsserted(() -> assertThat(saved()).containsExactly("stock"));
     }
 
     private List<String> saved() {
@@ -135,7 +136,7 @@ class ProfilesUiTest {
         open(robot, "orders", 1);
         write(robot, "#key-filter", "customer:7");
         open(robot, "stock", 2);
-        assertThat(filter(robot)).isEmpty();
+        await().untilAsserted(() -> assertThat(filter(robot)).isEmpty());
         open(robot, "orders", 3);
         await().untilAsserted(() -> assertThat(filter(robot)).isEqualTo("customer:7"));
     }
@@ -143,8 +144,8 @@ class ProfilesUiTest {
     private void open(FxRobot robot, String name, int count) {
         robot.clickOn("#rail-connect").clickOn(name).type(KeyCode.ENTER);
         connectedTo(count);
-        await().until(() -> robot.lookup("#key-filter").tryQuery().isPresent());
-        WaitForAsyncUtils.waitForFxEvents();
+
+        UiRobot.settle();
     }
 
     private static String filter(FxRobot robot) {
@@ -152,10 +153,6 @@ class ProfilesUiTest {
     }
 
     private static void write(FxRobot robot, String field, String text) {
-        robot.clickOn(field)
-                .press(KeyCode.CONTROL)
-                .type(KeyCode.A)
-                .release(KeyCode.CONTROL)
-                .write(text);
+        robot.clickOn(field).push(KeyCode.CONTROL, KeyCode.A).write(text);
     }
 }

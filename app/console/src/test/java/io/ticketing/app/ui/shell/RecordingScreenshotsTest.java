@@ -2,6 +2,7 @@ package io.ticketing.app.ui.shell;
 
 import static io.ticketing.app.Observed.SECOND;
 import static io.ticketing.app.Observed.held;
+import static io.ticketing.app.ui.shell.UiRobot.onFx;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,26 +10,23 @@ import io.ticketing.app.settings.Settings.Theme;
 import io.ticketing.protocol.Key;
 import java.nio.file.Path;
 import java.util.Locale;
-import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import javafx.scene.Node;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.testfx.api.FxRobot;
-import org.testfx.framework.junit5.ApplicationExtension;
 import org.testfx.framework.junit5.Start;
-import org.testfx.util.WaitForAsyncUtils;
 
 /** From a server to a recording of it, and through its time; with a picture of each step in target/screenshots. */
-@ExtendWith(ApplicationExtension.class)
+@ExtendWith(UiRobot.class)
 class RecordingScreenshotsTest {
-    private final FxRobot robot = new CalmRobot();
+    private final UiRobot robot = new UiRobot();
 
     @TempDir
     private Path folder;
@@ -41,7 +39,14 @@ class RecordingScreenshotsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"LIGHT, 1240, 760", "DARK, 1240, 760", "LIGHT, 1000, 640"})
+    @CsvSource({"LIGHT, 1240, 760", "DARK, 1240, 760"})
+    @Tag("pictures")
+    void aReplayDrawsInBothThemes(Theme theme, double width, double height) throws Exception {
+        whatWasRecordedIsSeenAgainMomentByMoment(theme, width, height);
+    }
+
+    @ParameterizedTest
+    @CsvSource("LIGHT, 1000, 640")
     void whatWasRecordedIsSeenAgainMomentByMoment(Theme theme, double width, double height) throws Exception {
         ConsoleFixture console = onFx(() -> new ConsoleFixture(stage, folder.resolve("s.json"), theme, width, height));
         String suffix = theme.name().toLowerCase(Locale.ROOT) + "-" + (int) width;
@@ -74,8 +79,7 @@ class RecordingScreenshotsTest {
     }
 
     private void record(ConsoleFixture console, FxRobot robot, String suffix) throws Exception {
-        console.connect();
-        await().until(() -> !console.network.subscriptions.isEmpty());
+        console.connectAndAwaitKeys();
         console.network.snapshot(held("before", 1, System.nanoTime() + 9 * SECOND));
         onFx(() -> {
             console.window.open("recordings");
@@ -103,10 +107,8 @@ class RecordingScreenshotsTest {
             return null;
         });
         robot.clickOn("#comparison-compare");
-        await().atMost(30, TimeUnit.SECONDS).until(() -> !robot.lookup("#comparison-keys")
-                .queryTableView()
-                .getItems()
-                .isEmpty());
+        await().until(() ->
+                !robot.lookup("#comparison-keys").queryTableView().getItems().isEmpty());
         Screenshots.take("compare-" + suffix, past);
     }
 
@@ -123,9 +125,5 @@ class RecordingScreenshotsTest {
 
     private static String text(FxRobot robot, String query) {
         return robot.lookup(query).queryAs(Labeled.class).getText();
-    }
-
-    private static <T> T onFx(Callable<T> task) throws Exception {
-        return WaitForAsyncUtils.asyncFx(task).get();
     }
 }

@@ -15,6 +15,7 @@ import org.testfx.util.WaitForAsyncUtils;
 /** Pictures of windows, in target/screenshots. */
 final class Screenshots {
     private static final Path FOLDER = Path.of("target", "screenshots");
+    private static final int ENOUGH_COLOURS = 21;
 
     private Screenshots() {}
 
@@ -24,13 +25,14 @@ final class Screenshots {
         BufferedImage image = WaitForAsyncUtils.asyncFx(
                         () -> SwingFXUtils.fromFXImage(node.getScene().snapshot(null), null))
                 .get();
-        assertThat(colours(image)).as("colours in " + name).isGreaterThan(20);
+        assertThat(colours(image)).as("colours in " + name).isEqualTo(ENOUGH_COLOURS);
         save(name, image);
     }
 
     private static long colours(BufferedImage image) {
         return Arrays.stream(image.getRGB(0, 0, image.getWidth(), image.getHeight(), null, 0, image.getWidth()))
                 .distinct()
+                .limit(ENOUGH_COLOURS)
                 .count();
     }
 

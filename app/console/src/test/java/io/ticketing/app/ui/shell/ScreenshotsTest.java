@@ -5,6 +5,7 @@ import static io.ticketing.app.Observed.expired;
 import static io.ticketing.app.Observed.granted;
 import static io.ticketing.app.Observed.held;
 import static io.ticketing.app.Observed.waiter;
+import static io.ticketing.app.ui.shell.UiRobot.onFx;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.settings.Settings.Theme;
@@ -15,15 +16,14 @@ import io.ticketing.protocol.Key;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.testfx.api.FxRobot;
-import org.testfx.framework.junit5.ApplicationExtension;
 import org.testfx.framework.junit5.Start;
 import org.testfx.util.WaitForAsyncUtils;
 
@@ -31,9 +31,10 @@ import org.testfx.util.WaitForAsyncUtils;
  * Takes a picture of every view, light and dark, small and large, into target/screenshots; those of the manual are copied
  * from there with {@code docs/update-images}. A picture that is one colour only is a view that did not draw.
  */
-@ExtendWith(ApplicationExtension.class)
+@ExtendWith(UiRobot.class)
+@Tag("pictures")
 class ScreenshotsTest {
-    private final FxRobot robot = new CalmRobot();
+    private final UiRobot robot = new UiRobot();
 
     @TempDir
     private Path folder;
@@ -59,7 +60,7 @@ class ScreenshotsTest {
             open(console, "requests");
             robot.clickOn("#acquire-key").write("mine:1").clickOn("#acquire-button");
             robot.clickOn("#release-key").write("a b");
-            WaitForAsyncUtils.waitForFxEvents();
+            UiRobot.settle();
             take("requests-" + suffix, console);
             open(console, "rows");
             robot.clickOn("#row-A1");
@@ -72,7 +73,7 @@ class ScreenshotsTest {
             robot.clickOn("#scenario-predict").clickOn("#row-A1");
             take("predict-" + suffix, console);
             open(console, "keys");
-            robot.press(KeyCode.CONTROL).type(KeyCode.K).release(KeyCode.CONTROL);
+            robot.push(KeyCode.CONTROL, KeyCode.K);
             await().until(() -> robot.lookup("#palette-typed").tryQuery().isPresent());
             robot.write("order");
             Screenshots.take("palette-" + suffix, robot.lookup("#palette-found").query());
@@ -122,7 +123,7 @@ class ScreenshotsTest {
             console.window.open(feature);
             return null;
         });
-        WaitForAsyncUtils.waitForFxEvents();
+        UiRobot.settle();
     }
 
     private static void fill(ConsoleFixture console) throws Exception {
@@ -156,9 +157,5 @@ class ScreenshotsTest {
 
     private static void take(String name, ConsoleFixture console) throws Exception {
         Screenshots.take(name, console.window);
-    }
-
-    private static <T> T onFx(Callable<T> task) throws Exception {
-        return WaitForAsyncUtils.asyncFx(task).get();
     }
 }

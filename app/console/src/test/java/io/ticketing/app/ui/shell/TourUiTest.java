@@ -2,6 +2,7 @@ package io.ticketing.app.ui.shell;
 
 import static io.ticketing.app.Observed.SECOND;
 import static io.ticketing.app.Observed.held;
+import static io.ticketing.app.ui.shell.UiRobot.onFx;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -10,22 +11,20 @@ import io.ticketing.app.settings.Settings.Language;
 import io.ticketing.app.state.ClusterObservations;
 import io.ticketing.protocol.Key;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import javafx.scene.control.Label;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
-import org.testfx.framework.junit5.ApplicationExtension;
 import org.testfx.framework.junit5.Start;
-import org.testfx.util.WaitForAsyncUtils;
 
 /** The first minutes: what an empty console offers, and the guided tour by keyboard. */
-@ExtendWith(ApplicationExtension.class)
+@ExtendWith(UiRobot.class)
 class TourUiTest {
     private static final int STEPS = 12;
 
@@ -64,6 +63,7 @@ class TourUiTest {
     }
 
     @Test
+    @Tag("pictures")
     void theTourGoesThroughRealThingsAndEndsAtTheConnection(FxRobot robot) throws Exception {
         robot.clickOn("#tour-begin");
         assertThat(title(robot)).startsWith("Tour, 1 of 12");
@@ -93,7 +93,7 @@ class TourUiTest {
         robot.type(KeyCode.ESCAPE);
         await().until(() -> !robot.lookup("#tour").query().isVisible());
 
-        robot.press(KeyCode.CONTROL).type(KeyCode.K).release(KeyCode.CONTROL);
+        robot.push(KeyCode.CONTROL, KeyCode.K);
         await().until(() -> robot.lookup("#palette-typed").tryQuery().isPresent());
         robot.write("guided").type(KeyCode.ENTER);
         await().until(() -> robot.lookup("#tour").query().isVisible());
@@ -110,15 +110,11 @@ class TourUiTest {
     }
 
     private static String title(FxRobot robot) throws Exception {
-        WaitForAsyncUtils.waitForFxEvents();
+        UiRobot.settle();
         return onFx(() -> robot.lookup("#tour-title").queryAs(Label.class).getText());
     }
 
     private static ToggleButton view(FxRobot robot, String id) {
         return robot.lookup("#rail-" + id).queryAs(ToggleButton.class);
-    }
-
-    private static <T> T onFx(Callable<T> task) throws Exception {
-        return WaitForAsyncUtils.asyncFx(task).get();
     }
 }

@@ -1,11 +1,11 @@
 package io.ticketing.app.ui.shell;
 
+import static io.ticketing.app.ui.shell.UiRobot.onFx;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.settings.Settings;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import javafx.application.Platform;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.ToggleButton;
@@ -16,11 +16,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
-import org.testfx.framework.junit5.ApplicationExtension;
 import org.testfx.framework.junit5.Start;
-import org.testfx.util.WaitForAsyncUtils;
 
-@ExtendWith(ApplicationExtension.class)
+@ExtendWith(UiRobot.class)
 class UncaughtErrorUiTest {
     @TempDir
     private Path folder;
@@ -51,9 +49,5 @@ class UncaughtErrorUiTest {
                 "the details".equals(onFx(() -> Clipboard.getSystemClipboard().getString())));
         robot.clickOn("#rail-requests");
         await().until(() -> robot.lookup("#rail-requests").<ToggleButton>query().isSelected());
-    }
-
-    private static <T> T onFx(Callable<T> task) throws Exception {
-        return WaitForAsyncUtils.asyncFx(task).get();
     }
 }

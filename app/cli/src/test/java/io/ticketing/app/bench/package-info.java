@@ -1,4 +1,4 @@
 @NullMarked
-package io.ticketing.protocol;
+package io.ticketing.app.bench;
 
 import org.jspecify.annotations.NullMarked;

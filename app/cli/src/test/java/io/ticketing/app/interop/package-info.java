@@ -1,4 +1,4 @@
 @NullMarked
-package io.ticketing.app.ui.matrix;
+package io.ticketing.app.interop;
 
 import org.jspecify.annotations.NullMarked;

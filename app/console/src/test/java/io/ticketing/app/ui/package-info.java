@@ -1,4 +1,4 @@
 @NullMarked
-package io.ticketing.server.observer;
+package io.ticketing.app.ui;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
 @NullMarked
-package io.ticketing.wire.v03;
+package io.ticketing.testing;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,30 @@
+package io.ticketing.app.cli;
+
+import io.ticketing.protocol.HostPort;
+import io.ticketing.server.StartOutcome;
+import io.ticketing.server.TicketingServer;
+import io.ticketing.server.config.ServerConfig;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+
+/** For tests that type commands into a shell, with a server in this process to aim them at. */
+abstract class ShellWithServer {
+    @AutoClose
+    private final TicketingServer server =
+            ((StartOutcome.Started) TicketingServer.start(ServerConfig.sandbox())).server();
+
+    final HostPort address = server.addresses().getFirst().address();
+
+    /** The flags that name the server, to append to a command. */
+    final String there = " -s " + address + " -o " + server.observerAddress().orElseThrow();
+
+    Shell shell;
+
+    @BeforeEach
+    void openShell(@TempDir Path directory) throws IOException {
+        shell = new Shell(directory);
+    }
+}

@@ -1,0 +1,181 @@
+package io.ticketing.app.ui.shell;
+
+import static org.awaitility.Awaitility.await;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import javafx.animation.AnimationTimer;
+import javafx.application.Platform;
+import javafx.geometry.Point2D;
+import javafx.scene.Node;
+import javafx.scene.Scene;
+import javafx.scene.control.Labeled;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.MouseButton;
+import javafx.scene.robot.Robot;
+import javafx.stage.Stage;
+import javafx.stage.Window;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.testfx.api.FxRobot;
+import org.testfx.api.FxToolkit;
+import org.testfx.framework.junit5.ApplicationExtension;
+import org.testfx.robot.Motion;
+import org.testfx.service.query.EmptyNodeQueryException;
+import org.testfx.service.query.NodeQuery;
+import org.testfx.util.NodeQueryUtils;
+import org.testfx.util.WaitForAsyncUtils;
+
+/**
+ * TestFX's extension and robot, which here waits for the window instead of for fixed times: it clicks what is there and stands
+ * still, types once a window has the focus, and returns when the result is laid out. It searches on the JavaFX thread, since
+ * the scene changes under any other.
+ */
+public final class UiRobot extends ApplicationExtension {
+    private static final long PATIENCE_MILLIS = 60_000;
+    private static final int BEYOND_DOUBLE_CLICK_PIXELS = 20;
+
+    /** Runs the task on the JavaFX thread, from any thread, and returns its result. */
+    public static <T> T onFx(Callable<T> task) {
+        return WaitForAsyncUtils.waitForAsyncFx(PATIENCE_MILLIS, task);
+    }
+
+    /** Returns when the input so far is handled, and a pulse has laid out what came of it. */
+    public static void settle() {
+        CompletableFuture<Boolean> pulsed = new CompletableFuture<>();
+        Platform.runLater(() -> new AnimationTimer() {
+            @Override
+            public void handle(long pulseNanos) {
+                stop();
+                tick();
+                // Timers run before the layout of their pulse.
+                Platform.runLater(() -> pulsed.complete(true));
+            }
+        }.start());
+        pulsed.orTimeout(PATIENCE_MILLIS, TimeUnit.MILLISECONDS).join();
+    }
+
+    /** What the console shows only at its next tick is shown now, and not by chance. */
+    private static void tick() {
+        Window.getWindows().stream().limit(1).forEach(window -> {
+            if (window.getScene().getRoot() instanceof ConsoleWindow console) {
+                console.tick(System.nanoTime());
+            }
+        });
+    }
+
+    static boolean isShown(FxRobot robot, String text) {
+        return robot.lookup((Node node) -> node instanceof Labeled labeled && text.equals(labeled.getText()))
+                .tryQuery()
+                .isPresent();
+    }
+
+    @Override
+    public void beforeEach(ExtensionContext context) throws Exception {
+        // A node that a test waits for need not be there yet.
+        Awaitility.ignoreExceptionByDefault(EmptyNodeQueryException.class);
+        super.beforeEach(context);
+        settle();
+    }
+
+    @Override
+    public void afterEach(ExtensionContext context) throws Exception {
+        FxToolkit.cleanupStages();
+    }
+
+    @Override
+    public NodeQuery lookup(String query) {
+        return onFx(() -> super.lookup(query));
+    }
+
+    @Override
+    public <T extends Node> NodeQuery lookup(Predicate<T> predicate) {
+        return onFx(() -> super.lookup(predicate));
+    }
+
+    @Override
+    public FxRobot clickOn(String query, Motion motion, MouseButton... buttons) {
+        // Away first, or two clicks on one place would be a double click on a fast machine only.
+        if (onFx(() -> pointAt(query))) {
+            input(robot -> robot.mouseMove(robot.getMousePosition().add(BEYOND_DOUBLE_CLICK_PIXELS, 0)));
+        }
+        await(query + " is visible and stands still").until(() -> {
+            settle();
+            return onFx(() -> {
+                boolean arrived = pointAt(query);
+                if (arrived) {
+                    new Robot().mouseClick(buttons.length == 0 ? new MouseButton[] {MouseButton.PRIMARY} : buttons);
+                }
+                return arrived;
+            });
+        });
+        settle();
+        return this;
+    }
+
+    /** Moves the pointer to the node, if there is one; says whether it was there already. */
+    private boolean pointAt(String query) {
+        Robot robot = new Robot();
+        Point2D before = robot.getMousePosition();
+        Optional<Point2D> middle = lookup(query)
+                .match(NodeQueryUtils.isVisible())
+                .tryQuery()
+                .map(node -> point(node).query());
+        middle.ifPresent(robot::mouseMove);
+        return middle.filter(place -> place.distance(before) < 2).isPresent();
+    }
+
+    /** Down and up in one go: a key that stays down on a busy machine would repeat. */
+    @Override
+    public FxRobot push(KeyCode... combination) {
+        focusedScene();
+        input(robot -> {
+            List.of(combination).forEach(robot::keyPress);
+            List.of(combination).reversed().forEach(robot::keyRelease);
+        });
+        return this;
+    }
+
+    @Override
+    public FxRobot type(KeyCode... keys) {
+        List.of(keys).forEach(this::push);
+        return this;
+    }
+
+    @Override
+    public FxRobot write(String text) {
+        Scene scene = focusedScene();
+        text.chars().forEach(letter -> robotContext()
+                .getBaseRobot()
+                .typeKeyboard(scene, letter == '\n' ? KeyCode.ENTER : KeyCode.UNDEFINED, Character.toString(letter)));
+        settle();
+        return this;
+    }
+
+    /** Gives the newest window the focus, as the window manager would that a virtual screen lacks. */
+    private static Scene focusedScene() {
+        Window newest = onFx(() -> Window.getWindows().stream()
+                .filter(Stage.class::isInstance)
+                .toList()
+                .getLast());
+        await("the focus")
+                .until(() -> onFx(() -> {
+                    boolean focused = newest.isFocused();
+                    if (!focused) {
+                        newest.requestFocus();
+                    }
+                    return focused;
+                }));
+        return newest.getScene();
+    }
+
+    private static void input(Consumer<Robot> action) {
+        WaitForAsyncUtils.waitForAsyncFx(PATIENCE_MILLIS, () -> action.accept(new Robot()));
+        settle();
+    }
+}

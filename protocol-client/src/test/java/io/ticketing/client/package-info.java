@@ -1,4 +1,0 @@
-@NullMarked
-package io.ticketing.client;
-
-import org.jspecify.annotations.NullMarked;

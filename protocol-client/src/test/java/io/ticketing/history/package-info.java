@@ -1,4 +1,0 @@
-@NullMarked
-package io.ticketing.history;
-
-import org.jspecify.annotations.NullMarked;

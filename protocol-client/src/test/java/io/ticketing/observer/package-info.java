@@ -1,4 +1,0 @@
-@NullMarked
-package io.ticketing.observer;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.ticketing.secret;
-
-import org.jspecify.annotations.NullMarked;

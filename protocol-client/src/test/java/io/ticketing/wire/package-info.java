@@ -1,4 +1,0 @@
-@NullMarked
-package io.ticketing.wire;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.ticketing.server.cluster;
-
-import org.jspecify.annotations.NullMarked;

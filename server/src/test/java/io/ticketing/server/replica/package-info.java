@@ -1,4 +1,0 @@
-@NullMarked
-package io.ticketing.server.replica;
-
-import org.jspecify.annotations.NullMarked;
