@@ -7,7 +7,6 @@ import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.client.OwnerSource;
 import io.ticketing.client.ReleaseOutcome;
-import io.ticketing.client.ReleaseRequest;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import java.security.SecureRandom;
@@ -25,7 +24,6 @@ import picocli.CommandLine.Parameters;
         name = "acquire",
         description =
                 "Acquire a key; prints its fencing token. With a COMMAND, runs it while holding and releases after.",
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ticketing acquire job:nightly --wait 10 --lease 60",
             "  ticketing acquire job:nightly --lease 3600 -- ./backup.sh",
@@ -39,7 +37,6 @@ final class AcquireCommand extends BaseCommand {
             names = "--wait",
             paramLabel = "SECONDS",
             converter = DurationArgument.Seconds.class,
-            defaultValue = "0",
             description = "0..65535; 0 asks once (default).")
     private int waitSeconds;
 
@@ -105,10 +102,7 @@ final class AcquireCommand extends BaseCommand {
 
     /** Says nothing when all is well: what is printed is the command's. */
     private ExitCode release(NettyTicketingClient client, Audit audit, long token) {
-        audit.releases(key, token);
-        ReleaseOutcome outcome =
-                client.release(new ReleaseRequest(KeySet.of(key), token)).join();
-        audit.ended(RequestStatuses.release(outcome));
+        ReleaseOutcome outcome = audit.release(client, key, token);
         return outcome instanceof ReleaseOutcome.Released
                 ? ExitCode.OK
                 : outcomes(json).tell(key, outcome);

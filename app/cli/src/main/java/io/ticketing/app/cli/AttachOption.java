@@ -12,15 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** A cluster that is running already, to be mixed in. */
-final class AttachOption {
-    @Spec(Spec.Target.MIXEE)
-    private CommandSpec command = CommandSpec.create();
-
+final class AttachOption extends CommandPart {
     @Option(
             names = "--attach",
             paramLabel = "HOST:PORT,...",
@@ -46,17 +41,12 @@ final class AttachOption {
 
     /** The cluster, reached and marked as the console has saved it. */
     Target target() {
-        List<Endpoint> nodes = ClientAddressList.byConvention(clients, command.commandLine());
+        List<Endpoint> nodes = ClientAddressList.byConvention(clients, spec.commandLine());
         return KnownAccess.to(new Target("", nodes, Tokens.NONE, tls.tls()), clients);
     }
 
     ClientOptions clients(Target target, TokenOption tokens) {
-        return ClientOptions.to(target.client())
-                .withAddresses(target.clients())
-                .withClientToken(tokens.clientToken())
-                .withIdentity(tokens.identity())
-                .withTls(target.tls())
-                .withWire(target.wire());
+        return target.clientOptions().withClientToken(tokens.clientToken()).withIdentity(tokens.identity());
     }
 
     Transfers transfers(ServerFlags certificate) {

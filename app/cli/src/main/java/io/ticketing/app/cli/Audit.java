@@ -3,11 +3,15 @@ package io.ticketing.app.cli;
 import io.ticketing.app.audit.AuditFile;
 import io.ticketing.app.audit.AuditLog;
 import io.ticketing.app.audit.AuditTrail;
+import io.ticketing.app.intent.RequestStatuses;
 import io.ticketing.app.settings.SettingsFile;
 import io.ticketing.app.state.RequestEntry;
 import io.ticketing.app.state.RequestEntry.Kind;
 import io.ticketing.app.state.RequestStatus;
 import io.ticketing.app.state.Target;
+import io.ticketing.client.ReleaseOutcome;
+import io.ticketing.client.ReleaseRequest;
+import io.ticketing.client.TicketingClient;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import java.util.Optional;
@@ -38,10 +42,19 @@ final class Audit {
                 .ifPresent(this::warn);
     }
 
-    /** Likewise a release. */
-    void releases(Key key, long fencingToken) {
+    /** Sends a release, likewise, and notes its outcome. */
+    ReleaseOutcome release(TicketingClient client, Key key, long fencingToken) {
         begin(RequestEntry.release(++lastId, Kind.RELEASE, key, fencingToken, "", 0), KeySet.of(key))
                 .ifPresent(this::warn);
+        return send(client, KeySet.of(key), fencingToken);
+    }
+
+    /** Sends the release that was noted last, and notes its outcome. */
+    ReleaseOutcome send(TicketingClient client, KeySet keys, long fencingToken) {
+        ReleaseOutcome outcome =
+                client.release(new ReleaseRequest(keys, fencingToken)).join();
+        ended(RequestStatuses.release(outcome));
+        return outcome;
     }
 
     /** A force release is about to be sent; empty, or why it must not be. */

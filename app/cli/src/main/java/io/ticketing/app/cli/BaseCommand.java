@@ -3,15 +3,9 @@ package io.ticketing.app.cli;
 import io.ticketing.server.config.ServerFlags;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** What all commands have: a place to print to, and an exit code. */
-abstract class BaseCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
+abstract class BaseCommand extends CommandPart implements Callable<Integer> {
     /** Does what is asked. */
     abstract ExitCode run() throws InterruptedException;
 
@@ -29,10 +23,6 @@ abstract class BaseCommand implements Callable<Integer> {
         return SettingOptions.given(spec);
     }
 
-    /** Whether this option stands on the command line. */
-    final boolean isGiven(String option) {
-        return spec.commandLine().getParseResult().hasMatchedOption(option);
-    }
 
     final PrintWriter out() {
         return spec.commandLine().getOut();
@@ -52,11 +42,6 @@ abstract class BaseCommand implements Callable<Integer> {
 
     final OutcomePrinter outcomes(boolean json) {
         return new OutcomePrinter(new Printer(out(), json), errors());
-    }
-
-    /** What was asked for cannot be; the sentence says why. */
-    final ParameterException wrong(String sentence) {
-        return new ParameterException(spec.commandLine(), sentence);
     }
 
     /** Whoever reads a program's output expects one shape. */

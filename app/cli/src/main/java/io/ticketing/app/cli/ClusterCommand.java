@@ -18,7 +18,6 @@ import picocli.CommandLine.Mixin;
         name = "cluster",
         modelTransformer = CertificateOptions.class,
         description = "Run a cluster on this machine, each node a process, until Ctrl-C or SIGTERM stops them all.",
-        footerHeading = "%nExamples:%n",
         footer = {"  ticketing cluster", "  ticketing cluster --nodes 5 --wire 0.3,0.4 --port 6000 --data-dir ./data"})
 final class ClusterCommand extends BaseCommand {
     @Mixin

@@ -1,15 +1,10 @@
 package io.ticketing.app.cli;
 
-import picocli.CommandLine;
-import picocli.CommandLine.Spec;
 
 /** A command that only leads to others. */
-abstract class CommandGroup implements Runnable {
-    @Spec
-    private CommandLine.Model.CommandSpec spec = CommandLine.Model.CommandSpec.create();
-
+abstract class CommandGroup extends CommandPart implements Runnable {
     @Override
     public final void run() {
-        throw new CommandLine.ParameterException(spec.commandLine(), "Name a command; --help lists them.");
+        throw wrong("Name a command; --help lists them.");
     }
 }

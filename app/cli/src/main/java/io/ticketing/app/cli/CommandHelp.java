@@ -11,7 +11,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 final class CommandHelp {
     private CommandHelp() {}
 
-    /** Gives this command and all below it {@code --help}; returns the command. */
+    /** Gives this command and all below it {@code --help}, and a heading for their examples; returns the command. */
     static CommandLine addTo(CommandLine command) {
         if (command.getCommandSpec().findOption("--help") == null) {
             command.getCommandSpec()
@@ -19,6 +19,10 @@ final class CommandHelp {
                             .usageHelp(true)
                             .description("Show this help.")
                             .build());
+        }
+        UsageMessageSpec usage = command.getCommandSpec().usageMessage();
+        if (usage.footerHeading().isEmpty() && usage.footer().length > 0) {
+            usage.footerHeading(usage.footer().length == 1 ? "%nExample:%n" : "%nExamples:%n");
         }
         command.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_FOOTER, CommandHelp::footer);
         command.getSubcommands().values().forEach(CommandHelp::addTo);

@@ -1,9 +1,17 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.drill.Fault;
+import io.ticketing.app.threshold.Threshold;
+import io.ticketing.app.threshold.ThresholdReader;
+import io.ticketing.protocol.WireVersion;
 import java.io.PrintWriter;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import picocli.CommandLine;
+import picocli.CommandLine.TypeConversionException;
 
 /** Runs a command line: every ending is an exit code, every failure one line. */
 public final class CommandLines {
@@ -26,7 +34,23 @@ public final class CommandLines {
     public static CommandLine describe() {
         return CommandHelp.addTo(new CommandLine(new TicketingCommand()))
                 .setCaseInsensitiveEnumValuesAllowed(true)
-                .registerConverter(Path.class, new PathArgument());
+                .registerConverter(Path.class, new PathArgument())
+                .registerConverter(Fault.class, text -> byLabel("fault", text, Fault.values(), Fault::label))
+                .registerConverter(
+                        WireVersion.class, text -> byLabel("wire", text, WireVersion.values(), WireVersion::label))
+                .registerConverter(Threshold.class, text -> switch (ThresholdReader.read(text)) {
+                    case ThresholdReader.Reading.Readable(Threshold threshold) -> threshold;
+                    case ThresholdReader.Reading.Unreadable bad -> throw new TypeConversionException(bad.sentence());
+                });
+    }
+
+    private static <T> T byLabel(String what, String text, T[] values, Function<T, String> label) {
+        List<String> labels = Stream.of(values).map(label).toList();
+        if (!labels.contains(text)) {
+            String all = labels.size() == 2 ? String.join(" or ", labels) : "one of " + String.join(", ", labels);
+            throw new TypeConversionException("There is no " + what + " " + text + "; it is " + all + ".");
+        }
+        return values[labels.indexOf(text)];
     }
 
     private static int usage(CommandLine.ParameterException problem) {

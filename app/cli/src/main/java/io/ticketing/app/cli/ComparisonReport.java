@@ -19,7 +19,6 @@ import java.util.stream.Stream;
 
 /** Two recordings side by side, in words and as JSON. */
 final class ComparisonReport {
-    private static final String ROW = "%-22s %18s %18s";
     private static final int KEY_COLUMNS = 28;
     private static final String KEY_ROW = "%s %13s %11s %11s %11s %15s %15s";
     private static final int SIDE_COLUMNS = 36;
@@ -63,7 +62,7 @@ final class ComparisonReport {
     }
 
     private static String row(String name, String first, String second) {
-        return String.format(ROW, name, first, second).stripTrailing();
+        return String.format("%-22s %18s %18s", name, first, second).stripTrailing();
     }
 
     private static void times(
@@ -115,8 +114,8 @@ final class ComparisonReport {
         object.put(
                 "keys",
                 keys.stream()
-                        .map(key -> Printer.object(
-                                "key", key.key().text(), "first", json(key.first()), "second", json(key.second())))
+                        .map(key ->
+                                Printer.object("key", key.key().text(), "first", key.first(), "second", key.second()))
                         .toList());
         return object;
     }
@@ -127,22 +126,7 @@ final class ComparisonReport {
         object.put("lengthMillis", recording.lengthNanos() / 1_000_000);
         object.put("events", recording.events());
         object.put("missed", recording.missed());
-        object.putAll(json(recording.all()));
-        return object;
-    }
-
-    private static Map<String, Object> json(Totals totals) {
-        Map<String, Object> object = new LinkedHashMap<>();
-        object.put("grants", totals.grants());
-        object.put("timeOuts", totals.timeOuts());
-        object.put("busy", totals.busy());
-        object.put("expiries", totals.expiries());
-        object.put("waits", totals.waits());
-        object.put("waitP50Millis", totals.waitP50Millis());
-        object.put("waitP99Millis", totals.waitP99Millis());
-        object.put("holds", totals.holds());
-        object.put("holdP50Millis", totals.holdP50Millis());
-        object.put("holdP99Millis", totals.holdP99Millis());
+        object.putAll(Printer.fields(recording.all()));
         return object;
     }
 

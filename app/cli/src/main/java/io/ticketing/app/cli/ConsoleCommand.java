@@ -20,7 +20,6 @@ import picocli.CommandLine.Parameters;
 @CommandLine.Command(
         name = "console",
         description = "Open the desktop console.",
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ticketing console",
             "  ticketing console --profile prod-eu",

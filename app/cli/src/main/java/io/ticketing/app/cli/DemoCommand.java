@@ -16,7 +16,6 @@ import picocli.CommandLine.Option;
         name = "demo",
         description = "Start a server with a believable load in this process, and open the console on it; "
                 + "without a display, the live table in the terminal.",
-        footerHeading = "%nExamples:%n",
         footer = {"  ticketing demo", "  ticketing demo --seconds 30"})
 final class DemoCommand extends BaseCommand {
     @Mixin

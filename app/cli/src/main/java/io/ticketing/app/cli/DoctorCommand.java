@@ -17,7 +17,6 @@ import picocli.CommandLine.Parameters;
 @CommandLine.Command(
         name = "doctor",
         description = "Find out step by step whether a server or cluster can be used, and what to do if not.",
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ticketing doctor db7:5225",
             "  ticketing doctor db7:5225,db8:5225,db9:5225 --tls-ca ca.pem",

@@ -5,7 +5,7 @@ import io.ticketing.app.drill.DrillPlan;
 import io.ticketing.app.drill.DrillResult;
 import io.ticketing.app.drill.Fault;
 import io.ticketing.app.drill.FaultInjector;
-import io.ticketing.app.drill.FaultsByHand;
+import io.ticketing.app.drill.HistoryFile;
 import io.ticketing.app.drill.LocalFaults;
 import io.ticketing.app.drill.ReportHtml;
 import io.ticketing.app.drill.ReportJson;
@@ -23,16 +23,12 @@ import io.ticketing.client.ClientOptions;
 import io.ticketing.file.WholeFile;
 import io.ticketing.history.History;
 import io.ticketing.protocol.HostPort;
-import io.ticketing.protocol.WireVersion;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
@@ -43,7 +39,6 @@ import picocli.CommandLine.Option;
         name = "drill",
         modelTransformer = CertificateOptions.class,
         description = "Put load on a cluster, do something to its leader, and measure what clients see of it.",
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ticketing drill --fault sigkill --report drill.html",
             "  ticketing drill --fault cut-peers --nodes 5",
@@ -56,7 +51,6 @@ final class DrillCommand extends BaseCommand {
     @Option(
             names = "--fault",
             paramLabel = "FAULT",
-            converter = FaultArgument.class,
             description = "transfer, sigterm, sigkill, pause; cut (from nodes and clients), cut-peers, cut-sending,"
                     + " cut-hearing, cut-clients; or by-hand (default: sigkill; with --attach by-hand).")
     private @Nullable Fault fault;
@@ -157,7 +151,8 @@ final class DrillCommand extends BaseCommand {
             FaultInjector faults = faultsOf(cluster, what);
             for (int i = 0; i < repeat; i++) {
                 cluster.awaitWhole(tokens.observerToken(), WHOLE_PATIENCE);
-                results.add(drill(clientsOf(plan), plan.observers(), faults, what));
+                ClientOptions clients = plan.clientOptions().withClientToken(tokens.clientToken());
+                results.add(drill(clients, plan.observers(), faults, what));
             }
         } finally {
             local.cleanUp(plan);
@@ -172,15 +167,9 @@ final class DrillCommand extends BaseCommand {
 
     private FaultInjector faultsOf(LocalCluster cluster, Fault what) {
         Transfers transfers = Transfers.in(cluster.plan(), serverFlags());
-        return what == Fault.BY_HAND ? new FaultsByHand(this::askForIt) : new LocalFaults(cluster, transfers::awayFrom);
-    }
-
-    private ClientOptions clientsOf(ClusterPlan plan) {
-        return ClientOptions.to(plan.client(0))
-                .withAddresses(plan.clients())
-                .withClientToken(tokens.clientToken())
-                .withTls(plan.tls())
-                .withIdentity(plan.wire() == WireVersion.V0_4 ? Optional.of(plan.fingerprint()) : Optional.empty());
+        return what == Fault.BY_HAND
+                ? FaultInjector.byHand(this::askForIt)
+                : new LocalFaults(cluster, transfers::awayFrom);
     }
 
     /** At Ctrl-C no node and no data stay behind. */
@@ -193,9 +182,9 @@ final class DrillCommand extends BaseCommand {
         Fault what = fault == null ? Fault.BY_HAND : fault;
         FaultInjector faults =
                 switch (what) {
-                    case BY_HAND -> new FaultsByHand(this::askForIt);
+                    case BY_HAND -> FaultInjector.byHand(this::askForIt);
                     case TRANSFER -> new TransferAsked(this::mayTransfer, attach.transfers(serverFlags())::awayFrom);
-                    default ->
+                    case SIGTERM, SIGKILL, PAUSE, CUT, CUT_PEERS, CUT_SENDING, CUT_HEARING, CUT_CLIENTS ->
                         throw wrong("--fault " + what.label() + " is for a cluster that the drill started itself:"
                                 + " nodes that run already cannot be stopped or cut off from here. Leave --fault out and do"
                                 + " it by hand, or take --fault transfer.");
@@ -263,11 +252,11 @@ final class DrillCommand extends BaseCommand {
             WholeFile.writeDocument(json, WholeFile.Contents.of(ReportJson.of(results)));
         }
         if (history != null) {
-            try (HistoryFile file = HistoryFile.create(history)) {
-                checked.operations().forEach(file);
-            } catch (UncheckedIOException full) {
+            try {
+                HistoryFile.write(history, checked.operations());
+            } catch (IOException full) {
                 throw new IOException(
-                        history + " cannot be written: " + DiskTrouble.cause(Objects.requireNonNull(full.getCause()))
+                        history + " cannot be written: " + DiskTrouble.cause(full)
                                 + ". Make room, or name another place.",
                         full);
             }

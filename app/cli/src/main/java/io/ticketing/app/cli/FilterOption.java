@@ -13,17 +13,11 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Which keys, and in which order. What the server can filter, it filters. */
-final class FilterOption {
-    @Spec(Spec.Target.MIXEE)
-    private CommandSpec spec = CommandSpec.create();
-
-    @Option(names = "--prefix", paramLabel = "TEXT", defaultValue = "", description = "Keys that begin with this.")
+final class FilterOption extends CommandPart {
+    @Option(names = "--prefix", paramLabel = "TEXT", description = "Keys that begin with this.")
     private String prefix = "";
 
     @Mixin
@@ -32,7 +26,6 @@ final class FilterOption {
     @Option(
             names = "--filter",
             paramLabel = "TEXT",
-            defaultValue = "",
             description = "Keys that contain this; between slashes a regular expression.")
     private String filter = "";
 
@@ -45,7 +38,6 @@ final class FilterOption {
     @Option(
             names = "--first",
             paramLabel = "COUNT",
-            defaultValue = "0",
             description = "Only the first this many by the order; 0 for all (default).")
     private int first;
 
@@ -81,10 +73,10 @@ final class FilterOption {
     /** What the server is asked for; a wrong filter is told here, before anything is connected. */
     ObserverSubscription subscription(boolean events) {
         if (!problem().isEmpty()) {
-            throw new ParameterException(spec.commandLine(), "--filter is no regular expression: " + problem());
+            throw wrong("--filter is no regular expression: " + problem());
         }
         if (first < 0) {
-            throw new ParameterException(spec.commandLine(), "--first is a count, or 0 for all, not " + first + ".");
+            throw wrong("--first is a count, or 0 for all, not " + first + ".");
         }
         return new ObserverSubscription(
                 prefix(), contended, expired, filter.isEmpty() ? first : 0, sort.order, Set.of(), events, false, 1_000);
@@ -130,7 +122,7 @@ final class FilterOption {
     }
 
     private String prefix() {
-        return escaped.read(prefix, spec.commandLine());
+        return escaped.read(prefix);
     }
 
     private boolean isPattern() {

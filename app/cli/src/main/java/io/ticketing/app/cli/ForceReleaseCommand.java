@@ -1,12 +1,10 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.intent.RequestStatuses;
 import io.ticketing.app.state.RequestStatus;
 import io.ticketing.app.state.RequestStatus.After;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.client.ReleaseOutcome;
-import io.ticketing.client.ReleaseRequest;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObservedWaiter;
@@ -27,7 +25,6 @@ import picocli.CommandLine.Option;
 @CommandLine.Command(
         name = "force-release",
         description = "Release a key that somebody else holds, if it is still held with the token that was seen.",
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ticketing force-release order:42 --reason 'worker 7 hangs'",
             "  ticketing force-release order:42 --yes --token 5012"
@@ -78,7 +75,7 @@ final class ForceReleaseCommand extends BaseCommand {
             }
             server.checkWritable(look.clientAddresses());
             if (look.isCopy()) {
-                errors().line("ticketing: warning: " + look.problem());
+                warn(look.problem());
             }
             // The queue comes right behind the snapshot.
             Optional<ObservedKey> seen =
@@ -110,13 +107,14 @@ final class ForceReleaseCommand extends BaseCommand {
             return fail(ExitCode.USAGE, unwritten.get() + " Nothing was released, as it could not be written down.");
         }
         try (NettyTicketingClient client = NettyTicketingClient.open(toLeader(options, look))) {
-            ReleaseOutcome outcome = client.release(new ReleaseRequest(seen.grantedKeys(), token))
-                    .join();
-            audit.ended(RequestStatuses.release(outcome));
+            ReleaseOutcome outcome = audit.send(client, seen.grantedKeys(), token);
             return switch (outcome) {
                 case ReleaseOutcome.Released _ -> released(audit, look, token);
                 case ReleaseOutcome.NotCurrent _ -> notCurrent(look, token);
-                default -> outcomes(json).tell(key, outcome);
+                case ReleaseOutcome.OtherKeySet _,
+                        ReleaseOutcome.Moved _,
+                        ReleaseOutcome.Refused _,
+                        ReleaseOutcome.Unknown _ -> outcomes(json).tell(key, outcome);
             };
         }
     }

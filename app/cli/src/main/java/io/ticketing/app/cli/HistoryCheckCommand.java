@@ -1,5 +1,6 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.drill.HistoryFile;
 import io.ticketing.file.UnreadableText;
 import io.ticketing.history.History;
 import io.ticketing.history.HistoryChecker;
@@ -18,7 +19,6 @@ import picocli.CommandLine.Parameters;
 @CommandLine.Command(
         name = "check",
         description = "Check whether a correct lock service could have answered as a history tells.",
-        footerHeading = "%nExample:%n",
         footer = "  ticketing drill --history drill.jsonl && ticketing history check drill.jsonl")
 final class HistoryCheckCommand extends BaseCommand {
     private static final int MOST_SHOWN = 10;
@@ -28,7 +28,6 @@ final class HistoryCheckCommand extends BaseCommand {
             names = "--slack",
             paramLabel = "MILLIS",
             converter = DurationArgument.Millis.class,
-            defaultValue = "0",
             description = "How much too early a lease may end, for servers whose clock runs faster (0).")
     private int slackMillis;
 

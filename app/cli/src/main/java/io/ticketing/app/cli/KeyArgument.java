@@ -4,16 +4,10 @@ import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyProblem;
 import io.ticketing.protocol.KeyText;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** The key that a command is about, to be mixed in. */
-final class KeyArgument {
-    @Spec(Spec.Target.MIXEE)
-    private CommandSpec command = CommandSpec.create();
-
+final class KeyArgument extends CommandPart {
     @Parameters(index = "0", paramLabel = "KEY", description = "1..128 bytes, no space.")
     private String typed = "";
 
@@ -22,9 +16,9 @@ final class KeyArgument {
 
     /** The key; what is none is a wrong argument. */
     Key read() {
-        String text = escaped.read(typed, command.commandLine());
+        String text = escaped.read(typed);
         Key.problemOf(text).map(KeyProblem::sentence).ifPresent(sentence -> {
-            throw new ParameterException(command.commandLine(), sentence);
+            throw wrong(sentence);
         });
         if (hasCodePoint()) {
             suggestEscaped();
@@ -47,10 +41,7 @@ final class KeyArgument {
 
     private void suggestEscaped() {
         if (!escaped.isGiven() && !KeyText.ofField(typed).equals(typed)) {
-            command.commandLine()
-                    .getErr()
-                    .println(
-                            "ticketing: warning: the key's backslashes are taken as typed; for a key that is printed so, add --escaped.");
+            warn("the key's backslashes are taken as typed; for a key that is printed so, add --escaped.");
         }
     }
 }

@@ -14,7 +14,6 @@ import picocli.CommandLine.Option;
 @CommandLine.Command(
         name = "keys",
         description = "Print the keys that the server holds, as they stand now.",
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ticketing keys --contended --sort waiters --first 20",
             "  ticketing keys --filter '/^order:/' --json",
@@ -48,7 +47,7 @@ final class KeysCommand extends BaseCommand {
                 return fail(ExitCode.NO_CONNECTION, "Only the leader knows who waits. " + look.problem());
             }
             if (look.isCopy()) {
-                errors().line("ticketing: warning: " + look.problem());
+                warn(look.problem());
             }
             print(filter.apply(keys.get()));
             return ExitCode.OK;

@@ -49,7 +49,7 @@ final class LinkProblem {
             case Link.Lost lost -> Optional.of(lost.reason());
             case Link.Refused refused -> Optional.of(refused.sentence());
             case Link.Silent _ -> Optional.of(node.id() + " is silent.");
-            default -> Optional.empty();
+            case Link.None _, Link.Connecting _, Link.Reading _, Link.Live _, Link.NoLeader _ -> Optional.empty();
         };
     }
 }

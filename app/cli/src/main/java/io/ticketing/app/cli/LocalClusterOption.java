@@ -11,19 +11,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** What a local cluster is to be, to be mixed in. */
-final class LocalClusterOption {
-    @Spec(Spec.Target.MIXEE)
-    private CommandSpec command = CommandSpec.create();
-
+final class LocalClusterOption extends CommandPart {
     private static final int HIGHEST_PORT = 65_535 - ClusterPlan.HIGHEST_OFFSET;
 
     @Option(names = "--nodes", paramLabel = "3|5", defaultValue = "3", description = "How many nodes (default: 3).")
@@ -34,7 +26,6 @@ final class LocalClusterOption {
             paramLabel = "WIRE",
             split = ",",
             defaultValue = "0.4",
-            converter = WireConverter.class,
             description = "The clients' wire, 0.3 or 0.4, or both with a comma: the second is 10 ports above"
                     + " (default: ${DEFAULT-VALUE}).")
     private List<WireVersion> wires = new ArrayList<>();
@@ -77,10 +68,6 @@ final class LocalClusterOption {
         }
     }
 
-    private ParameterException wrong(String sentence) {
-        return new ParameterException(command.commandLine(), sentence);
-    }
-
     private IdentityFingerprint identityOf(Path data) {
         try {
             return ClusterIdentity.keptIn(data);
@@ -102,22 +89,7 @@ final class LocalClusterOption {
         try {
             DataRemoval.of(plan.directory());
         } catch (IOException failed) {
-            command.commandLine()
-                    .getErr()
-                    .println("ticketing: warning: " + plan.directory() + " is still there (" + failed
-                            + "); remove it by hand.");
-        }
-    }
-
-    /** Reads "0.3" and "0.4". */
-    static final class WireConverter implements CommandLine.ITypeConverter<WireVersion> {
-        @Override
-        public WireVersion convert(String text) {
-            return Stream.of(WireVersion.values())
-                    .filter(wire -> wire.label().equals(text))
-                    .findFirst()
-                    .orElseThrow(() -> new CommandLine.TypeConversionException(
-                            "There is no wire " + text + "; it is 0.3 or 0.4."));
+            warn(plan.directory() + " is still there (" + failed + "); remove it by hand.");
         }
     }
 }

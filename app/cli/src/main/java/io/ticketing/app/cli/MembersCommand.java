@@ -25,7 +25,6 @@ import picocli.CommandLine.Parameters;
         subcommands = {MembersFoundCommand.class, MembersRecoverCommand.class},
         description =
                 "Look after the nodes of a cluster: list them, hand leadership over, take a node out, take one in.",
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ticketing members list --peers 127.0.0.1:5225,127.0.0.1:5226,127.0.0.1:5227",
             "  ticketing members transfer 1",

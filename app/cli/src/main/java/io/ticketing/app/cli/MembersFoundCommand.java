@@ -22,7 +22,6 @@ import picocli.CommandLine.Option;
         description =
                 "Begin a cluster on this node, which is stopped and has no data: without waiting for all the others, or"
                         + " with the locks of a single server. Nodes that all start empty need no command.",
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ticketing members found --config server.yaml",
             "  ticketing members found --config server.yaml --from 127.0.0.1:5325"

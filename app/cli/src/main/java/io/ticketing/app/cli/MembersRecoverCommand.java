@@ -13,7 +13,6 @@ import picocli.CommandLine;
         description =
                 "Give up a majority that is lost for good, and go on from the data of this node, which is stopped:"
                         + " its own, or a backup. Says what is kept and what is lost, and asks.",
-        footerHeading = "%nExamples:%n",
         footer = "  ticketing members recover --config server.yaml")
 final class MembersRecoverCommand extends NewGenerationCommand {
     @Override

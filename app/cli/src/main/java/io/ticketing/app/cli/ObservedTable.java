@@ -2,6 +2,8 @@ package io.ticketing.app.cli;
 
 import io.ticketing.app.intent.Watching;
 import io.ticketing.app.state.Action;
+import io.ticketing.app.state.Changes;
+import io.ticketing.app.state.KeyMirror;
 import io.ticketing.app.state.Link;
 import io.ticketing.app.state.NodeState;
 import io.ticketing.app.state.Nodes;
@@ -10,14 +12,12 @@ import io.ticketing.app.state.Store;
 import io.ticketing.app.state.Target;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObserverClient;
-import io.ticketing.observer.ObserverOptions;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,7 +44,7 @@ final class ObservedTable implements AutoCloseable {
     private static final long LEADER_PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final BlockingQueue<Pending> pending = new LinkedBlockingQueue<>(MAX_PENDING);
-    private final Map<HostPort, Map<Key, ObservedKey>> keysByNode = new HashMap<>();
+    private final Map<HostPort, KeyMirror> keysByNode = new HashMap<>();
     private final LongSupplier nanoTime;
     private final Store store;
     private final Watching watching;
@@ -77,12 +77,8 @@ final class ObservedTable implements AutoCloseable {
 
     /** How commands open a session with a node of this target. */
     static Watching.Observing overTcp(Target target) {
-        return (node, subscription, signals) -> ObserverClient.open(
-                ObserverOptions.to(node, "ticketing command line")
-                        .withObserverToken(target.tokens().observer())
-                        .withTls(target.tls()),
-                subscription,
-                signals);
+        return (node, subscription, signals) ->
+                ObserverClient.open(target.observerOptions(node, "ticketing command line"), subscription, signals);
     }
 
     /** A slow reader holds its sessions back, and so the server, which then coalesces and counts what it leaves out. */
@@ -208,20 +204,9 @@ final class ObservedTable implements AutoCloseable {
     }
 
     private void noteKeys(HostPort node, ObserverSignal signal) {
-        Map<Key, ObservedKey> known = keysByNode.get(node);
-        switch (signal) {
-            case ObserverSignal.Snapshot snapshot -> {
-                Map<Key, ObservedKey> all = new LinkedHashMap<>();
-                snapshot.keys().forEach(key -> all.put(key.key(), key));
-                keysByNode.put(node, all);
-            }
-            case ObserverSignal.Delta delta
-            when known != null -> {
-                delta.changed().forEach(key -> known.put(key.key(), key));
-                delta.gone().forEach(known::remove);
-            }
-            case ObserverSignal.Lost _ -> keysByNode.remove(node);
-            default -> {}
+        keysByNode.computeIfAbsent(node, _ -> new KeyMirror()).apply(Changes.of(signal));
+        if (signal instanceof ObserverSignal.Lost) {
+            keysByNode.remove(node);
         }
         keysByNode
                 .keySet()
@@ -233,7 +218,7 @@ final class ObservedTable implements AutoCloseable {
     private Optional<Map<Key, ObservedKey>> currentKeys() {
         Optional<HostPort> node =
                 nodes().link().isLive() ? nodes().source() : follower().map(NodeState::id);
-        return node.map(keysByNode::get);
+        return node.map(keysByNode::get).filter(KeyMirror::isRead).map(KeyMirror::all);
     }
 
     /** The keys as last seen. */

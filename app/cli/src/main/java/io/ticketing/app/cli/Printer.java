@@ -4,6 +4,7 @@ import java.io.PrintWriter;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -51,5 +52,10 @@ final class Printer {
     void document(Object document) {
         out.println(JSON.writeValueAsString(document));
         out.flush();
+    }
+
+    /** The components of a record, by their names. */
+    static Map<String, Object> fields(Record record) {
+        return JSON.convertValue(record, new TypeReference<>() {});
     }
 }

@@ -26,7 +26,6 @@ import picocli.CommandLine.Parameters;
         name = "record",
         description = "Record what a server, or the nodes of a cluster, let be seen into a file, until Ctrl-C or"
                 + " SIGTERM.",
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ticketing record monday.rec",
             "  ticketing record --server a:5225,b:5225,c:5225 --limit 500 --seconds 3600 monday.rec"
@@ -174,11 +173,10 @@ final class RecordCommand extends BaseCommand {
 
     /** Says what is recorded, and what keeps a node from it. */
     private void tell(ObserverSignal signal) {
-        switch (signal) {
-            case ObserverSignal.Refused refused -> errors().line("ticketing: " + refused.sentence());
-            case ObserverSignal.Connected connected ->
-                errors().line("ticketing: recording " + connected.address() + ".");
-            default -> {}
+        if (signal instanceof ObserverSignal.Refused refused) {
+            errors().line("ticketing: " + refused.sentence());
+        } else if (signal instanceof ObserverSignal.Connected connected) {
+            errors().line("ticketing: recording " + connected.address() + ".");
         }
     }
 }

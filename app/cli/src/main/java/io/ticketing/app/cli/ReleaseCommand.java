@@ -1,11 +1,8 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.intent.RequestStatuses;
 import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.client.ReleaseOutcome;
-import io.ticketing.client.ReleaseRequest;
 import io.ticketing.protocol.Key;
-import io.ticketing.protocol.KeySet;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -15,7 +12,6 @@ import picocli.CommandLine.Parameters;
 @CommandLine.Command(
         name = "release",
         description = "Release a key with the token of its grant.",
-        footerHeading = "%nExample:%n",
         footer = "  ticketing release order:42 5012")
 final class ReleaseCommand extends BaseCommand {
     @Mixin
@@ -39,10 +35,7 @@ final class ReleaseCommand extends BaseCommand {
         Key key = keyArgument.read();
         Audit audit = new Audit(server, errors());
         try (NettyTicketingClient client = server.openClient()) {
-            audit.releases(key, token);
-            ReleaseOutcome outcome =
-                    client.release(new ReleaseRequest(KeySet.of(key), token)).join();
-            audit.ended(RequestStatuses.release(outcome));
+            ReleaseOutcome outcome = audit.release(client, key, token);
             return keyArgument.explained(outcomes(json).tell(key, outcome));
         }
     }

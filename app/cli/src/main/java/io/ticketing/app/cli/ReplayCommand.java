@@ -40,7 +40,6 @@ import picocli.CommandLine.Parameters;
 @CommandLine.Command(
         name = "replay",
         description = "Read a recording, without any server: its events, or the keys as they stood at a time.",
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ticketing replay monday.rec --json | jq 'select(.row == \"A5\")'",
             "  ticketing replay monday.rec --at 2026-03-02T12:03:07+01:00",
@@ -120,7 +119,7 @@ final class ReplayCommand extends BaseCommand {
     }
 
     private void warn(Path of, List<Flaw> flaws) {
-        flaws.forEach(flaw -> errors().line("ticketing: warning: " + of + ": " + flaw.sentence()));
+        flaws.forEach(flaw -> warn(of + ": " + flaw.sentence()));
     }
 
     private void compare(Recording recording, Path second) throws IOException {

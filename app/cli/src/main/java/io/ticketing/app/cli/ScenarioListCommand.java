@@ -11,7 +11,6 @@ import picocli.CommandLine.Option;
 @CommandLine.Command(
         name = "list",
         description = "List the scenarios that come with the program, with the rows that they show.",
-        footerHeading = "%nExample:%n",
         footer = "  ticketing scenario list --json | jq -r 'select(.rows | index(\"A5\")).name'")
 final class ScenarioListCommand extends BaseCommand {
     @Option(names = "--json", description = "Print JSON, one scenario a line.")

@@ -28,7 +28,6 @@ import picocli.CommandLine.Parameters;
         description =
                 "Play scenarios on a lock table of their own, or with --server on a real server, and say where one does"
                         + " not go as written.",
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ticketing scenario run",
             "  ticketing scenario run a1-new-key my/scenario.yaml",

@@ -8,7 +8,6 @@ final class SecondsOption {
             names = "--seconds",
             paramLabel = "SECONDS",
             converter = DurationArgument.Seconds.class,
-            defaultValue = "0",
             description = "End after this long, such as 90 or 5min; 0 goes on (default).")
     private int seconds;
 

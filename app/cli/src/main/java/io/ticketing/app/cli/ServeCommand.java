@@ -26,7 +26,6 @@ import picocli.CommandLine.Option;
         name = "serve",
         modelTransformer = ServeCommand.Options.class,
         description = "Run a server, single or a node of a cluster, until SIGTERM or Ctrl-C, which stop it cleanly.",
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ticketing serve",
             "  ticketing serve --listen 0.3=127.0.0.1:5225 --observer 127.0.0.1:5325",

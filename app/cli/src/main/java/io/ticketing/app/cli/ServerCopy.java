@@ -1,5 +1,7 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.state.Changes;
+import io.ticketing.app.state.KeyMirror;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObserverSignal;
@@ -13,10 +15,8 @@ import io.ticketing.server.lock.Held;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 final class ServerCopy implements Consumer<ObserverSignal> {
     private final CompletableFuture<Optional<String>> begun = new CompletableFuture<>();
     private final CompletableFuture<Result> ended = new CompletableFuture<>();
-    private final Map<Key, ObservedKey> keys = new HashMap<>();
+    private final KeyMirror keys = new KeyMirror();
     private String serverId = "";
     private long highestToken;
     private boolean connected;
@@ -64,23 +64,19 @@ final class ServerCopy implements Consumer<ObserverSignal> {
 
     @Override
     public void accept(ObserverSignal signal) {
+        Changes changes = Changes.of(signal);
+        keys.apply(changes);
+        changes.keys().forEach(this::noteToken);
         switch (signal) {
             case ObserverSignal.Connected(HostPort address, Welcome welcome) -> welcomed(address, welcome);
-            case ObserverSignal.Snapshot snapshot -> {
-                keys.clear();
-                snapshot.keys().forEach(this::put);
-                begun.complete(Optional.empty());
-            }
-            case ObserverSignal.Delta delta -> {
-                delta.changed().forEach(this::put);
-                delta.gone().forEach(keys::remove);
-            }
+            case ObserverSignal.Snapshot _ -> begun.complete(Optional.empty());
             case ObserverSignal.Figures told -> read(told.figures());
             // The next attempt shows whether it was the server that ended, or only the connection.
             case ObserverSignal.Lost _ when connected -> connected = false;
             case ObserverSignal.Lost lost -> end(Optional.of(lost.reason()));
             case ObserverSignal.Refused refused -> end(Optional.of(refused.sentence()));
-            default -> {}
+            case ObserverSignal.Connecting _, ObserverSignal.Silent _, ObserverSignal.Heard _ -> {}
+            case ObserverSignal.Delta _, ObserverSignal.Events _, ObserverSignal.RoundTrip _ -> {}
         }
         followsEmptyDelta = signal instanceof ObserverSignal.Delta delta
                 && delta.changed().isEmpty()
@@ -97,8 +93,7 @@ final class ServerCopy implements Consumer<ObserverSignal> {
         connected = true;
     }
 
-    private void put(ObservedKey key) {
-        keys.put(key.key(), key);
+    private void noteToken(ObservedKey key) {
         if (key.holder() != null) {
             highestToken = Math.max(highestToken, key.holder().fencingToken());
         }
@@ -119,7 +114,7 @@ final class ServerCopy implements Consumer<ObserverSignal> {
 
     /** Each key of a set tells of the whole set. Where a copy was cut short, a set may overlap a later grant, which shows it has ended. */
     private List<Held> holders() {
-        List<Held> grants = keys.values().stream()
+        List<Held> grants = keys.all().values().stream()
                 .flatMap(ServerCopy::grantOf)
                 .sorted(Comparator.comparingLong(Held::fencingToken))
                 .toList();

@@ -17,18 +17,12 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Which server a command talks to. */
-final class ServerOption {
+final class ServerOption extends CommandPart {
     /** What a profile says itself, and stricter than somebody in a hurry might. */
     private static final List<String> SAID_BY_PROFILE = List.of("--server", "--tls", "--tls-ca", "--tls-insecure");
-
-    @Spec(Spec.Target.MIXEE)
-    private CommandSpec command = CommandSpec.create();
 
     @Option(
             names = {"-s", "--server"},
@@ -73,20 +67,13 @@ final class ServerOption {
     }
 
     private Profile named(String name, SettingsFile settings) {
-        SAID_BY_PROFILE.stream()
-                .filter(command.commandLine().getParseResult()::hasMatchedOption)
-                .findFirst()
-                .ifPresent(option -> {
-                    throw wrong("Give --profile or " + option + ", not both.");
-                });
+        SAID_BY_PROFILE.stream().filter(this::isGiven).findFirst().ifPresent(option -> {
+            throw wrong("Give --profile or " + option + ", not both.");
+        });
         return KnownAccess.profiles(settings, this::wrong)
                 .named(name)
                 .orElseThrow(
                         () -> wrong("The console has saved no server with the name \"" + name + "\" on this machine."));
-    }
-
-    private ParameterException wrong(String sentence) {
-        return new ParameterException(command.commandLine(), sentence);
     }
 
     private Target target() {
@@ -104,7 +91,7 @@ final class ServerOption {
 
     private Target typed() {
         List<Endpoint> endpoints = observer == null
-                ? ClientAddressList.byConvention(servers, command.commandLine())
+                ? ClientAddressList.byConvention(servers, spec.commandLine())
                 : List.of(observedAt(observer));
         return new Target(servers.getFirst().toString(), endpoints, Tokens.NONE, tls.tls());
     }
@@ -153,12 +140,10 @@ final class ServerOption {
         KnownAccess.requireMarks(this::wrong);
         Target target = target();
         checkWritable(target.care());
-        return ClientOptions.to(target.client())
+        return target.clientOptions()
                 .withAddresses(saved().isPresent() ? target.clients() : servers)
                 .withClientToken(clientToken())
-                .withIdentity(tokens.identity())
-                .withTls(target.tls())
-                .withWire(target.wire());
+                .withIdentity(tokens.identity());
     }
 
     /** What the options or the environment say counts before what is kept. */

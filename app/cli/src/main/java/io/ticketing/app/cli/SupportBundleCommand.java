@@ -12,7 +12,6 @@ import picocli.CommandLine.Parameters;
 @CommandLine.Command(
         name = "support-bundle",
         description = "Put versions, settings, logs and facts of this machine into a zip file, without tokens.",
-        footerHeading = "%nExample:%n",
         footer = {"  ticketing support-bundle help.zip"})
 final class SupportBundleCommand extends BaseCommand {
     @Parameters(index = "0", paramLabel = "FILE.zip", description = "A file that is not there yet.")

@@ -4,7 +4,11 @@ import picocli.CommandLine;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Option;
 
-/** {@code ticketing}: leads to its commands. */
+/**
+ * {@code ticketing}: leads to its commands. A new one is a line in this list, and a class that extends {@link BaseCommand}: its
+ * {@code @Command} has name, description and examples ({@code footer}); {@code ExitCode run()} prints by {@code words().line} and
+ * refuses by {@code throw wrong(sentence)}. Help, manual page and completions follow from that.
+ */
 @CommandLine.Command(
         name = "ticketing",
         description = "Named locks: a server, its client, and a console to see inside.",

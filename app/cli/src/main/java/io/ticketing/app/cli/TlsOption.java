@@ -5,16 +5,10 @@ import io.ticketing.tls.TlsSetup;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Whether a client command speaks TLS, and whom it trusts; to be mixed in. */
-final class TlsOption {
-    @Spec(Spec.Target.MIXEE)
-    private CommandSpec command = CommandSpec.create();
-
+final class TlsOption extends CommandPart {
     @ArgGroup
     private Choice choice = new Choice();
 
@@ -45,12 +39,10 @@ final class TlsOption {
 
     private ClientTls checked(ClientTls tls) {
         if (TlsSetup.of(tls) instanceof TlsSetup.Broken broken) {
-            throw new ParameterException(command.commandLine(), broken.sentence());
+            throw wrong(broken.sentence());
         }
         if (tls instanceof ClientTls.Insecure) {
-            command.commandLine()
-                    .getErr()
-                    .println("ticketing: warning: with --tls-insecure anybody can pretend to be the server.");
+            warn("with --tls-insecure anybody can pretend to be the server.");
         }
         return tls;
     }

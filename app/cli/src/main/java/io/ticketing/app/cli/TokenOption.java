@@ -12,17 +12,11 @@ import io.ticketing.secret.SecretText;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Where tokens come from: the environment or a file, never an argument itself, which others could see. */
-final class TokenOption {
-    @Spec(Spec.Target.MIXEE)
-    private CommandSpec command;
-
+final class TokenOption extends CommandPart {
     @Option(
             names = "--client-token-file",
             paramLabel = "FILE",
@@ -36,13 +30,11 @@ final class TokenOption {
     private @Nullable String observerTokenFile;
 
     /** To be mixed in. */
-    TokenOption() {
-        this(CommandSpec.create());
-    }
+    TokenOption() {}
 
     /** Without the options, for a command that connects to nothing but its own server. */
     TokenOption(CommandSpec command) {
-        this.command = command;
+        this.spec = command;
     }
 
     /** All of them, for the console. */
@@ -66,14 +58,10 @@ final class TokenOption {
         return switch (SecretLookup.of(name, environment, SecretLookup.fileOf(name, option, environment))) {
             case SecretLookup.Refused(SecretNote problem) -> throw wrong(problem.toString());
             case SecretLookup.Found(SecretText secret, Optional<SecretNote> warning) -> {
-                warning.ifPresent(this::warn);
+                warning.ifPresent(note -> warn(note.toString()));
                 yield secret.reveal();
             }
         };
-    }
-
-    private void warn(SecretNote warning) {
-        line().getErr().println("ticketing: warning: " + warning);
     }
 
     /** The fingerprint of the cluster that clients belong to, if they were told one. */
@@ -83,13 +71,5 @@ final class TokenOption {
         } catch (IllegalArgumentException unreadable) {
             throw wrong(IdentityFingerprint.VARIABLE + ": " + unreadable.getMessage());
         }
-    }
-
-    private ParameterException wrong(String sentence) {
-        return new ParameterException(line(), sentence);
-    }
-
-    private CommandLine line() {
-        return command.commandLine();
     }
 }

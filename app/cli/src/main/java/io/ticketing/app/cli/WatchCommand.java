@@ -21,7 +21,6 @@ import picocli.CommandLine.Option;
             "Show the keys live. In a pipe, or with --events, print each request and outcome as a line.",
             "With --fail-if, print when a threshold is passed and when no more; end with 12 if one was."
         },
-        footerHeading = "%nExamples:%n",
         footer = {
             "  ticketing watch --sort waiters",
             "  ticketing watch --events --json | jq 'select(.row == \"A5\")'",
@@ -47,7 +46,6 @@ final class WatchCommand extends BaseCommand {
     @Option(
             names = "--fail-if",
             paramLabel = "THRESHOLD",
-            converter = ThresholdArgument.class,
             description = "Watch this threshold, of the keys that --prefix and --filter let pass; again for more.")
     private List<Threshold> thresholds = new ArrayList<>();
 

@@ -45,9 +45,7 @@ final class LeadersInTurn implements Runnable {
     }
 
     private static void handOver(ClusterPlan plan) throws IOException, InterruptedException {
-        ClientOptions clients = ClientOptions.to(plan.client(0))
-                .withAddresses(plan.clients())
-                .withIdentity(Optional.of(plan.fingerprint()));
+        ClientOptions clients = plan.clientOptions();
         TransferAsked transfer = new TransferAsked(_ -> true, Transfers.in(plan)::awayFrom);
         var _ = new Drill(clients, plan.observers(), ObserverToken.NONE, transfer, TRANSFER, _ -> {}).run();
     }

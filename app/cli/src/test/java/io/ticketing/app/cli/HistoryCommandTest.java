@@ -2,6 +2,7 @@ package io.ticketing.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.app.drill.HistoryFile;
 import io.ticketing.history.HistoryRecorder;
 import io.ticketing.history.Operation;
 import io.ticketing.history.Outcome;
@@ -13,6 +14,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -49,13 +51,12 @@ class HistoryCommandTest {
     }
 
     private void record(Outcome... outcomes) throws IOException {
-        try (HistoryFile history = HistoryFile.create(file())) {
-            HistoryRecorder recorder = new HistoryRecorder(() -> clock.addAndGet(1_000_000), history);
-            for (Outcome outcome : outcomes) {
-                recorder.called("c1", new Request.Acquire(KEY, -1, 0, 10_000_000))
-                        .returned(outcome);
-            }
+        List<Operation> history = new ArrayList<>();
+        HistoryRecorder recorder = new HistoryRecorder(() -> clock.addAndGet(1_000_000), history::add);
+        for (Outcome outcome : outcomes) {
+            recorder.called("c1", new Request.Acquire(KEY, -1, 0, 10_000_000)).returned(outcome);
         }
+        HistoryFile.write(file(), history);
     }
 
     @Test
@@ -68,9 +69,7 @@ class HistoryCommandTest {
                 new Operation(5, "c", new Request.Release(KEY, -2), 0, 1, new Outcome.NotCurrent()),
                 new Operation(6, "c", new Request.Release(KEY, -2), 0, 1, new Outcome.NothingDone()),
                 Operation.open(7, "c", new Request.Release(KEY, -2), Long.MAX_VALUE - 1));
-        try (HistoryFile history = HistoryFile.create(file())) {
-            operations.forEach(history);
-        }
+        HistoryFile.write(file(), operations);
 
         assertThat(HistoryFile.read(file()).history().operations()).isEqualTo(operations);
     }

@@ -70,7 +70,7 @@ final class Ordeal implements AutoCloseable {
         random = new Random(round);
         plan = FreePorts.planOn(WireVersion.V0_4, directory, change);
         cluster = new LocalCluster(plan, new Notes());
-        watch = LeaderWatch.open(plan.observers(), ObserverToken.NONE, new Leaders());
+        watch = LeaderWatch.open(plan.observers(), ObserverToken.NONE, plan.tls(), new Leaders());
         try {
             cluster.start();
             awaitWhole();

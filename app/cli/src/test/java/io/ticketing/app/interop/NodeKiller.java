@@ -33,8 +33,8 @@ final class NodeKiller implements AutoCloseable {
     private NodeKiller(LocalCluster cluster, Random random) {
         this.cluster = cluster;
         this.random = random;
-        this.leaders =
-                LeaderWatch.open(cluster.plan().observers(), ObserverToken.NONE, (slot, _, _) -> leader.set(slot));
+        this.leaders = LeaderWatch.open(
+                cluster.plan().observers(), ObserverToken.NONE, cluster.plan().tls(), (slot, _, _) -> leader.set(slot));
     }
 
     /** On a cluster that has been started. */

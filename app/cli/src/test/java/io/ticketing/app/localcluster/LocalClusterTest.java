@@ -133,7 +133,7 @@ final class LocalClusterTest {
     }
 
     private LeaderWatch watchLeaders(ClusterPlan plan) {
-        return LeaderWatch.open(plan.observers(), ObserverToken.NONE, (slot, _, _) -> leader.set(slot));
+        return LeaderWatch.open(plan.observers(), ObserverToken.NONE, plan.tls(), (slot, _, _) -> leader.set(slot));
     }
 
     private static long acquire(ClusterPlan plan, String key) {

@@ -1,15 +1,20 @@
 package io.ticketing.app.demo;
 
+import io.ticketing.client.AcquireOutcome;
+import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.client.OwnerSource;
+import io.ticketing.client.ReleaseRequest;
+import io.ticketing.client.TicketingClient;
 import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeySet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.function.Function;
 
 /**
  * A believable day at a lock service: clients that contend for hot keys, hold slowly, die with a lock in their hands and
@@ -20,13 +25,12 @@ public final class DemoLoad implements AutoCloseable {
 
     private final List<NettyTicketingClient> clients = new ArrayList<>();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    private final Function<HostPort, NettyTicketingClient> opener;
+
     private final HostPort server;
     private final Random seeds = new Random(SEED);
 
     private DemoLoad(HostPort server) {
         this.server = server;
-        this.opener = address -> NettyTicketingClient.open(ClientOptions.to(address));
     }
 
     /** Begins the load on the server at this address; closing it ends the load. */
@@ -46,11 +50,11 @@ public final class DemoLoad implements AutoCloseable {
         run(open(), DemoKeys.SLOW, WorkerTiming.SLOW, 2);
         run(open(), List.of(DemoKeys.CROWDED), WorkerTiming.CROWD, 72);
         Random random = new Random(seeds.nextLong());
-        threads.execute(() -> new CrashingHolder(() -> opener.apply(server), random).run());
+        repeat(() -> crashWhileHolding(random));
     }
 
     private NettyTicketingClient open() {
-        NettyTicketingClient client = opener.apply(server);
+        NettyTicketingClient client = NettyTicketingClient.open(ClientOptions.to(server));
         clients.add(client);
         return client;
     }
@@ -59,8 +63,51 @@ public final class DemoLoad implements AutoCloseable {
         OwnerSource owners = new OwnerSource(seeds);
         for (int i = 0; i < tasks; i++) {
             Random random = new Random(seeds.nextLong());
-            threads.execute(() -> new Worker(client, owners::next, keys, habit, random).run());
+            repeat(() -> work(client, owners.next(), keys, habit, random));
         }
+    }
+
+    /** One round of a client; returns the pause after it, in milliseconds. */
+    private interface Round {
+        int run() throws InterruptedException;
+    }
+
+    private void repeat(Round round) {
+        threads.execute(() -> {
+            try {
+                while (true) {
+                    Thread.sleep(round.run());
+                }
+            } catch (InterruptedException ended) {
+                Thread.currentThread().interrupt();
+            }
+        });
+    }
+
+    private static int work(TicketingClient client, long owner, List<String> keys, WorkerTiming habit, Random random)
+            throws InterruptedException {
+        KeySet key = oneOf(keys, random);
+        AcquireRequest request = new AcquireRequest(key, habit.waitSeconds(random), habit.leaseSeconds(), owner);
+        if (client.acquire(request).join() instanceof AcquireOutcome.Granted(long token)) {
+            Thread.sleep(habit.holdMillis(random));
+            var _ = client.release(new ReleaseRequest(key, token)).join();
+        }
+        return habit.pauseMillis(random);
+    }
+
+    /** So that a lease runs out. */
+    private int crashWhileHolding(Random random) throws InterruptedException {
+        KeySet key = oneOf(DemoKeys.MORTAL, random);
+        try (TicketingClient client = NettyTicketingClient.open(ClientOptions.to(server))) {
+            var _ = client.acquire(new AcquireRequest(key, 20, random.nextInt(6, 14), random.nextLong()))
+                    .join();
+            Thread.sleep(random.nextInt(500, 2_000));
+        }
+        return random.nextInt(3_000, 9_000);
+    }
+
+    private static KeySet oneOf(List<String> keys, Random random) {
+        return KeySet.of(Key.of(keys.get(random.nextInt(keys.size()))));
     }
 
     @Override

@@ -22,21 +22,15 @@ public final class Drill {
     private final ObserverToken observerToken;
     private final FaultInjector faults;
     private final DrillPlan plan;
-    private final Progress progress;
+    private final Consumer<DrillMoment> progress;
     private final NodesSeen nodes = new NodesSeen();
-
-    /** Hears how a drill goes, every tenth of a second, by one thread at a time. */
-    @FunctionalInterface
-    public interface Progress {
-        /** This far. */
-        void at(DrillMoment moment);
-    }
 
     /**
      * On a cluster that is running.
      *
      * @param cluster all nodes' client addresses, and what they ask for
      * @param observers their observer ports, in slot order
+     * @param progress told every tenth of a second, by one thread at a time
      */
     public Drill(
             ClientOptions cluster,
@@ -44,7 +38,7 @@ public final class Drill {
             ObserverToken observerToken,
             FaultInjector faults,
             DrillPlan plan,
-            Progress progress) {
+            Consumer<DrillMoment> progress) {
         this.cluster = cluster;
         this.observers = observers;
         this.observerToken = observerToken;
@@ -84,7 +78,8 @@ public final class Drill {
         long undoneNanos;
         long endNanos;
         try (load;
-                RepeatingTask _ = new RepeatingTask(STEP_MILLIS, () -> progress.at(course.moment(System.nanoTime())))) {
+                RepeatingTask _ =
+                        new RepeatingTask(STEP_MILLIS, () -> progress.accept(course.moment(System.nanoTime())))) {
             load.start();
             pass(plan.before());
             queue.queueUp();

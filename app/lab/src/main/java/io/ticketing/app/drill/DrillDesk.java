@@ -6,9 +6,8 @@ import io.ticketing.app.localcluster.Transfers;
 import io.ticketing.app.state.Safeguards;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.observer.ObserverToken;
-import io.ticketing.server.config.ServerFlags;
+import io.ticketing.protocol.WireVersion;
 import java.io.IOException;
-import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -54,15 +53,13 @@ public final class DrillDesk implements Drills {
     private DrillResult onItsOwn(DrillOrder order, DrillOrder.Own own, DrillListener listener)
             throws IOException, InterruptedException {
         boolean cuttable = order.fault().isCut();
-        try (TemporaryCluster started = TemporaryCluster.start(own.nodes(), cuttable)) {
+        try (TemporaryCluster started = TemporaryCluster.start(own.nodes(), WireVersion.V0_4, cuttable)) {
             started.awaitWhole();
             ClusterPlan plan = started.cluster().plan();
-            ClientOptions clients = ClientOptions.to(plan.client(0))
-                    .withAddresses(plan.clients())
-                    .withIdentity(Optional.of(plan.fingerprint()));
+            ClientOptions clients = plan.clientOptions();
             Transfers transfers = Transfers.in(plan);
             FaultInjector faults = order.fault() == Fault.BY_HAND
-                    ? new FaultsByHand(leader -> awaitSign(leader, listener))
+                    ? FaultInjector.byHand(leader -> awaitSign(leader, listener))
                     : new LocalFaults(started.cluster(), transfers::awayFrom);
             return new Drill(clients, plan.observers(), ObserverToken.NONE, faults, order.plan(), listener::at).run();
         }
@@ -75,10 +72,10 @@ public final class DrillDesk implements Drills {
                     "A drill puts load on a cluster, which this one is marked to be spared as production or"
                             + " read-only. Nothing was sent.");
         }
-        Transfers transfers = Transfers.among(there.clients().addresses(), ServerFlags.NONE);
+        Transfers transfers = Transfers.among(there.clients().addresses());
         FaultInjector faults =
                 switch (order.fault()) {
-                    case BY_HAND -> new FaultsByHand(leader -> awaitSign(leader, listener));
+                    case BY_HAND -> FaultInjector.byHand(leader -> awaitSign(leader, listener));
                     case TRANSFER ->
                         new TransferAsked(
                                 leader -> {
@@ -86,7 +83,7 @@ public final class DrillDesk implements Drills {
                                     return true;
                                 },
                                 transfers::awayFrom);
-                    default ->
+                    case SIGTERM, SIGKILL, PAUSE, CUT, CUT_PEERS, CUT_SENDING, CUT_HEARING, CUT_CLIENTS ->
                         throw new IOException("Nodes that run already cannot be stopped or cut off from here. Do it"
                                 + " by hand, or hand leadership over.");
                 };

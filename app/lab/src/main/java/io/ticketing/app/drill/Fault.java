@@ -1,8 +1,5 @@
 package io.ticketing.app.drill;
 
-import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** What a drill does to the leader. */
 public enum Fault {
@@ -35,16 +32,6 @@ public enum Fault {
         this.words = words;
     }
 
-    /** The one that is written so on a command line. */
-    public static Optional<Fault> of(String label) {
-        return Stream.of(values()).filter(fault -> fault.label.equals(label)).findFirst();
-    }
-
-    /** All as they are written, with commas between. */
-    public static String labels() {
-        return Stream.of(values()).map(Fault::label).collect(Collectors.joining(", "));
-    }
-
     /** Whether it takes a network that can be cut. */
     public boolean isCut() {
         return switch (this) {
@@ -55,7 +42,10 @@ public enum Fault {
 
     /** Whether the drill undoes it after a while. */
     public boolean isUndone() {
-        return this != TRANSFER && this != BY_HAND;
+        return switch (this) {
+            case SIGTERM, SIGKILL, PAUSE, CUT, CUT_PEERS, CUT_SENDING, CUT_HEARING, CUT_CLIENTS -> true;
+            case TRANSFER, BY_HAND -> false;
+        };
     }
 
     /** As it is written on a command line. */

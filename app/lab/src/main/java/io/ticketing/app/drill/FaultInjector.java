@@ -12,5 +12,20 @@ public interface FaultInjector {
     Injection inject(Fault fault, int leaderSlot) throws IOException, InterruptedException;
 
     /** Lets a node that was paused or ended be there again. */
-    void repair() throws IOException;
+    default void repair() throws IOException {}
+
+    /** Waits for the operator. */
+    @FunctionalInterface
+    interface Operator {
+        /** Returns at the moment at which it is done to the leader at this slot. */
+        void await(int leaderSlot) throws InterruptedException;
+    }
+
+    /** Somebody else does something to the cluster, says when, and undoes it. */
+    static FaultInjector byHand(Operator operator) {
+        return (_, leaderSlot) -> {
+            operator.await(leaderSlot);
+            return new Injection(Fault.BY_HAND, leaderSlot, System.nanoTime());
+        };
+    }
 }

@@ -10,44 +10,27 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
-/** What calls and returns say of an outage. Pure. */
-final class Measurements {
+/**
+ * What the calls and returns of one drill say of an outage. Pure.
+ *
+ * @param history to be checked
+ * @param tally of all operations, which may be more than those of the history
+ * @param undoneNanos when the fault was undone, or the end where it was not
+ */
+record Measurements(
+        History history,
+        OperationCounts tally,
+        long undoneNanos,
+        long endNanos,
+        Injection injection,
+        List<LeaderSeen> leaders) {
     private static final double NANOS_PER_MILLI = 1_000_000.0;
-
-    private final History history;
-    private final OperationCounts tally;
-    private final long undoneNanos;
-    private final long endNanos;
-    private final Injection injection;
-    private final List<LeaderSeen> leaders;
 
     /** A time without a grant. */
     private record Gap(long fromNanos, long toNanos) {
         double millis() {
             return (toNanos - fromNanos) / NANOS_PER_MILLI;
         }
-    }
-
-    /**
-     * Of one drill.
-     *
-     * @param history to be checked
-     * @param tally of all operations, which may be more than those of the history
-     * @param undoneNanos when the fault was undone, or the end where it was not
-     */
-    Measurements(
-            History history,
-            OperationCounts tally,
-            long undoneNanos,
-            long endNanos,
-            Injection injection,
-            List<LeaderSeen> leaders) {
-        this.history = history;
-        this.tally = tally;
-        this.undoneNanos = undoneNanos;
-        this.endNanos = endNanos;
-        this.injection = injection;
-        this.leaders = leaders;
     }
 
     DrillResult result(QueueProbe.Order queue) {

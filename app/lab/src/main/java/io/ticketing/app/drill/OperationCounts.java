@@ -6,7 +6,6 @@ import io.ticketing.history.Request;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -40,7 +39,9 @@ final class OperationCounts implements Consumer<Operation> {
     public void accept(Operation operation) {
         if (operation.returnNanos() != Operation.OPEN) {
             boolean isAcquire = operation.request() instanceof Request.Acquire;
-            (isAcquire ? acquires : releases).merge(words(operation.outcome()), 1L, Long::sum);
+            Outcome outcome = operation.outcome();
+            String words = outcome instanceof Outcome.NothingDone ? "not served" : HistoryJson.name(outcome);
+            (isAcquire ? acquires : releases).merge(words, 1L, Long::sum);
             if (isAcquire) {
                 acquired(operation);
             }
@@ -67,15 +68,6 @@ final class OperationCounts implements Consumer<Operation> {
             grantsPerTenth.add(0);
         }
         grantsPerTenth.set(tenth, grantsPerTenth.get(tenth) + 1);
-    }
-
-    private static String words(Outcome outcome) {
-        return switch (outcome) {
-            case Outcome.NothingDone _ -> "not served";
-            case Outcome.TimedOut _ -> "timed out";
-            case Outcome.NotCurrent _ -> "not current";
-            default -> outcome.getClass().getSimpleName().toLowerCase(Locale.ROOT);
-        };
     }
 
     long startNanos() {

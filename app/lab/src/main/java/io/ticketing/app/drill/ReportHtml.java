@@ -55,11 +55,7 @@ public final class ReportHtml {
     private static void table(List<ReportText.Line> lines, StringBuilder page) {
         page.append("<table>");
         for (ReportText.Line line : lines) {
-            page.append("<tr><th>")
-                    .append(escaped(line.name()))
-                    .append("</th><td>")
-                    .append(escaped(line.value()))
-                    .append("</td></tr>");
+            page.append("<tr><th>%s</th><td>%s</td></tr>".formatted(escaped(line.name()), escaped(line.value())));
         }
         page.append("</table>");
     }
@@ -68,11 +64,8 @@ public final class ReportHtml {
     private static void strip(DrillResult result, StringBuilder page) {
         List<Integer> grants = result.grantsPerTenth();
         int most = Math.max(1, Collections.max(grants));
-        page.append("<svg role=\"img\" aria-label=\"grants in each tenth of a second\" width=\"")
-                .append(grants.size() * BAR_WIDTH)
-                .append("\" height=\"")
-                .append(STRIP_HEIGHT)
-                .append("\">");
+        page.append("<svg role=\"img\" aria-label=\"grants in each tenth of a second\" width=\"%s\" height=\"%s\">"
+                .formatted(grants.size() * BAR_WIDTH, STRIP_HEIGHT));
         bar(result.faultTenth(), STRIP_HEIGHT, "fault", page);
         result.undoneTenth().ifPresent(tenth -> bar(tenth, STRIP_HEIGHT, "undone", page));
         for (int i = 0; i < grants.size(); i++) {
@@ -86,17 +79,8 @@ public final class ReportHtml {
     }
 
     private static void bar(int tenth, int height, String kind, StringBuilder page) {
-        page.append("<rect class=\"")
-                .append(kind)
-                .append("\" x=\"")
-                .append(tenth * BAR_WIDTH)
-                .append("\" y=\"")
-                .append(STRIP_HEIGHT - height)
-                .append("\" width=\"")
-                .append(BAR_WIDTH - 1)
-                .append("\" height=\"")
-                .append(height)
-                .append("\"/>");
+        page.append("<rect class=\"%s\" x=\"%s\" y=\"%s\" width=\"%s\" height=\"%s\"/>"
+                .formatted(kind, tenth * BAR_WIDTH, STRIP_HEIGHT - height, BAR_WIDTH - 1, height));
     }
 
     private static void append(Violation violation, StringBuilder page) {

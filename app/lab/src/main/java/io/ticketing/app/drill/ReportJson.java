@@ -6,7 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -57,8 +56,8 @@ public final class ReportJson {
         run.put("outageMillis", result.outageMillis());
         run.put("undoneOutageMillis", result.undoneOutageMillis());
         run.put("keyOutageMillis", result.keyOutageMillis());
-        run.put("newLeaderMillis", boxed(result.newLeaderMillis()));
-        run.put("firstGrantMillis", boxed(result.firstGrantMillis()));
+        run.put("newLeaderMillis", result.newLeaderMillis());
+        run.put("firstGrantMillis", result.firstGrantMillis());
         run.put("acquires", result.acquires());
         run.put("releases", result.releases());
         run.put("queueBefore", result.queueBefore());
@@ -70,14 +69,8 @@ public final class ReportJson {
                 result.violations().stream().map(ReportJson::violation).toList());
         run.put("grantsPerTenth", result.grantsPerTenth());
         run.put("faultTenth", result.faultTenth());
-        run.put(
-                "undoneTenth",
-                result.undoneTenth().isPresent() ? result.undoneTenth().getAsInt() : null);
+        run.put("undoneTenth", result.undoneTenth());
         return run;
-    }
-
-    private static @Nullable Long boxed(OptionalLong value) {
-        return value.isPresent() ? value.getAsLong() : null;
     }
 
     private static Map<String, Object> violation(Violation violation) {

@@ -36,8 +36,4 @@ public final class TransferAsked implements FaultInjector {
         }
         return new Injection(Fault.TRANSFER, leaderSlot, transfer.from(leaderSlot));
     }
-
-    /** Nothing: another node leads as well. */
-    @Override
-    public void repair() {}
 }

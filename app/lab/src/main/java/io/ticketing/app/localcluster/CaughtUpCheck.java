@@ -2,17 +2,21 @@ package io.ticketing.app.localcluster;
 
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Role;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
  * Whether all nodes follow one leader and have what it had committed when it was first heard of. Only then does a cluster bear
- * the loss of a node as it is meant to: while a node that was lost before is not back, one more is one too many. Pure; to be
- * used by one thread at a time.
+ * the loss of a node as it is meant to: while a node that was lost before is not back, one more is one too many. Thread-safe.
  */
-final class CaughtUpCheck {
+final class CaughtUpCheck implements LeaderWatch.Listener {
+    private final CountDownLatch caughtUp = new CountDownLatch(1);
     private final int size;
     private final Map<Integer, NodeFigures> nodes = new HashMap<>();
     private OptionalInt leader = OptionalInt.empty();
@@ -24,17 +28,28 @@ final class CaughtUpCheck {
         this.size = size;
     }
 
-    /** The node at this slot said how it stands. */
-    void stands(int slot, NodeFigures figures) {
+    @Override
+    public void leads(int slot, long newTerm, long atNanos) {}
+
+    @Override
+    public synchronized void stands(int slot, NodeFigures figures, long atNanos) {
         nodes.put(slot, figures);
         if (figures.getRole() == Role.ROLE_LEADER && figures.getTerm() > term) {
             leader = OptionalInt.of(slot);
             term = figures.getTerm();
             committed = figures.getCommitIndex();
         }
+        if (isWhole()) {
+            caughtUp.countDown();
+        }
     }
 
-    boolean isWhole() {
+    /** Whether all have caught up within the time. */
+    boolean await(Duration timeout) throws InterruptedException {
+        return caughtUp.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    synchronized boolean isWhole() {
         return leader.isPresent() && IntStream.range(0, size).allMatch(this::isThere);
     }
 
@@ -53,16 +68,13 @@ final class CaughtUpCheck {
     }
 
     /** What is missing, for people. */
-    String missing() {
+    synchronized String missing() {
         if (leader.isEmpty()) {
             return "no node leads";
         }
-        return String.join(
-                ", ",
-                IntStream.range(0, size)
-                        .filter(slot -> !isThere(slot))
-                        .mapToObj(
-                                slot -> "node " + slot + (nodes.containsKey(slot) ? " is behind" : " does not answer"))
-                        .toList());
+        return IntStream.range(0, size)
+                .filter(slot -> !isThere(slot))
+                .mapToObj(slot -> "node " + slot + (nodes.containsKey(slot) ? " is behind" : " does not answer"))
+                .collect(Collectors.joining(", "));
     }
 }

@@ -1,5 +1,6 @@
 package io.ticketing.app.localcluster;
 
+import io.ticketing.client.ClientOptions;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.IdentityFingerprint;
 import io.ticketing.protocol.WireVersion;
@@ -8,6 +9,7 @@ import io.ticketing.tls.ClientTls;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -97,6 +99,14 @@ public record ClusterPlan(
     /** The same for clients of this wire. */
     public List<HostPort> clients(WireVersion spoken) {
         return slots().mapToObj(slot -> client(spoken, slot)).toList();
+    }
+
+    /** How a client of the first wire reaches all nodes; without a token. */
+    public ClientOptions clientOptions() {
+        return ClientOptions.to(client(0))
+                .withAddresses(clients())
+                .withTls(tls)
+                .withIdentity(wire() == WireVersion.V0_4 ? Optional.of(fingerprint) : Optional.empty());
     }
 
     /** Where the node itself listens for clients of this wire. */

@@ -1,16 +1,23 @@
 package io.ticketing.app.localcluster;
 
+import io.ticketing.observer.ObserverClient;
+import io.ticketing.observer.ObserverOptions;
+import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Role;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.tls.ClientTls;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Watches, through the observer port of every node, which of them leads. */
 public final class LeaderWatch implements AutoCloseable {
+    private static final ObserverSubscription FIGURES = ObserverSubscription.figuresOnly(50);
+
+    private final List<ObserverClient> sessions = new ArrayList<>();
     private final Listener listener;
-    private final FiguresWatch figures;
     private long newestTerm;
 
     /** Hears of new leaders. */
@@ -27,23 +34,25 @@ public final class LeaderWatch implements AutoCloseable {
         default void stands(int slot, NodeFigures node, long atNanos) {}
     }
 
-    private LeaderWatch(List<HostPort> observers, ObserverToken token, ClientTls tls, Listener listener) {
+    private LeaderWatch(Listener listener) {
         this.listener = listener;
-        this.figures = FiguresWatch.open(observers, token, tls, this::stands);
     }
 
-    /**
-     * Begins to watch.
-     *
-     * @param observers the nodes' observer ports in slot order
-     */
-    public static LeaderWatch open(List<HostPort> observers, ObserverToken token, Listener listener) {
-        return open(observers, token, new ClientTls.Off(), listener);
-    }
-
-    /** The same, where the observer ports speak TLS. */
+    /** Begins to watch these observer ports, which are in slot order. */
     public static LeaderWatch open(List<HostPort> observers, ObserverToken token, ClientTls tls, Listener listener) {
-        return new LeaderWatch(observers, token, tls, listener);
+        LeaderWatch watch = new LeaderWatch(listener);
+        for (HostPort observer : observers) {
+            int slot = watch.sessions.size();
+            ObserverOptions options = ObserverOptions.to(observer, "ticketing cluster watch")
+                    .withObserverToken(token)
+                    .withTls(tls);
+            watch.sessions.add(ObserverClient.open(options, FIGURES, signal -> {
+                if (signal instanceof ObserverSignal.Figures(NodeFigures figures, long atNanos)) {
+                    watch.stands(slot, figures, atNanos);
+                }
+            }));
+        }
+        return watch;
     }
 
     private synchronized void stands(int slot, NodeFigures node, long atNanos) {
@@ -56,6 +65,6 @@ public final class LeaderWatch implements AutoCloseable {
 
     @Override
     public void close() {
-        figures.close();
+        sessions.forEach(ObserverClient::close);
     }
 }

@@ -9,8 +9,6 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /** All nodes of a cluster as processes of this machine. Thread-safe. */
@@ -96,25 +94,11 @@ public final class LocalCluster implements AutoCloseable {
      */
     public void awaitWhole(ObserverToken token, Duration patience) throws IOException, InterruptedException {
         CaughtUpCheck wholeness = new CaughtUpCheck(plan.size());
-        CountDownLatch whole = new CountDownLatch(1);
-        try (FiguresWatch _ = FiguresWatch.open(plan.observers(), token, plan.tls(), (slot, figures, _) -> {
-            synchronized (wholeness) {
-                wholeness.stands(slot, figures);
-                if (wholeness.isWhole()) {
-                    whole.countDown();
-                }
+        try (LeaderWatch _ = LeaderWatch.open(plan.observers(), token, plan.tls(), wholeness)) {
+            if (!wholeness.await(patience)) {
+                throw new IOException("Not all nodes were there after " + patience.toSeconds() + " s: "
+                        + wholeness.missing() + ". Their logs are in " + plan.directory() + ".");
             }
-        })) {
-            if (!whole.await(patience.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw notWhole(wholeness, patience);
-            }
-        }
-    }
-
-    private IOException notWhole(CaughtUpCheck wholeness, Duration patience) {
-        synchronized (wholeness) {
-            return new IOException("Not all nodes were there after " + patience.toSeconds() + " s: "
-                    + wholeness.missing() + ". Their logs are in " + plan.directory() + ".");
         }
     }
 

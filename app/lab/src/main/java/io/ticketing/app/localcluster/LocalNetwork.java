@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.function.Function;
 
 /**
  * What lies between the nodes of a local cluster, and between them and their clients, where it can be cut. Each node reaches
@@ -83,34 +83,26 @@ public final class LocalNetwork implements AutoCloseable {
 
     /** What the node sends to the other nodes does not arrive; what they send does. */
     public void cutSending(int slot) {
-        sending(slot).forEach(LinkDirection::cut);
+        cut(slot, ProxiedLink::there, ProxiedLink::back);
     }
 
     /** What the other nodes send to the node does not arrive; what it sends does. */
     public void cutHearing(int slot) {
-        hearing(slot).forEach(LinkDirection::cut);
+        cut(slot, ProxiedLink::back, ProxiedLink::there);
+    }
+
+    private void cut(
+            int slot, Function<ProxiedLink, LinkDirection> outgoing, Function<ProxiedLink, LinkDirection> incoming) {
+        peers.forEach((pair, link) -> {
+            if (pair.from() == slot || pair.to() == slot) {
+                (pair.from() == slot ? outgoing : incoming).apply(link).cut();
+            }
+        });
     }
 
     /** The node and its clients hear nothing of each other any more. */
     public void cutFromClients(int slot) {
         clients.getOrDefault(slot, List.of()).forEach(ProxiedLink::cut);
-    }
-
-    private Stream<LinkDirection> sending(int slot) {
-        return Stream.concat(
-                links(slot, true).map(ProxiedLink::there), links(slot, false).map(ProxiedLink::back));
-    }
-
-    private Stream<LinkDirection> hearing(int slot) {
-        return Stream.concat(
-                links(slot, true).map(ProxiedLink::back), links(slot, false).map(ProxiedLink::there));
-    }
-
-    private Stream<ProxiedLink> links(int slot, boolean ofItsOwn) {
-        return peers.entrySet().stream()
-                .filter(entry ->
-                        (ofItsOwn ? entry.getKey().from() : entry.getKey().to()) == slot)
-                .map(Map.Entry::getValue);
     }
 
     /** Everything passes again. */

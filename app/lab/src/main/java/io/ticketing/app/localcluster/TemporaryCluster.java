@@ -24,17 +24,6 @@ public final class TemporaryCluster implements AutoCloseable {
     }
 
     /**
-     * Starts one of wire 0.4.
-     *
-     * @param size 3 or 5
-     * @param cuttable whether its network is one that can be cut
-     * @throws IOException with a sentence for people; nothing runs then
-     */
-    public static TemporaryCluster start(int size, boolean cuttable) throws IOException {
-        return start(size, WireVersion.V0_4, cuttable);
-    }
-
-    /**
      * Starts one of this wire; clients of wire 0.3 need not know its identity.
      *
      * @throws IOException with a sentence for people; nothing runs then

@@ -45,6 +45,11 @@ public final class Transfers {
         return in(plan, ServerFlags.NONE);
     }
 
+    /** In the cluster with these client addresses; the rest as the environment says. */
+    public static Transfers among(List<HostPort> clients) {
+        return among(clients, ServerFlags.NONE);
+    }
+
     /** In the cluster with these client addresses; the rest as the flags and the environment say. */
     public static Transfers among(List<HostPort> clients, ServerFlags flags) {
         String peers = clients.stream().map(HostPort::toString).collect(Collectors.joining(","));

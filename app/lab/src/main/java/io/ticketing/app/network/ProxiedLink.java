@@ -5,30 +5,15 @@ import io.ticketing.protocol.HostPort;
 /**
  * What lies between those who connect to an address and who listens there. Each way can be cut by itself; while any is, a new
  * connection is taken and hears nothing, as where packets get lost. Thread-safe.
+ *
+ * @param target who listens at the end
+ * @param there from those who connect to the target
  */
-public final class ProxiedLink {
-    private final HostPort target;
-    private final LinkDirection there = new LinkDirection();
-    private final LinkDirection back = new LinkDirection();
+public record ProxiedLink(HostPort target, LinkDirection there, LinkDirection back) {
 
     /** Open both ways, to who listens here. */
     public ProxiedLink(HostPort target) {
-        this.target = target;
-    }
-
-    /** Who listens at the end. */
-    public HostPort target() {
-        return target;
-    }
-
-    /** From those who connect to the target. */
-    public LinkDirection there() {
-        return there;
-    }
-
-    /** From the target to those who connect. */
-    public LinkDirection back() {
-        return back;
+        this(target, new LinkDirection(), new LinkDirection());
     }
 
     /** Nothing passes, either way. */

@@ -1,6 +1,7 @@
 package io.ticketing.app.scenario;
 
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 
 /** Whether a scenario can be arranged on a server of which nothing but its client port is known. */
@@ -36,13 +37,13 @@ public final class Arrangeable {
         while (!run.isOver()) {
             run.next();
         }
-        return run.nowNanos() / Nanos.ofSeconds(1);
+        return run.nowNanos() / TimeUnit.SECONDS.toNanos(1);
     }
 
     /** A single server is asked at any time between two of its sweeps, so the replies must be the same at all. */
     private static boolean repliesAlways(Scenario scenario, boolean cluster) {
         return LongStream.rangeClosed(1, 10)
-                .map(half -> Nanos.ofMillis(half * 500))
+                .map(half -> TimeUnit.MILLISECONDS.toNanos(half * 500))
                 .allMatch(sweep -> repliesAsWritten(new ScenarioRun(scenario, cluster, sweep)));
     }
 

@@ -16,7 +16,6 @@ import java.util.jar.JarFile;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The scenarios that come with the program. */
 public final class ScenarioFiles {
@@ -62,13 +61,15 @@ public final class ScenarioFiles {
 
     /** Reads one of them. */
     public static ReadOutcome read(String name) {
-        try (@Nullable
-                InputStream text = ScenarioFiles.class.getClassLoader().getResourceAsStream(FOLDER + name + ENDING)) {
+        return ScenarioReader.read("scenarios/" + name + ENDING, text(name + ENDING));
+    }
+
+    private static String text(String file) {
+        try (InputStream text = ScenarioFiles.class.getClassLoader().getResourceAsStream(FOLDER + file)) {
             if (text == null) {
-                throw new IllegalArgumentException("There is no scenario " + name + ".");
+                throw new IllegalArgumentException("The program has no scenarios/" + file + ".");
             }
-            return ScenarioReader.read(
-                    "scenarios/" + name + ENDING, new String(text.readAllBytes(), StandardCharsets.UTF_8));
+            return new String(text.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException broken) {
             throw new UncheckedIOException(broken);
         }
@@ -79,21 +80,11 @@ public final class ScenarioFiles {
      * empty line between two.
      */
     public static Map<String, String> german() {
-        try (@Nullable
-                InputStream text = ScenarioFiles.class.getClassLoader().getResourceAsStream(FOLDER + "german.txt")) {
-            if (text == null) {
-                throw new IllegalStateException("The program's own german.txt is missing.");
-            }
-            List<String> lines = new String(text.readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .filter(line -> !line.isBlank())
-                    .toList();
-            return IntStream.range(0, lines.size() / 2)
-                    .boxed()
-                    .collect(Collectors.toUnmodifiableMap(i -> lines.get(2 * i), i -> lines.get(2 * i + 1)));
-        } catch (IOException broken) {
-            throw new UncheckedIOException(broken);
-        }
+        List<String> lines =
+                text("german.txt").lines().filter(line -> !line.isBlank()).toList();
+        return IntStream.range(0, lines.size() / 2)
+                .boxed()
+                .collect(Collectors.toUnmodifiableMap(i -> lines.get(2 * i), i -> lines.get(2 * i + 1)));
     }
 
     /** Reads all of them that can be read, in order of their names. */

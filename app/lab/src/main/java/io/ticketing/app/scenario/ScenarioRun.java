@@ -6,6 +6,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -130,8 +131,8 @@ public final class ScenarioRun {
     }
 
     private Did pass(Step.Pass step) {
-        long nanos = Nanos.ofMillis(step.millis());
-        if (server.nowNanos() + nanos > Nanos.ofSeconds(Scenario.MOST_SECONDS)) {
+        long nanos = TimeUnit.MILLISECONDS.toNanos(step.millis());
+        if (server.nowNanos() + nanos > TimeUnit.SECONDS.toNanos(Scenario.MOST_SECONDS)) {
             return Did.problem(Optional.of(tooLong()));
         }
         if (step.lateTimers()) {
@@ -148,7 +149,7 @@ public final class ScenarioRun {
                     "No request of " + step.actor() + " is open, so this would wait for ever; take the step out."));
         }
         while (server.awaitsReply(step.actor())) {
-            if (server.nowNanos() > Nanos.ofSeconds(Scenario.MOST_SECONDS)) {
+            if (server.nowNanos() > TimeUnit.SECONDS.toNanos(Scenario.MOST_SECONDS)) {
                 return Did.problem(Optional.of(tooLong()));
             }
             server.doNextDue();

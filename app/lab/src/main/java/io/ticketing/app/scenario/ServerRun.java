@@ -68,7 +68,7 @@ public final class ServerRun implements AutoCloseable {
         this.connect = connect;
         this.nanoTime = nanoTime;
         this.startNanos = nanoTime.getAsLong();
-        this.endNanos = startNanos + Nanos.ofSeconds(mostSeconds);
+        this.endNanos = startNanos + TimeUnit.SECONDS.toNanos(mostSeconds);
     }
 
     /** Runs to the first step that does not go as written, or to the end: that step, or empty. */

@@ -31,7 +31,10 @@ public enum StepOutcome {
 
     /** Whether a client is sent something. */
     public boolean isReply() {
-        return this != QUEUED && this != EXPIRED && this != DROPPED;
+        return switch (this) {
+            case GRANTED, TIMED_OUT, BUSY, RELEASED, NOT_CURRENT -> true;
+            case QUEUED, EXPIRED, DROPPED -> false;
+        };
     }
 
     static Optional<StepOutcome> of(String word) {

@@ -96,7 +96,8 @@ final class StepReader {
             case "await" -> await(note, fields);
             case "disconnect" -> disconnect(note, fields);
             case "write" -> write(note, fields);
-            default -> check(note, fields);
+            case "check" -> check(note, fields);
+            default -> throw new IllegalStateException("A kind of step has no reader: " + kind);
         };
     }
 

@@ -2,7 +2,6 @@ package io.ticketing.app.scenario;
 
 import io.ticketing.protocol.KeySet;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,9 +61,7 @@ final class TokenBook {
     }
 
     private OptionalLong latest(String actor, Optional<KeySet> keys) {
-        List<Entry> newestFirst = new ArrayList<>(granted);
-        Collections.reverse(newestFirst);
-        return newestFirst.stream()
+        return granted.reversed().stream()
                 .filter(entry -> entry.actor().equals(actor))
                 .filter(entry -> keys.map(entry.keys()::equals).orElse(true))
                 .mapToLong(Entry::token)

@@ -1,7 +1,6 @@
 package io.ticketing.app.scenario;
 
 import io.ticketing.protocol.Key;
-import io.ticketing.protocol.KeySet;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.lock.Command;
 import io.ticketing.server.lock.Effect;
@@ -14,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,7 +55,8 @@ final class VirtualServer {
     void send(SentRequest asked) {
         long correlation = ++correlations;
         requests.put(correlation, asked);
-        Requester requester = new Requester(connectionOf(asked.actor()), correlation);
+        long connection = connections.computeIfAbsent(asked.actor(), _ -> ++connectionNumbers);
+        Requester requester = new Requester(connection, correlation);
         table.apply(commandOf(asked, requester), nowNanos);
     }
 
@@ -66,14 +67,10 @@ final class VirtualServer {
                         requester,
                         acquire.keys(),
                         acquire.owner(),
-                        Nanos.ofSeconds(acquire.waitSeconds()),
-                        Nanos.ofSeconds(acquire.leaseSeconds()));
+                        TimeUnit.SECONDS.toNanos(acquire.waitSeconds()),
+                        TimeUnit.SECONDS.toNanos(acquire.leaseSeconds()));
             case SentRequest.Release release -> new Command.Release(requester, release.keys(), release.fencingToken());
         };
-    }
-
-    private long connectionOf(String actor) {
-        return connections.computeIfAbsent(actor, _ -> ++connectionNumbers);
     }
 
     void disconnect(String actor) {
@@ -149,7 +146,8 @@ final class VirtualServer {
 
     private void take(Effect effect) {
         switch (effect) {
-            case Effect.Queued queued -> open(queued, queued.requester(), queued.owner());
+            case Effect.Queued queued ->
+                add(queued, StepOutcome.QUEUED, requests.get(queued.requester().correlation()), queued.owner(), 0);
             case Effect.Granted granted -> {
                 holders.put(granted.fencingToken(), actorOf(granted.requester()));
                 answer(granted, StepOutcome.GRANTED, granted.owner(), granted.fencingToken());
@@ -163,20 +161,16 @@ final class VirtualServer {
             case Effect.Expired expired -> ofHolder(expired, expired.owner(), expired.fencingToken());
             case Effect.WaiterDropped dropped -> {
                 SentRequest asked = requests.remove(dropped.requester().correlation());
-                add(dropped, StepOutcome.DROPPED, asked, dropped.keys(), dropped.owner(), 0);
+                add(dropped, StepOutcome.DROPPED, asked, dropped.owner(), 0);
             }
             // Nothing that anybody was promised has changed; undelivered grants do not occur here.
             case Effect.Lapsed _, Effect.GrantReturned _ -> {}
         }
     }
 
-    private void open(Effect effect, Requester requester, long owner) {
-        add(effect, StepOutcome.QUEUED, requests.get(requester.correlation()), effect.keys(), owner, 0);
-    }
-
     private void answer(Effect.Reply reply, StepOutcome outcome, long owner, long token) {
         SentRequest asked = requests.remove(reply.requester().correlation());
-        add(reply, outcome, asked, reply.keys(), owner, token);
+        add(reply, outcome, asked, owner, token);
     }
 
     private void ofHolder(Effect effect, long owner, long token) {
@@ -184,9 +178,8 @@ final class VirtualServer {
                 effect.row(), StepOutcome.EXPIRED, holders.getOrDefault(token, ""), null, effect.keys(), owner, token));
     }
 
-    private void add(
-            Effect effect, StepOutcome outcome, @Nullable SentRequest asked, KeySet keys, long owner, long token) {
+    private void add(Effect effect, StepOutcome outcome, @Nullable SentRequest asked, long owner, long token) {
         String actor = asked == null ? "" : asked.actor();
-        happened.add(new StepEffect(effect.row(), outcome, actor, asked, keys, owner, token));
+        happened.add(new StepEffect(effect.row(), outcome, actor, asked, effect.keys(), owner, token));
     }
 }

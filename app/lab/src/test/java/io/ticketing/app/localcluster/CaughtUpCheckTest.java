@@ -69,11 +69,11 @@ final class CaughtUpCheckTest {
     }
 
     private void leads(int slot, long term, long index) {
-        wholeness.stands(slot, figures(Role.ROLE_LEADER, term, slot, index));
+        wholeness.stands(slot, figures(Role.ROLE_LEADER, term, slot, index), 0);
     }
 
     private void follows(int slot, int leader, long term, long appliedIndex) {
-        wholeness.stands(slot, figures(Role.ROLE_FOLLOWER, term, leader, appliedIndex));
+        wholeness.stands(slot, figures(Role.ROLE_FOLLOWER, term, leader, appliedIndex), 0);
     }
 
     private static NodeFigures figures(Role role, long term, int leader, long index) {

@@ -2,7 +2,7 @@ package io.ticketing.app.insight;
 
 /**
  * What happened to a key, or to all, over a whole recording. Durations are milliseconds; percentiles are within a sixteenth of
- * the true value, and 0 where nothing was counted. Immutable.
+ * the true value, and 0 where nothing was counted. Immutable. Its components are the JSON fields of {@code replay --compare}.
  *
  * @param grants locks that were granted
  * @param timeOuts answers T

@@ -1,12 +1,10 @@
 package io.ticketing.app.intent;
 
 import io.ticketing.app.state.Target;
-import io.ticketing.client.ClientOptions;
 import io.ticketing.client.ConnectionState;
 import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.client.TicketingClient;
 import io.ticketing.observer.ObserverClient;
-import io.ticketing.observer.ObserverOptions;
 import io.ticketing.observer.ObserverSession;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.ObserverSubscription;
@@ -24,23 +22,15 @@ import java.util.function.Consumer;
 public record TcpNetwork(Optional<IdentityFingerprint> identity) implements Network {
     @Override
     public TicketingClient client(Target target, List<HostPort> addresses, Consumer<ConnectionState> connection) {
-        return NettyTicketingClient.open(ClientOptions.to(addresses.getFirst())
+        return NettyTicketingClient.open(target.clientOptions()
                 .withAddresses(addresses)
-                .withClientToken(target.tokens().client())
                 .withIdentity(identity)
-                .withTls(target.tls())
-                .withWire(target.wire())
                 .withOnConnection(connection));
     }
 
     @Override
     public ObserverSession observe(
             Target target, HostPort node, ObserverSubscription subscription, Consumer<ObserverSignal> signals) {
-        return ObserverClient.open(
-                ObserverOptions.to(node, "ticketing console")
-                        .withObserverToken(target.tokens().observer())
-                        .withTls(target.tls()),
-                subscription,
-                signals);
+        return ObserverClient.open(target.observerOptions(node, "ticketing console"), subscription, signals);
     }
 }

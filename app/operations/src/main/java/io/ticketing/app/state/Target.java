@@ -1,5 +1,7 @@
 package io.ticketing.app.state;
 
+import io.ticketing.client.ClientOptions;
+import io.ticketing.observer.ObserverOptions;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.tls.ClientTls;
@@ -92,6 +94,22 @@ public record Target(
                         .orElse(endpoint))
                 .toList();
         return new Target(name, looked, tokens, tls, wire, care);
+    }
+
+    /** How a client reaches it. */
+    public ClientOptions clientOptions() {
+        return ClientOptions.to(client())
+                .withAddresses(clients())
+                .withClientToken(tokens.client())
+                .withTls(tls)
+                .withWire(wire);
+    }
+
+    /** How an observer reaches one of its nodes, and what it calls itself there. */
+    public ObserverOptions observerOptions(HostPort node, String program) {
+        return ObserverOptions.to(node, program)
+                .withObserverToken(tokens.observer())
+                .withTls(tls);
     }
 
     /** Whether anybody could pretend to be it. */

@@ -1,4 +1,4 @@
-package io.ticketing.app.cli;
+package io.ticketing.app.drill;
 
 import io.ticketing.history.Operation;
 import io.ticketing.history.Outcome;
@@ -63,7 +63,7 @@ final class HistoryJson {
         }
     }
 
-    private static String name(Outcome outcome) {
+    static String name(Outcome outcome) {
         return switch (outcome) {
             case Outcome.Granted _ -> "granted";
             case Outcome.TimedOut _ -> "timed out";

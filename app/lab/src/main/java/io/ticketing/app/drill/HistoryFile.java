@@ -1,4 +1,4 @@
-package io.ticketing.app.cli;
+package io.ticketing.app.drill;
 
 import io.ticketing.file.TextFile;
 import io.ticketing.history.History;
@@ -6,47 +6,30 @@ import io.ticketing.history.Operation;
 import io.ticketing.history.Outcome;
 import java.io.BufferedWriter;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 
 /**
  * A history in a file, an operation a line. An operation may stand in it twice, when it was called and when it returned;
- * the return counts. Used by one thread at a time, as a recorder does.
+ * the return counts.
  */
-final class HistoryFile implements Consumer<Operation>, AutoCloseable {
+public final class HistoryFile {
     private static final int MAX_BYTES = 1 << 30;
 
-    private final BufferedWriter writer;
+    private HistoryFile() {}
 
-    private HistoryFile(BufferedWriter writer) {
-        this.writer = writer;
-    }
-
-    /** Begins a new file, instead of one that is there. */
-    static HistoryFile create(Path path) throws IOException {
-        return new HistoryFile(Files.newBufferedWriter(path));
-    }
-
-    /** Writes the operation. Buffered until {@link #close}. */
-    @Override
-    public void accept(Operation operation) {
-        try {
-            writer.write(HistoryJson.line(operation));
-            writer.newLine();
-        } catch (IOException full) {
-            throw new UncheckedIOException(full);
+    /** Writes a new file, instead of one that is there. */
+    public static void write(Path path, List<Operation> operations) throws IOException {
+        try (BufferedWriter writer = Files.newBufferedWriter(path)) {
+            for (Operation operation : operations) {
+                writer.write(HistoryJson.line(operation));
+                writer.newLine();
+            }
         }
-    }
-
-    @Override
-    public void close() throws IOException {
-        writer.close();
     }
 
     /**
@@ -54,14 +37,14 @@ final class HistoryFile implements Consumer<Operation>, AutoCloseable {
      *
      * @param isCut whether it ends in the middle of a line, which is left out
      */
-    record Content(History history, boolean isCut) {}
+    public record Content(History history, boolean isCut) {}
 
     /**
      * Reads a file.
      *
      * @throws IOException if it cannot be read, or a line is no operation
      */
-    static Content read(Path path) throws IOException {
+    public static Content read(Path path) throws IOException {
         String text = TextFile.read(path, MAX_BYTES);
         List<String> lines = text.lines().toList();
         boolean isCut = !lines.isEmpty() && !text.endsWith("\n") && HistoryJson.isUnfinished(lines.getLast());
