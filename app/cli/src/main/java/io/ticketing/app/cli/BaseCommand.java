@@ -23,7 +23,6 @@ abstract class BaseCommand extends CommandPart implements Callable<Integer> {
         return SettingOptions.given(spec);
     }
 
-
     final PrintWriter out() {
         return spec.commandLine().getOut();
     }

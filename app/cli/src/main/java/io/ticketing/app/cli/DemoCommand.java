@@ -5,6 +5,7 @@ import io.ticketing.app.demo.DemoLoad;
 import io.ticketing.app.intent.Sandbox;
 import io.ticketing.app.sandbox.EmbeddedSandbox;
 import io.ticketing.app.state.Target;
+import io.ticketing.protocol.HostPort;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine;
@@ -18,6 +19,8 @@ import picocli.CommandLine.Option;
                 + "without a display, the live table in the terminal.",
         footer = {"  ticketing demo", "  ticketing demo --seconds 30"})
 final class DemoCommand extends BaseCommand {
+    private static final int HIGHEST_PORT = 65_535 - HostPort.OBSERVER_PORT_OFFSET;
+
     @Mixin
     private FilterOption filter = new FilterOption();
 
@@ -27,8 +30,19 @@ final class DemoCommand extends BaseCommand {
     @Option(names = "--terminal", description = "Show the table in the terminal, even with a display.")
     private boolean terminal;
 
+    @Option(
+            names = "--port",
+            paramLabel = "PORT",
+            description =
+                    "For clients, on loopback, with observers 100 above; free ones for 0, or where either is taken"
+                            + " (default: ${DEFAULT-VALUE}).")
+    private int port = HostPort.DEFAULT_CLIENT_PORT;
+
     @Override
     ExitCode run() throws InterruptedException {
+        if (port < 0 || port > HIGHEST_PORT) {
+            throw wrong("--port is 0 to " + HIGHEST_PORT + ", not " + port + ".");
+        }
         if (!terminal && ConsoleLauncher.hasToolkit() && ConsoleLauncher.hasDisplay() && isShownInConsole()) {
             return ExitCode.OK;
         }
@@ -36,7 +50,7 @@ final class DemoCommand extends BaseCommand {
             String missing = ConsoleLauncher.hasToolkit() ? "display" : "JavaFX";
             errors().line("ticketing: There is no " + missing + " here, so the demo is shown in the terminal.");
         }
-        try (Sandbox sandbox = new EmbeddedSandbox(DemoLoad::start)) {
+        try (Sandbox sandbox = new EmbeddedSandbox(DemoLoad::start, port, errors()::line)) {
             return switch (sandbox.start(true)) {
                 case Sandbox.Start.Failed failed -> fail(ExitCode.USAGE, failed.sentence());
                 case Sandbox.Start.Running running -> watch(running.target());
@@ -45,7 +59,7 @@ final class DemoCommand extends BaseCommand {
     }
 
     private boolean isShownInConsole() {
-        List<String> arguments = new ArrayList<>(List.of("--sandbox=load"));
+        List<String> arguments = new ArrayList<>(List.of("--sandbox=load", "--port=" + port));
         if (endAfter.seconds() > 0) {
             arguments.add("--seconds=" + endAfter.seconds());
         }
@@ -54,11 +68,12 @@ final class DemoCommand extends BaseCommand {
 
     private ExitCode watch(Target target) throws InterruptedException {
         boolean table = StandardStreams.isTerminal();
-        errors().line("ticketing: the demo's server is on " + target.client() + ", its observer port on "
-                + target.observer() + ".");
+
         try (ObservedTable look = ObservedTable.at(target, filter.subscription(!table))) {
             return table
-                    ? new TerminalWatch(look, filter, errors()).run(endAfter.seconds())
+                    ? new TerminalWatch(look, filter, errors())
+                            .named("demo on " + target.client())
+                            .run(endAfter.seconds())
                     : new EventPrinter(look, filter.checkedKeys(), words(), errors()).run(endAfter.seconds());
         }
     }

@@ -49,6 +49,7 @@ final class FilterOption extends CommandPart {
     private Sort sort = Sort.KEY;
 
     /** The orders. */
+    @SuppressWarnings("ImmutableEnumChecker") // The comparators have no state.
     enum Sort {
         KEY(KeyOrder.KEY_ORDER_KEY, Comparator.comparing(ObservedKey::key)),
         WAITERS(KeyOrder.KEY_ORDER_WAITERS, Comparator.comparingInt(key -> -key.waiters())),
@@ -174,6 +175,7 @@ final class FilterOption extends CommandPart {
     }
 
     void nextSort() {
-        sort = Sort.values()[(sort.ordinal() + 1) % Sort.values().length];
+        List<Sort> all = List.of(Sort.values());
+        sort = all.get((all.indexOf(sort) + 1) % all.size());
     }
 }

@@ -21,6 +21,7 @@ final class TerminalWatch {
     private final FilterOption filter;
     private final Printer err;
     private final boolean colours = StandardStreams.allowsColour();
+    private String name = "";
     private boolean typing;
     private volatile boolean quit;
 
@@ -28,6 +29,12 @@ final class TerminalWatch {
         this.look = look;
         this.filter = filter;
         this.err = err;
+    }
+
+    /** Has the title begin with this: the table covers what was printed before. */
+    TerminalWatch named(String server) {
+        name = server + ": ";
+        return this;
     }
 
     /** Until q or Ctrl-C is pressed or the time is over; 0 seconds is no limit. */
@@ -125,7 +132,8 @@ final class TerminalWatch {
 
     private String title(int shown) {
         String problem = look.problem().isEmpty() ? "" : "   " + look.problem();
-        return shown + " keys by " + filter.sortName() + filterWords() + problem + "   q quit  s order  / filter";
+        return name + shown + " keys by " + filter.sortName() + filterWords() + problem
+                + "   q quit  s order  / filter";
     }
 
     private String filterWords() {

@@ -49,7 +49,7 @@ final class TicketingCommand extends CommandGroup {
             names = {"-V", "--version"},
             versionHelp = true,
             description = "Show the version.")
-    private boolean versionAsked;
+    boolean versionAsked;
 
     /** From the jar's manifest. */
     static final class Version implements IVersionProvider {

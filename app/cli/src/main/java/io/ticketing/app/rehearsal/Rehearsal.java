@@ -16,7 +16,7 @@ public final class Rehearsal {
     public static void main(String[] arguments) throws InterruptedException {
         LeadersInTurn leaders = new LeadersInTurn();
         Thread cluster = Thread.ofPlatform().name("rehearsal-cluster").start(leaders);
-        int code = Main.run("demo", "--seconds", SECONDS);
+        int code = Main.run("demo", "--port", "0", "--seconds", SECONDS);
         cluster.join();
         leaders.problem()
                 .ifPresent(problem -> System.err.println("ticketing: the cluster was not rehearsed: " + problem));

@@ -214,6 +214,7 @@ class ExamplesTest {
         replace("--observer", "127.0.0.1:0");
         replace("--metrics", Integer.toString(port + 1));
         if (example.command().equals("demo")) {
+            set("--port", Integer.toString(port));
             set("--seconds", "1");
             assertEndsWell("");
         } else if (example.command().equals("cluster")) {

@@ -52,8 +52,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The desktop console. Named parameters: {@code --client=HOST:PORT,...} and {@code --observer=HOST:PORT,...} connect at the
  * start, {@code --profile=NAME} opens a saved server, {@code --link=LINK} a {@link ProfileLink}, {@code --recording=FILE} a
- * recording, {@code --sandbox=load} or {@code --sandbox=quiet} starts the
- * embedded server, {@code --settings=FILE} names another settings file, {@code --read-only=true} has it only look,
+ * recording, {@code --sandbox=load} or {@code --sandbox=quiet} starts the embedded server, on {@code --port=PORT} if that is
+ * free, {@code --settings=FILE} names another settings file, {@code --read-only=true} has it only look,
  * {@code --seconds=COUNT} closes the window after that time.
  */
 public final class ConsoleApp extends Application {
@@ -116,7 +116,9 @@ public final class ConsoleApp extends Application {
         runner = new IntentRunner(
                 store,
                 new TappedNetwork(new TcpNetwork(secrets.identity()), recorder.tap()),
-                new EmbeddedSandbox(DemoLoad::start),
+                Optional.ofNullable(named().get("port"))
+                        .map(port -> new EmbeddedSandbox(DemoLoad::start, Integer.parseInt(port), System.err::println))
+                        .orElseGet(() -> new EmbeddedSandbox(DemoLoad::start)),
                 nanoTime,
                 AuditTrail.ofThisProcess(audit, this::complainLater),
                 named().containsKey("read-only"));

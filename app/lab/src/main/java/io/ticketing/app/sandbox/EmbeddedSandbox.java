@@ -6,35 +6,57 @@ import io.ticketing.app.localcluster.TemporaryCluster;
 import io.ticketing.app.state.Endpoint;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.state.Tokens;
+import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
+import io.ticketing.server.config.Listener;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.config.ServerConfig;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The sandbox in this process, on free ports of loopback. Started and closed by one thread. */
+/** The sandbox in this process, on loopback. Started and closed by one thread. */
 public final class EmbeddedSandbox implements Sandbox {
     private static final int NODES = 3;
+    private static final int PROBE_MILLIS = 200;
+    private static final HostPort FREE = HostPort.DEFAULT.withPort(0);
     /** Small queues, so that a full one can be seen. */
     private static final LockLimits LIMITS = new LockLimits(64, 4_096, 1_000_000, 1_000, 1_024);
 
     private final Function<HostPort, AutoCloseable> load;
+    private final HostPort wanted;
+    private final Consumer<String> announce;
     private @Nullable TicketingServer server;
     private @Nullable AutoCloseable running;
     private @Nullable TemporaryCluster cluster;
 
     /**
-     * A sandbox that does not run yet.
+     * A sandbox for free ports that does not run yet.
      *
      * @param load starts a demo load on the server at this address; closing it ends the load
      */
     public EmbeddedSandbox(Function<HostPort, AutoCloseable> load) {
+        this(load, 0, _ -> {});
+    }
+
+    /**
+     * One that other programs are to find.
+     *
+     * @param port for clients, 0..65435, with observers 100 above; free ones for 0, or where either is taken
+     * @param announce told where it listens once it does, as a line for the terminal
+     */
+    public EmbeddedSandbox(Function<HostPort, AutoCloseable> load, int port, Consumer<String> announce) {
         this.load = load;
+        this.wanted = FREE.withPort(port);
+        this.announce = announce;
     }
 
     @Override
@@ -42,16 +64,52 @@ public final class EmbeddedSandbox implements Sandbox {
         if (server != null) {
             return runningAt(server, withLoad);
         }
-        return switch (TicketingServer.start(ServerConfig.sandbox().withLimits(LIMITS))) {
+        return switch (listen()) {
             case StartOutcome.Started(TicketingServer started) -> {
                 server = started;
-                yield runningAt(started, withLoad);
+                Start.Running there = runningAt(started, withLoad);
+                announce.accept(announcement(there.target()));
+                yield there;
             }
             case StartOutcome.Failed(String problem) -> new Start.Failed(problem);
         };
     }
 
-    private Start runningAt(TicketingServer started, boolean withLoad) {
+    private StartOutcome listen() {
+        HostPort observer = wanted.observerByConvention();
+        boolean mayBeFree = !wanted.equals(FREE) && !answers(wanted) && !answers(observer);
+        return mayBeFree && listen(wanted, observer) instanceof StartOutcome.Started started
+                ? started
+                : listen(FREE, FREE);
+    }
+
+    private static StartOutcome listen(HostPort client, HostPort observer) {
+        List<Listener> listeners = List.of(new Listener(WireVersion.V0_3, client));
+        return TicketingServer.start(new ServerConfig(listeners, Optional.of(observer), LIMITS, ClientToken.NONE));
+    }
+
+    /** Some systems let loopback be bound beside a server on all addresses, whose clients would then get the demo's locks. */
+    private static boolean answers(HostPort address) {
+        try (Socket probe = new Socket()) {
+            probe.connect(new InetSocketAddress(address.host(), address.port()), PROBE_MILLIS);
+            return true;
+        } catch (IOException nobody) {
+            return false;
+        }
+    }
+
+    private String announcement(Target at) {
+        String taken = wanted.equals(FREE) || wanted.equals(at.client())
+                ? ""
+                : "port " + wanted.port() + " or "
+                        + wanted.observerByConvention().port() + " is taken, so ";
+        String options =
+                at.client().equals(HostPort.DEFAULT) ? "" : " --server " + at.client() + " --observer " + at.observer();
+        return "ticketing: " + taken + "the demo's server is on " + at.client() + ", its observer port on "
+                + at.observer() + ". Try: ticketing keys" + options;
+    }
+
+    private Start.Running runningAt(TicketingServer started, boolean withLoad) {
         HostPort client = started.addresses().getFirst().address();
         if (!withLoad) {
             closeQuietly(running);

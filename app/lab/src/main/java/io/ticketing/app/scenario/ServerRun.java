@@ -135,7 +135,7 @@ public final class ServerRun implements AutoCloseable {
         SentRequest.Acquire asked = requests.acquire(step, scenario.ownerOf(step.actor()));
         step.as().ifPresent(name -> tokens.expect(asked, name));
         open.add(asked);
-        clientOf(step.actor())
+        var _ = clientOf(step.actor())
                 .acquire(new AcquireRequest(own(step.keys()), step.waitSeconds(), step.leaseSeconds(), asked.owner()))
                 .thenAccept(outcome -> told.add(told(asked, outcome)));
     }
@@ -159,7 +159,7 @@ public final class ServerRun implements AutoCloseable {
         }
         SentRequest.Release asked = requests.release(step, token.getAsLong());
         open.add(asked);
-        clientOf(step.actor())
+        var _ = clientOf(step.actor())
                 .release(new ReleaseRequest(own(step.keys()), asked.fencingToken()))
                 .thenAccept(outcome -> told.add(told(asked, outcome)));
         return Optional.empty();

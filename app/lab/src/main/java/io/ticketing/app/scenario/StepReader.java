@@ -233,7 +233,7 @@ final class StepReader {
     }
 
     private Optional<Expectation> expected(Fields fields, String text) {
-        String[] words = text.split(" +");
+        String[] words = text.split(" +", -1);
         if (words.length < 3 || words.length > 4) {
             fields.problem(
                     "expect",

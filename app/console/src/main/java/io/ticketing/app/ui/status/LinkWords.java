@@ -19,7 +19,7 @@ public final class LinkWords {
     }
 
     private String who(Target target, ConsoleState state) {
-        String name = state.sandbox() ? texts.text("sandbox") : target.name();
+        String name = state.sandbox() ? texts.text("sandbox", target.clientText()) : target.name();
         int nodes = state.nodes().all().size();
         if (!state.nodes().isCluster()) {
             return texts.text("target", name, texts.text("single"));

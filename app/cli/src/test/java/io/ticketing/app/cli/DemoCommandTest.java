@@ -1,0 +1,75 @@
+package io.ticketing.app.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.intent.Sandbox;
+import io.ticketing.app.localcluster.FreePorts;
+import io.ticketing.app.sandbox.EmbeddedSandbox;
+import io.ticketing.app.state.Target;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class DemoCommandTest {
+    private final List<String> announced = new ArrayList<>();
+    private final StringWriter out = new StringWriter();
+
+    private int run(String line) {
+        return CommandLines.run(new PrintWriter(out, true), new PrintWriter(out, true), line.split(" "));
+    }
+
+    @Test
+    void wantsThePortThatClientsUseByDefault() {
+        int port = CommandLines.describe()
+                .parseArgs("demo")
+                .subcommand()
+                .commandSpec()
+                .findOption("--port")
+                .getValue();
+
+        assertThat(port).isEqualTo(5225);
+    }
+
+    @Test
+    void listensOnThePortWhereItIsFreeAndSaysSo() throws IOException {
+        int port = FreePorts.offsetFor(List.of(0, 100));
+
+        assertThat(run("demo --terminal --seconds 1 --port " + port)).isZero();
+        assertThat(out.toString())
+                .contains("ticketing: the demo's server is on 127.0.0.1:" + port + ", its observer port on 127.0.0.1:"
+                        + (port + 100));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 100})
+    void takesFreePortsWhereEitherIsTakenAndNamesACommandThatReachesIt(int offset) throws IOException {
+        int port = FreePorts.offsetFor(List.of(0, 100));
+        try (ServerSocket _ = new ServerSocket(port + offset, 5, InetAddress.getLoopbackAddress());
+                Sandbox sandbox = new EmbeddedSandbox(_ -> () -> {}, port, announced::add)) {
+            Target target = ((Sandbox.Start.Running) sandbox.start(false)).target();
+
+            assertThat(target.client().port()).isNotEqualTo(port);
+            assertThat(announced)
+                    .singleElement()
+                    .asString()
+                    .contains("port " + port + " or " + (port + 100) + " is taken", "--server " + target.client());
+            assertThat(run("acquire mine --server " + target.client())).isZero();
+            assertThat(run(announced.getFirst().replaceFirst(".*Try: ticketing ", "")))
+                    .isZero();
+            assertThat(out.toString()).containsPattern("mine +held");
+        }
+    }
+
+    @Test
+    void refusesAPortWithoutRoomForObservers() {
+        assertThat(run("demo --terminal --port 65436")).isEqualTo(2);
+        assertThat(out.toString()).contains("--port is 0 to 65435");
+    }
+}
