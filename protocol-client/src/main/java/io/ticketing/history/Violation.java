@@ -32,32 +32,37 @@ public record Violation(Rule rule, Problem problem, List<Operation> evidence) {
     /** Which rule was broken. */
     public enum Rule {
         /** A token is 0. */
-        TOKEN_ZERO("Token 0"),
+        TOKEN_ZERO(Problem.of("check.rule.token.zero")),
         /** Two grants have the same token. */
-        TOKEN_TWICE("A token used twice"),
+        TOKEN_TWICE(Problem.of("check.rule.token.twice")),
         /** A later grant has a lower token. */
-        TOKEN_FELL("A token that fell"),
+        TOKEN_FELL(Problem.of("check.rule.token.fell")),
         /** A key was granted while its holder's lease ran and nobody had asked to release it. */
-        TWO_HOLDERS("Two holders at once"),
+        TWO_HOLDERS(Problem.of("check.rule.two.holders")),
         /** A holder was told that its token is not current, though its lease ran and nobody else had released it. */
-        GRANT_LOST("A grant lost"),
+        GRANT_LOST(Problem.of("check.rule.grant.lost")),
         /** A token was released that nobody was granted. */
-        RELEASED_UNGRANTED("A release of what nobody was granted"),
+        RELEASED_UNGRANTED(Problem.of("check.rule.released.ungranted")),
         /** A token was released twice. */
-        RELEASED_TWICE("A release carried out twice"),
+        RELEASED_TWICE(Problem.of("check.rule.released.twice")),
         /** A key was refused as held though nobody can have held it: a release was lost, or a grant that nobody was told of. */
-        HELD_BY_NOBODY("A key held by nobody"),
+        HELD_BY_NOBODY(Problem.of("check.rule.held.by.nobody")),
         /** Each looks possible alone, but no order of these operations fits. */
-        NO_ORDER("No possible order");
+        NO_ORDER(Problem.of("check.rule.no.order"));
 
-        private final String title;
+        private final Problem title;
 
-        Rule(String title) {
+        Rule(Problem title) {
             this.title = title;
         }
 
         /** A few words for people. */
         public String title() {
+            return title.toString();
+        }
+
+        /** The same, to be said in any language. */
+        public Problem problem() {
             return title;
         }
     }

@@ -224,7 +224,7 @@ class HistoryCheckerTest {
 
         assertThat(HistoryChecker.STRICT.check(two.history()))
                 .isInstanceOfSatisfying(Verdict.GaveUp.class, gaveUp -> assertThat(gaveUp.reason())
-                        .startsWith("1 later operations"));
+                        .startsWith("1 later operation was"));
     }
 
     @Test

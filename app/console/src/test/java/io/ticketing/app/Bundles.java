@@ -13,22 +13,23 @@ import java.util.stream.Stream;
 
 /** What the bundles say in one language and not in the other. */
 public final class Bundles {
-    private static final Pattern PLACE = Pattern.compile("\\{\\d+}");
+    private static final Pattern PLACE = Pattern.compile("\\{\\d+(\\|[^}]*)?}");
     private static final Pattern WORDS = Pattern.compile("\\p{L}{3,}");
 
     private final List<Pattern> ofLanguage = new ArrayList<>();
 
-    private Bundles(String file) {
-        files(file).forEach(this::read);
+    private Bundles(String suffix) {
+        files("strings" + suffix).forEach(this::read);
+        files("problems" + suffix).forEach(this::read);
     }
 
-    /** The bundles of this name in the main sources of every module. */
+    /** The files whose names end so, in the main sources of every module. */
     static List<Path> files(String name) {
         List<Path> found = new ArrayList<>();
         for (String module :
                 List.of("protocol-client", "server", "app/operations", "app/lab", "app/console", "app/cli")) {
             try (Stream<Path> files = Files.walk(Path.of("../..", module, "src/main/java"))) {
-                files.filter(path -> path.endsWith(name)).forEach(found::add);
+                files.filter(path -> path.toString().endsWith(name)).forEach(found::add);
             } catch (IOException unreadable) {
                 throw new UncheckedIOException(unreadable);
             }
@@ -37,11 +38,11 @@ public final class Bundles {
     }
 
     public static Bundles english() {
-        return new Bundles("strings.properties");
+        return new Bundles(".properties");
     }
 
     public static Bundles german() {
-        return new Bundles("strings_de.properties");
+        return new Bundles("_de.properties");
     }
 
     private void read(Path bundle) {
@@ -62,16 +63,16 @@ public final class Bundles {
     }
 
     private static Pattern expression(String text) {
-        String read = PLACE.matcher(text).find() ? text.replace("''", "'") : text;
+
         StringBuilder expression = new StringBuilder();
         int at = 0;
-        var places = PLACE.matcher(read);
+        var places = PLACE.matcher(text);
         while (places.find()) {
-            expression.append(Pattern.quote(read.substring(at, places.start()))).append(".*");
+            expression.append(Pattern.quote(text.substring(at, places.start()))).append(".*");
             at = places.end();
         }
         return Pattern.compile(
-                expression.append(Pattern.quote(read.substring(at))).toString(), Pattern.DOTALL);
+                expression.append(Pattern.quote(text.substring(at))).toString(), Pattern.DOTALL);
     }
 
     /** Whether this language may say it. */

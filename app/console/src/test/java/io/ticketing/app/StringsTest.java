@@ -2,12 +2,15 @@ package io.ticketing.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.problem.Template;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Properties;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -15,6 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -27,6 +31,13 @@ class StringsTest {
     private static final Pattern WORD = Pattern.compile("\\p{L}{2,}");
     private static final int WORDS_OF_A_SENTENCE = 3;
     private static final Pattern LITERAL = Pattern.compile("\"([a-z][A-Za-z0-9.]*)\"");
+
+    private static final Pattern ONE_AS_PLURAL = Pattern.compile(
+            "\\b1 (keys|events|rows|lines|grants|waiters|connections|alarms|entries|Ereignisse|Zeilen|Vergaben|Verbindungen)\\b");
+
+    static Stream<Path> withProblems() {
+        return Stream.concat(bundles().stream(), Bundles.files("problems.properties").stream());
+    }
 
     static List<Path> bundles() {
         return Bundles.files("strings.properties");
@@ -62,13 +73,13 @@ class StringsTest {
     }
 
     @ParameterizedTest
-    @MethodSource("bundles")
+    @MethodSource("withProblems")
     void germanHasTheSameStrings(Path bundle) throws IOException {
         assertThat(names(german(bundle))).as("names in %s", german(bundle)).isEqualTo(names(bundle));
     }
 
     @ParameterizedTest
-    @MethodSource("bundles")
+    @MethodSource("withProblems")
     void germanHasTheSamePlacesForValues(Path bundle) throws IOException {
         Properties translated = strings(german(bundle));
         strings(bundle).forEach((name, english) -> assertThat(places(translated.getProperty((String) name, "")))
@@ -77,7 +88,7 @@ class StringsTest {
     }
 
     @ParameterizedTest
-    @MethodSource("bundles")
+    @MethodSource("withProblems")
     void germanIsNoCopyOfASentence(Path bundle) throws IOException {
         Properties translated = strings(german(bundle));
         strings(bundle).forEach((name, english) -> {
@@ -89,17 +100,42 @@ class StringsTest {
         });
     }
 
-    /** Where values are put in, an apostrophe begins a quotation unless there are two; elsewhere two are two. */
     @ParameterizedTest
-    @MethodSource("bundles")
-    void apostrophesAreWrittenAsTheyWillBeRead(Path bundle) throws IOException {
+    @MethodSource("withProblems")
+    void everyPlaceIsFilledAndNoCountIsAlwaysPlural(Path bundle) throws IOException {
         for (Path file : List.of(bundle, german(bundle))) {
-            strings(file).forEach((name, text) -> {
-                String alone = ((String) text).replace("''", "");
-                boolean right = places((String) text).isEmpty() ? alone.equals(text) : !alone.contains("'");
-                assertThat(right).as("apostrophes of %s in %s", name, file).isTrue();
+            strings(file).forEach((name, text) -> assertThat(Template.fill((String) text, Collections.nCopies(10, "1")))
+                    .as("%s in %s", name, file)
+                    .doesNotContain("{", "}", "''")
+                    .doesNotContainPattern(ONE_AS_PLURAL));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Problem, problem", "AppProblem, words"})
+    void theCodesThatAreMadeAreThoseThatHaveWordsWithAPartForEachPlace(String maker, String folder) throws IOException {
+        Properties words = strings(
+                Bundles.files(Path.of(folder, "problems.properties").toString()).getFirst());
+        Pattern making = Pattern.compile("\\b" + maker + "\\.of\\(\\s*\"([^\"]+)\"");
+        Set<String> codes = new TreeSet<>();
+        for (Path file : Bundles.files(".java")) {
+            String source = Files.readString(file);
+            making.matcher(source).results().forEach(made -> {
+                codes.add(made.group(1));
+                assertThat(places(words.getProperty(made.group(1), "")))
+                        .as("places of %s in %s", made.group(1), file)
+                        .hasSize(furtherArguments(source, made.end()));
             });
         }
+        assertThat(codes).containsExactlyInAnyOrderElementsOf(words.stringPropertyNames());
+    }
+
+    private static int furtherArguments(String code, int from) {
+        int commas = 0;
+        for (int at = from; code.charAt(at) != ')'; at = code.charAt(at) == '(' ? endOfCall(code, at + 1) : at + 1) {
+            commas += code.charAt(at) == ',' ? 1 : 0;
+        }
+        return commas;
     }
 
     @ParameterizedTest
@@ -128,12 +164,12 @@ class StringsTest {
         return at;
     }
 
-    private static TreeSet<String> places(String text) {
+    private static Set<String> places(String text) {
         return PLACE.matcher(text).results().map(MatchResult::group).collect(Collectors.toCollection(TreeSet::new));
     }
 
     private static Path german(Path bundle) {
-        return bundle.resolveSibling("strings_de.properties");
+        return bundle.resolveSibling(bundle.getFileName().toString().replace(".", "_de."));
     }
 
     /** By its whole name, or by a literal that a value is added to, as in "kind." + kind. */
@@ -154,7 +190,7 @@ class StringsTest {
                 .equals(name));
     }
 
-    private static TreeSet<String> names(Path bundle) throws IOException {
+    private static Set<String> names(Path bundle) throws IOException {
         return new TreeSet<>(strings(bundle).stringPropertyNames());
     }
 

@@ -1,5 +1,6 @@
 package io.ticketing.server.config;
 
+import io.ticketing.problem.Problem;
 import java.util.Collection;
 import java.util.Comparator;
 
@@ -10,13 +11,13 @@ public final class NearName {
     private NearName() {}
 
     /** " Did you mean …?" with the nearest of the known names, or all of them when none is near. */
-    public static String hint(String name, Collection<String> known) {
+    public static Problem hint(String name, Collection<String> known) {
         return known.stream()
                 .filter(candidate -> distance(name, candidate) <= Math.min(FARTHEST, candidate.length() / 2))
                 .min(Comparator.comparingInt(candidate -> distance(name, candidate)))
-                .map(nearest -> "did you mean \"" + nearest + "\"?")
-                .orElseGet(() ->
-                        "known are " + String.join(", ", known.stream().sorted().toList()) + ".");
+                .map(nearest -> Problem.of("near.mean", nearest))
+                .orElseGet(() -> Problem.of(
+                        "near.known", String.join(", ", known.stream().sorted().toList())));
     }
 
     /** The least number of letters to insert, delete or replace. */

@@ -7,6 +7,7 @@ import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.client.OwnerSource;
 import io.ticketing.client.ReleaseOutcome;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import java.security.SecureRandom;
@@ -84,7 +85,7 @@ final class AcquireCommand extends BaseCommand {
             CompletableFuture.anyOf(reply, toldToEnd).join();
             if (!reply.isDone()) {
                 String sentence = "Told to end while waiting for the lock.";
-                audit.ended(new RequestStatus.Unknown(sentence));
+                audit.ended(new RequestStatus.Unknown(Problem.verbatim(sentence)));
                 return fail(ExitCode.UNKNOWN, sentence);
             }
             AcquireOutcome outcome = reply.join();

@@ -9,9 +9,11 @@ import io.ticketing.app.state.RequestEntry;
 import io.ticketing.app.state.RequestEntry.Kind;
 import io.ticketing.app.state.RequestStatus;
 import io.ticketing.app.state.Target;
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.client.ReleaseOutcome;
 import io.ticketing.client.ReleaseRequest;
 import io.ticketing.client.TicketingClient;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import java.util.Optional;
@@ -28,8 +30,8 @@ final class Audit {
         this.target = Target.at(server.client());
         AuditLog file = SettingsFile.standard()
                 .<AuditLog>map(settings -> new AuditFile(settings.auditPath()))
-                .orElse(_ -> Optional.of("The audit file cannot be written: this user has no home folder. Set HOME."));
-        this.trail = AuditTrail.ofThisProcess(file, this::warn);
+                .orElse(_ -> Optional.of(AppProblem.of("audit.homeless")));
+        this.trail = AuditTrail.ofThisProcess(file, problem -> warn(problem.toString()));
     }
 
     private void warn(String problem) {
@@ -63,7 +65,7 @@ final class Audit {
     }
 
     private Optional<String> begin(RequestEntry entry, KeySet keys) {
-        return trail.begin(target, target.client().toString(), entry, keys);
+        return trail.begin(target, target.client().toString(), entry, keys).map(Problem::toString);
     }
 
     /** What became of the last request, as far as it is known by now. */

@@ -80,7 +80,7 @@ final class ConsoleCommand extends BaseCommand {
             arguments.add("--recording=" + PathText.read(opened).toAbsolutePath());
         } else if (opened != null) {
             if (ProfileLink.parse(opened) instanceof ProfileLink.Parsed.Bad bad) {
-                return fail(ExitCode.USAGE, bad.sentence());
+                return fail(ExitCode.USAGE, bad.problem().toString());
             }
             arguments.add("--link=" + opened);
         }

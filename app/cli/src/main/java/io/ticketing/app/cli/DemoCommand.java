@@ -52,7 +52,8 @@ final class DemoCommand extends BaseCommand {
         }
         try (Sandbox sandbox = new EmbeddedSandbox(DemoLoad::start, port, errors()::line)) {
             return switch (sandbox.start(true)) {
-                case Sandbox.Start.Failed failed -> fail(ExitCode.USAGE, failed.sentence());
+                case Sandbox.Start.Failed failed ->
+                    fail(ExitCode.USAGE, failed.problem().toString());
                 case Sandbox.Start.Running running -> watch(running.target());
             };
         }

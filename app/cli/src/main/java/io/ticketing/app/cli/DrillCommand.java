@@ -16,9 +16,9 @@ import io.ticketing.app.localcluster.ClusterPlan;
 import io.ticketing.app.localcluster.LocalCluster;
 import io.ticketing.app.localcluster.NodeEvents;
 import io.ticketing.app.localcluster.Transfers;
-import io.ticketing.app.recording.DiskTrouble;
 import io.ticketing.app.state.Safeguards;
 import io.ticketing.app.state.Target;
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.file.WholeFile;
 import io.ticketing.history.History;
@@ -115,7 +115,7 @@ final class DrillCommand extends BaseCommand {
         needPositive("--seconds", seconds);
         try {
             List<DrillResult> results = attach.isGiven() ? onTheirs() : onALocalCluster();
-            print(ReportText.summary(results));
+            print(ReportText.ENGLISH.summary(results));
             write(results);
             return codeOf(Soundness.of(results));
         } catch (TransferAsked.Declined declined) {
@@ -233,7 +233,7 @@ final class DrillCommand extends BaseCommand {
                         moment -> strip.show(moment, what))
                 .run(calls -> checked = calls);
         strip.end();
-        print(ReportText.lines(result));
+        print(ReportText.ENGLISH.lines(result));
         words().line("");
         return result;
     }
@@ -256,7 +256,7 @@ final class DrillCommand extends BaseCommand {
                 HistoryFile.write(history, checked.operations());
             } catch (IOException full) {
                 throw new IOException(
-                        history + " cannot be written: " + DiskTrouble.cause(full)
+                        history + " cannot be written: " + AppProblem.ofWriting(full)
                                 + ". Make room, or name another place.",
                         full);
             }

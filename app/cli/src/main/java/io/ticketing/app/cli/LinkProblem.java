@@ -46,8 +46,8 @@ final class LinkProblem {
 
     private static Optional<String> of(NodeState node) {
         return switch (node.link()) {
-            case Link.Lost lost -> Optional.of(lost.reason());
-            case Link.Refused refused -> Optional.of(refused.sentence());
+            case Link.Lost lost -> Optional.of(lost.reason().toString());
+            case Link.Refused refused -> Optional.of(refused.problem().toString());
             case Link.Silent _ -> Optional.of(node.id() + " is silent.");
             case Link.None _, Link.Connecting _, Link.Reading _, Link.Live _, Link.NoLeader _ -> Optional.empty();
         };

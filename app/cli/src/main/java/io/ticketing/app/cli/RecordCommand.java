@@ -1,10 +1,10 @@
 package io.ticketing.app.cli;
 
 import io.ticketing.app.intent.Watching;
-import io.ticketing.app.recording.DiskTrouble;
 import io.ticketing.app.recording.Recorder;
 import io.ticketing.app.state.Store;
 import io.ticketing.app.state.Target;
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.protocol.HostPort;
 import java.io.IOException;
@@ -80,8 +80,8 @@ final class RecordCommand extends BaseCommand {
         } catch (FileAlreadyExistsException _) {
             throw wrong(file + " is there already and is left as it is. Name a new file.");
         } catch (IOException failed) {
-            throw wrong(
-                    file + " cannot be written: " + DiskTrouble.cause(failed) + ". Make room, or name another place.");
+            throw wrong(file + " cannot be written: " + AppProblem.ofWriting(failed)
+                    + ". Make room, or name another place.");
         }
     }
 
@@ -92,7 +92,7 @@ final class RecordCommand extends BaseCommand {
             return fail(
                     ExitCode.USAGE,
                     "The recording has ended, since " + file + " cannot be written any more: "
-                            + DiskTrouble.cause(failed) + ". What was written until now can be read. Make room, and"
+                            + AppProblem.ofWriting(failed) + ". What was written until now can be read. Make room, and"
                             + " begin a new one.");
         }
     }

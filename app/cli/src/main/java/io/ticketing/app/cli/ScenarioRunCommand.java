@@ -9,6 +9,7 @@ import io.ticketing.app.scenario.ScenarioReader;
 import io.ticketing.app.scenario.ScenarioRun;
 import io.ticketing.app.scenario.ServerRun;
 import io.ticketing.app.scenario.StepReport;
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.file.PathText;
 import java.nio.file.InvalidPathException;
 import java.security.SecureRandom;
@@ -77,7 +78,7 @@ final class ScenarioRunCommand extends BaseCommand {
             return ScenarioReader.read(PathText.read(file));
         } catch (InvalidPathException noPath) {
             return new ReadOutcome.Unreadable(
-                    List.of(new ScenarioProblem(file, "This is no path of a file (" + noPath.getReason() + ").")));
+                    List.of(new ScenarioProblem(file, AppProblem.of("scenario.path", noPath.getReason()))));
         }
     }
 
@@ -92,7 +93,7 @@ final class ScenarioRunCommand extends BaseCommand {
     private boolean told(Scenario scenario, Optional<StepReport> mismatch) {
         mismatch.ifPresentOrElse(
                 report -> words().line("failed  " + scenario.place(report.step()) + ": "
-                        + report.mismatch().orElse("")),
+                        + report.mismatch().orElseThrow()),
                 () -> words().line("passed  " + scenario.name() + ", "
                         + scenario.steps().size() + " steps"));
         return mismatch.isEmpty();

@@ -12,6 +12,7 @@ import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.client.NettyTicketingClient;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
@@ -88,7 +89,7 @@ class ScenarioOnServerTest {
                 + "- {release: k, by: ben, token: 999, expect: R1 released ben}\n");
 
         assertThat(mismatch).hasValueSatisfying(report -> assertThat(report.mismatch())
-                .contains("expected R1 released ben; got not-current ben."));
+                .contains(Problem.verbatim("expected R1 released ben; got not-current ben.")));
         assertThat(acquire("own:k")).isInstanceOf(AcquireOutcome.Granted.class);
     }
 

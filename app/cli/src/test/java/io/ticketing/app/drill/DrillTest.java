@@ -45,7 +45,7 @@ final class DrillTest {
             DrillResult result = drill(plan, new LocalFaults(cluster, DrillTest::noTransfer), fault)
                     .run();
 
-            ReportText.lines(result).forEach(line -> System.out.println(line.name() + ": " + line.value()));
+            ReportText.ENGLISH.lines(result).forEach(line -> System.out.println(line.name() + ": " + line.value()));
             assertThat(result.violations()).isEmpty();
             assertThat(result.unchecked()).isEmpty();
             assertThat(result.firstGrantMillis()).isPresent();

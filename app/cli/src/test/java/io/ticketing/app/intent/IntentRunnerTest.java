@@ -17,6 +17,7 @@ import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.client.ReleaseOutcome;
 import io.ticketing.client.ReleaseRequest;
 import io.ticketing.client.TicketingClient;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
@@ -196,7 +197,8 @@ class IntentRunnerTest {
         runner.run(new Intent.Disconnect());
         runner.run(new Intent.Acquire(KEY, 0, 60, 42));
         eventually(() -> assertThat(newest().fate())
-                .isEqualTo(new RequestStatus.Refused("No server is connected. Connect to one first.")));
+                .isEqualTo(
+                        new RequestStatus.Refused(Problem.verbatim("No server is connected. Connect to one first."))));
         assertThat(newest().frames()).isEmpty();
     }
 
@@ -229,10 +231,12 @@ class IntentRunnerTest {
                         AuditTrails.inMemory(),
                         false)) {
             failing.run(new Intent.StartSandbox(true));
-            eventually(() -> assertThat(other.state().link()).isEqualTo(new Link.Refused("No port is free.")));
+            eventually(() ->
+                    assertThat(other.state().link()).isEqualTo(new Link.Refused(Problem.verbatim("No port is free."))));
             assertThat(other.state().target()).isEmpty();
             failing.run(new Intent.StartLocalCluster());
-            eventually(() -> assertThat(other.state().link()).isEqualTo(new Link.Refused("No port is free.")));
+            eventually(() ->
+                    assertThat(other.state().link()).isEqualTo(new Link.Refused(Problem.verbatim("No port is free."))));
         }
     }
 
@@ -240,12 +244,12 @@ class IntentRunnerTest {
     private static final class NoRoom implements Sandbox {
         @Override
         public Start start(boolean withLoad) {
-            return new Start.Failed("No port is free.");
+            return new Start.Failed(Problem.verbatim("No port is free."));
         }
 
         @Override
         public Start startCluster() {
-            return new Start.Failed("No port is free.");
+            return new Start.Failed(Problem.verbatim("No port is free."));
         }
 
         @Override

@@ -65,7 +65,7 @@ final class ConnectionJournal implements Store.Listener {
             case Link.Live _ -> "live";
             case Link.Silent _ -> "silent";
             case Link.Lost lost -> "lost. " + lost.reason();
-            case Link.Refused refused -> "refused. " + refused.sentence();
+            case Link.Refused refused -> "refused. " + refused.problem();
             case Link.None _, Link.Connecting _, Link.Reading _, Link.NoLeader _ -> "";
         };
     }
@@ -76,7 +76,7 @@ final class ConnectionJournal implements Store.Listener {
                 "wire " + connected.wire().label() + " to " + connected.address();
             case ConnectionState.Waiting waiting -> "not connected. " + waiting.reason();
             case ConnectionState.Rejected rejected ->
-                "refused. " + rejected.refusal().sentence();
+                "refused. " + rejected.refusal().problem();
             case ConnectionState.Connecting _, ConnectionState.Closed _ -> "";
         };
     }

@@ -29,8 +29,10 @@ import io.ticketing.app.ui.recordings.RecordingsViewModel;
 import io.ticketing.app.ui.shell.ConsoleServices;
 import io.ticketing.app.ui.shell.ConsoleWindow;
 import io.ticketing.app.ui.shell.RecordingsPart;
+import io.ticketing.app.words.Texts;
 import io.ticketing.client.OwnerSource;
 import io.ticketing.file.UserFolders;
+import io.ticketing.problem.Problem;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.InstantSource;
@@ -88,7 +90,7 @@ public final class ConsoleApp extends Application {
     private @Nullable ConnectViewModel servers;
     private @Nullable FxBridge bridge;
     private @Nullable ConsoleWindow shown;
-    private String settingsProblem = "";
+    private Optional<Problem> settingsProblem = Optional.empty();
 
     @Override
     public void init() {
@@ -101,7 +103,7 @@ public final class ConsoleApp extends Application {
                 .orElseThrow();
         SettingsFile.Loaded loaded = file.load();
         if (loaded instanceof SettingsFile.Loaded.Unreadable unreadable) {
-            settingsProblem = unreadable.sentence();
+            settingsProblem = Optional.of(unreadable.problem());
         }
         settings = new SettingsKeeper(file, loaded.settings(), this::complainLater);
         servers = new ConnectViewModel(
@@ -124,7 +126,7 @@ public final class ConsoleApp extends Application {
                 named().containsKey("read-only"));
     }
 
-    private void complainLater(String problem) {
+    private void complainLater(Problem problem) {
         FxBridge.later(() -> complain(problem));
     }
 
@@ -193,7 +195,7 @@ public final class ConsoleApp extends Application {
         ConsoleWindow window = Objects.requireNonNull(shown);
         window.shownIn(stage);
         window.tellOutside(new NotifySend(FxBridge::later));
-        complain(settingsProblem);
+        settingsProblem.ifPresent(this::complain);
         closeInTime(stage);
     }
 
@@ -217,12 +219,10 @@ public final class ConsoleApp extends Application {
         }
     }
 
-    private void complain(String problem) {
-        if (!problem.isEmpty()) {
-            LOG.warn(problem);
-        }
-        if (shown != null && !problem.isEmpty()) {
-            shown.say(problem);
+    private void complain(Problem problem) {
+        LOG.warn("{}", problem);
+        if (shown != null) {
+            shown.say(Texts.said(problem));
         }
     }
 

@@ -9,6 +9,8 @@ import io.ticketing.app.settings.Profiles;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.state.Tokens;
 import io.ticketing.app.ui.connect.ConnectViewModel;
+import io.ticketing.app.words.AppProblem;
+import io.ticketing.problem.Problem;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -24,7 +26,7 @@ record FirstServer(
         ConnectViewModel servers,
         Consumer<Intent> intents,
         Tokens tokens,
-        Consumer<String> complain) {
+        Consumer<Problem> complain) {
     /** Connects, if these named parameters of {@link ConsoleApp} name something to connect to. */
     void connect(Map<String, String> asked) {
         if (asked.containsKey("profile")) {
@@ -51,19 +53,18 @@ record FirstServer(
                 .flatMap(Profile::target)
                 .ifPresentOrElse(
                         target -> servers.connect(target, Tokens.NONE),
-                        () -> complain.accept("No server is saved as " + name + "."));
+                        () -> complain.accept(AppProblem.of("first.unsaved", name)));
     }
 
     /** A link can come from anybody, so a server that it alone knows is told no token. */
     private void openLink(String text) {
         switch (ProfileLink.parse(text)) {
-            case ProfileLink.Parsed.Bad bad -> complain.accept(bad.sentence());
+            case ProfileLink.Parsed.Bad bad -> complain.accept(bad.problem());
             case ProfileLink.Parsed.Link(ProfileLink link) ->
                 LinkTarget.of(link, profiles)
                         .ifPresentOrElse(
                                 target -> servers.connect(target, Tokens.NONE),
-                                () -> complain.accept("The link names no saved profile, and no address to connect to: "
-                                        + link.address()));
+                                () -> complain.accept(AppProblem.of("link.nowhere", link.address())));
         }
     }
 }

@@ -76,7 +76,12 @@ class FirstServerTest {
     }
 
     private Target opened(Map<String, String> asked) {
-        new FirstServer(settings.now().profiles(), servers, intents::add, OF_ENVIRONMENT, complaints::add)
+        new FirstServer(
+                        settings.now().profiles(),
+                        servers,
+                        intents::add,
+                        OF_ENVIRONMENT,
+                        problem -> complaints.add(problem.toString()))
                 .connect(asked);
         assertThat(complaints).isEmpty();
         return ((Intent.Connect) intents.getLast()).target();

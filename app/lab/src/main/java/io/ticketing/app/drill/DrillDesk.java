@@ -4,8 +4,11 @@ import io.ticketing.app.localcluster.ClusterPlan;
 import io.ticketing.app.localcluster.TemporaryCluster;
 import io.ticketing.app.localcluster.Transfers;
 import io.ticketing.app.state.Safeguards;
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.observer.ObserverToken;
+import io.ticketing.problem.Problem;
+import io.ticketing.problem.ProblemException;
 import io.ticketing.protocol.WireVersion;
 import java.io.IOException;
 import java.util.concurrent.Semaphore;
@@ -25,7 +28,7 @@ public final class DrillDesk implements Drills {
     @Override
     public synchronized void start(DrillOrder order, DrillListener listener) {
         if (running != null && running.isAlive()) {
-            listener.ended(new DrillEnd.Failed("A drill runs already; stop it, or wait for its end."));
+            listener.ended(new DrillEnd.Failed(AppProblem.of("drill.running")));
             return;
         }
         signs.drainPermits();
@@ -38,7 +41,7 @@ public final class DrillDesk implements Drills {
         } catch (InterruptedException stopped) {
             return new DrillEnd.Stopped();
         } catch (IOException cannot) {
-            return new DrillEnd.Failed(String.valueOf(cannot.getMessage()));
+            return new DrillEnd.Failed(Problem.from(cannot));
         }
     }
 
@@ -68,9 +71,7 @@ public final class DrillDesk implements Drills {
     private DrillResult onTheirs(DrillOrder order, DrillOrder.Running there, DrillListener listener)
             throws IOException, InterruptedException {
         if (!there.care().equals(Safeguards.USUAL)) {
-            throw new IOException(
-                    "A drill puts load on a cluster, which this one is marked to be spared as production or"
-                            + " read-only. Nothing was sent.");
+            throw new ProblemException(AppProblem.of("drill.spared"));
         }
         Transfers transfers = Transfers.among(there.clients().addresses());
         FaultInjector faults =
@@ -84,8 +85,7 @@ public final class DrillDesk implements Drills {
                                 },
                                 transfers::awayFrom);
                     case SIGTERM, SIGKILL, PAUSE, CUT, CUT_PEERS, CUT_SENDING, CUT_HEARING, CUT_CLIENTS ->
-                        throw new IOException("Nodes that run already cannot be stopped or cut off from here. Do it"
-                                + " by hand, or hand leadership over.");
+                        throw new ProblemException(AppProblem.of("drill.theirs"));
                 };
         return new Drill(there.clients(), there.observers(), there.observerToken(), faults, order.plan(), listener::at)
                 .run();

@@ -1,5 +1,7 @@
 package io.ticketing.app.drill;
 
+import io.ticketing.problem.Problem;
+
 /** How a drill that was ordered ended. */
 public sealed interface DrillEnd {
     /** With this result. */
@@ -9,5 +11,5 @@ public sealed interface DrillEnd {
     record Stopped() implements DrillEnd {}
 
     /** It could not be run; the sentence says why. */
-    record Failed(String sentence) implements DrillEnd {}
+    record Failed(Problem problem) implements DrillEnd {}
 }

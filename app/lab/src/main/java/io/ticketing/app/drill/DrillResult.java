@@ -1,8 +1,10 @@
 package io.ticketing.app.drill;
 
 import io.ticketing.history.Violation;
+import io.ticketing.problem.Problem;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
@@ -38,7 +40,7 @@ public record DrillResult(
         List<String> queueAfter,
         int operations,
         List<Violation> violations,
-        String unchecked,
+        Optional<Problem> unchecked,
         List<Integer> grantsPerTenth,
         int faultTenth,
         OptionalInt undoneTenth) {

@@ -1,35 +1,34 @@
 package io.ticketing.app.drill;
 
+import io.ticketing.app.words.Texts;
 
 /** What a drill does to the leader. */
 public enum Fault {
     /** Leadership is handed over as planned. */
-    TRANSFER("transfer", "leadership is handed over"),
+    TRANSFER("transfer"),
     /** The leader is asked to stop, and started again. */
-    SIGTERM("sigterm", "the leader is stopped (SIGTERM)"),
+    SIGTERM("sigterm"),
     /** The leader is ended at once, and started again. */
-    SIGKILL("sigkill", "the leader is killed (SIGKILL)"),
+    SIGKILL("sigkill"),
     /** The leader is held still for longer than any lease, and goes on. */
-    PAUSE("pause", "the leader is paused (SIGSTOP)"),
+    PAUSE("pause"),
     /** The leader and the other nodes hear nothing of each other, nor do the leader and its clients. */
-    CUT("cut", "the leader is cut off from nodes and clients"),
+    CUT("cut"),
     /** The leader and the other nodes hear nothing of each other; clients reach all of them. */
-    CUT_PEERS("cut-peers", "the leader is cut off from the other nodes"),
+    CUT_PEERS("cut-peers"),
     /** The other nodes hear nothing of the leader, which hears them. */
-    CUT_SENDING("cut-sending", "what the leader sends to the other nodes is lost"),
+    CUT_SENDING("cut-sending"),
     /** The leader hears nothing of the other nodes, which hear it. */
-    CUT_HEARING("cut-hearing", "what the other nodes send to the leader is lost"),
+    CUT_HEARING("cut-hearing"),
     /** Clients do not reach the leader; the nodes reach each other. */
-    CUT_CLIENTS("cut-clients", "the leader is cut off from its clients"),
+    CUT_CLIENTS("cut-clients"),
     /** Somebody else does something. */
-    BY_HAND("by-hand", "somebody does something by hand");
+    BY_HAND("by-hand");
 
     private final String label;
-    private final String words;
 
-    Fault(String label, String words) {
+    Fault(String label) {
         this.label = label;
-        this.words = words;
     }
 
     /** Whether it takes a network that can be cut. */
@@ -53,8 +52,8 @@ public enum Fault {
         return label;
     }
 
-    /** What happens, for people. */
+    /** What happens, in English. */
     public String words() {
-        return words;
+        return Texts.beside(Fault.class).inEnglish().text("fault." + label);
     }
 }

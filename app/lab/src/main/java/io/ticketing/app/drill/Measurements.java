@@ -6,6 +6,7 @@ import io.ticketing.history.Verdict;
 import io.ticketing.history.Violation;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.TreeMap;
@@ -49,7 +50,7 @@ record Measurements(
                 queue.granted(),
                 history.operations().size(),
                 verdict instanceof Verdict.Broken(List<Violation> violations) ? violations : List.of(),
-                verdict instanceof Verdict.GaveUp gaveUp ? gaveUp.reason() : "",
+                verdict instanceof Verdict.GaveUp gaveUp ? Optional.of(gaveUp.problem()) : Optional.empty(),
                 tally.grantsPerTenth(endNanos),
                 tally.tenthOf(injection.atNanos()),
                 isUndone() ? OptionalInt.of(tally.tenthOf(undoneNanos)) : OptionalInt.empty());

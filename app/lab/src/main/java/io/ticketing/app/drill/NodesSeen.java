@@ -1,7 +1,9 @@
 package io.ticketing.app.drill;
 
 import io.ticketing.app.localcluster.LeaderWatch;
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.observer.proto.NodeFigures;
+import io.ticketing.problem.ProblemException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,8 +41,7 @@ final class NodesSeen implements LeaderWatch.Listener {
         while (leaders.isEmpty()) {
             long leftMillis = TimeUnit.NANOSECONDS.toMillis(endNanos - System.nanoTime());
             if (leftMillis <= 0) {
-                throw new IOException("No node said within " + LEADER_PATIENCE_SECONDS
-                        + " s that it leads. Check the observer ports and the observer token.");
+                throw new ProblemException(AppProblem.of("drill.leaderless", LEADER_PATIENCE_SECONDS));
             }
             wait(leftMillis);
         }

@@ -29,9 +29,11 @@ public final class ReportHtml {
                 """);
         page.append("<h1>Failover drill</h1><p>").append(now).append("</p>");
         page.append(verdict(Soundness.of(results)));
-        table(ReportText.summary(results), page);
+        table(ReportText.ENGLISH.summary(results), page);
         results.forEach(result -> append(result, page));
-        page.append("<h2>Method</h2><p>").append(escaped(ReportText.METHOD)).append("</p></html>\n");
+        page.append("<h2>Method</h2><p>")
+                .append(escaped(ReportText.ENGLISH.method()))
+                .append("</p></html>\n");
         return page.toString();
     }
 
@@ -48,7 +50,7 @@ public final class ReportHtml {
     private static void append(DrillResult result, StringBuilder page) {
         page.append("<h2>").append(escaped(result.injection().fault().words())).append("</h2>");
         strip(result, page);
-        table(ReportText.lines(result), page);
+        table(ReportText.ENGLISH.lines(result), page);
         result.violations().forEach(violation -> append(violation, page));
     }
 

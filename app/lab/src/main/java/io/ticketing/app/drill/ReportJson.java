@@ -2,6 +2,7 @@ package io.ticketing.app.drill;
 
 import io.ticketing.history.OperationText;
 import io.ticketing.history.Violation;
+import io.ticketing.problem.Problem;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -18,7 +19,7 @@ public final class ReportJson {
     /** Of all runs, in order, as one document. */
     public static String of(List<DrillResult> results) {
         Map<String, Object> document = new LinkedHashMap<>();
-        document.put("method", ReportText.METHOD);
+        document.put("method", ReportText.ENGLISH.method());
         document.put("sound", Soundness.of(results) == Soundness.SOUND);
         document.put("verdict", Soundness.of(results).name().toLowerCase(Locale.ROOT));
         document.put("medians", medians(results));
@@ -63,7 +64,7 @@ public final class ReportJson {
         run.put("queueBefore", result.queueBefore());
         run.put("queueAfter", result.queueAfter());
         run.put("operations", result.operations());
-        run.put("unchecked", result.unchecked());
+        run.put("unchecked", result.unchecked().map(Problem::toString).orElse(""));
         run.put(
                 "violations",
                 result.violations().stream().map(ReportJson::violation).toList());

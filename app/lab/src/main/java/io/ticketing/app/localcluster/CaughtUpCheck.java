@@ -1,14 +1,15 @@
 package io.ticketing.app.localcluster;
 
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Role;
+import io.ticketing.problem.Problem;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -68,13 +69,16 @@ final class CaughtUpCheck implements LeaderWatch.Listener {
     }
 
     /** What is missing, for people. */
-    synchronized String missing() {
+    synchronized Problem missing() {
         if (leader.isEmpty()) {
-            return "no node leads";
+            return AppProblem.of("cluster.leaderless");
         }
         return IntStream.range(0, size)
                 .filter(slot -> !isThere(slot))
-                .mapToObj(slot -> "node " + slot + (nodes.containsKey(slot) ? " is behind" : " does not answer"))
-                .collect(Collectors.joining(", "));
+                .mapToObj(slot -> nodes.containsKey(slot)
+                        ? AppProblem.of("cluster.behind", slot)
+                        : AppProblem.of("cluster.silent", slot))
+                .reduce((first, next) -> AppProblem.of("and", first, next))
+                .orElse(Problem.verbatim(""));
     }
 }

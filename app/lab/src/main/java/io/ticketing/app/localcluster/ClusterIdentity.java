@@ -1,8 +1,11 @@
 package io.ticketing.app.localcluster;
 
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.file.TextFile;
 import io.ticketing.file.UnreadableText;
 import io.ticketing.file.WholeFile;
+import io.ticketing.problem.Problem;
+import io.ticketing.problem.ProblemException;
 import io.ticketing.protocol.IdentityFingerprint;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -48,10 +51,10 @@ public final class ClusterIdentity {
                     ? IdentityFingerprint.ofVariable(TextFile.read(file, MAX_BYTES))
                     : Optional.empty();
         } catch (UnreadableText unreadable) {
-            throw new IOException(unreadable.sentence(file.toString()), unreadable);
+            throw new ProblemException(unreadable.problem(file), unreadable);
         } catch (IllegalArgumentException damaged) {
-            throw new IOException(file + ": " + damaged.getMessage() + " Set " + IdentityFingerprint.VARIABLE
-                    + " to the one that this data was made with.");
+            throw new ProblemException(
+                    AppProblem.of("identity.kept", file, Problem.from(damaged), IdentityFingerprint.VARIABLE));
         }
     }
 }

@@ -1,6 +1,8 @@
 package io.ticketing.app.localcluster;
 
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.observer.ObserverToken;
+import io.ticketing.problem.ProblemException;
 import io.ticketing.protocol.HostPort;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -49,9 +51,8 @@ public final class LocalCluster implements AutoCloseable {
     public void start() throws IOException {
         List<HostPort> taken = taken(plan);
         if (!taken.isEmpty()) {
-            throw new IOException("These addresses are taken: "
-                    + taken.stream().map(HostPort::toString).collect(Collectors.joining(", "))
-                    + ". Stop what listens there, or choose another --port.");
+            throw new ProblemException(AppProblem.of(
+                    "cluster.taken", taken.stream().map(HostPort::toString).collect(Collectors.joining(", "))));
         }
         Files.createDirectories(plan.directory());
         if (plan.cuttable()) {
@@ -96,8 +97,8 @@ public final class LocalCluster implements AutoCloseable {
         CaughtUpCheck wholeness = new CaughtUpCheck(plan.size());
         try (LeaderWatch _ = LeaderWatch.open(plan.observers(), token, plan.tls(), wholeness)) {
             if (!wholeness.await(patience)) {
-                throw new IOException("Not all nodes were there after " + patience.toSeconds() + " s: "
-                        + wholeness.missing() + ". Their logs are in " + plan.directory() + ".");
+                throw new ProblemException(
+                        AppProblem.of("cluster.late", patience.toSeconds(), wholeness.missing(), plan.directory()));
             }
         }
     }

@@ -1,5 +1,7 @@
 package io.ticketing.app.localcluster;
 
+import io.ticketing.app.words.AppProblem;
+import io.ticketing.problem.ProblemException;
 import java.io.IOException;
 
 /** How a process is paused, which Java by itself cannot do. */
@@ -18,9 +20,7 @@ interface Signals {
         try {
             kill = new ProcessBuilder("kill", "-" + name, Long.toString(pid)).start();
         } catch (IOException missing) {
-            throw new IOException(
-                    "Nodes cannot be paused on this machine, which has no program kill. Choose another fault.",
-                    missing);
+            throw new ProblemException(AppProblem.of("cluster.nopause"), missing);
         }
         kill.waitFor();
     }

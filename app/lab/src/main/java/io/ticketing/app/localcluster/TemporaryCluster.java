@@ -1,6 +1,8 @@
 package io.ticketing.app.localcluster;
 
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.observer.ObserverToken;
+import io.ticketing.problem.ProblemException;
 import io.ticketing.protocol.IdentityFingerprint;
 import io.ticketing.protocol.WireVersion;
 import java.io.IOException;
@@ -57,8 +59,7 @@ public final class TemporaryCluster implements AutoCloseable {
                 return plan;
             }
         }
-        throw new IOException(
-                "There are no free ports for a cluster between " + FIRST_PORT + " and " + LAST_PORT + ".");
+        throw new ProblemException(AppProblem.of("cluster.noports", FIRST_PORT, LAST_PORT));
     }
 
     /** Its nodes. */

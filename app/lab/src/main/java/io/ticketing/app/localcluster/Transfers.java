@@ -1,5 +1,8 @@
 package io.ticketing.app.localcluster;
 
+import io.ticketing.app.words.AppProblem;
+import io.ticketing.problem.Problem;
+import io.ticketing.problem.ProblemException;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.IdentityFingerprint;
 import io.ticketing.server.config.ClusterConfigReader;
@@ -66,10 +69,10 @@ public final class Transfers {
         try (ClusterAdmin admin = ClusterAdmin.of(ClusterConfigReader.read(environment, flags))) {
             List<Member> members = admin.list();
             int successor = successor(members, leaderSlot)
-                    .orElseThrow(() -> new IOException(
+                    .orElseThrow(() -> new ProblemException(
                             members.isEmpty()
-                                    ? admin.whyNobodyAnswers()
-                                    : "There is no follower that answers and could lead."));
+                                    ? Problem.verbatim(admin.whyNobodyAnswers())
+                                    : AppProblem.of("cluster.noheir")));
             List<Long> askedNanos = new ArrayList<>();
             if (admin.transferTo(successor, () -> askedNanos.add(System.nanoTime()))
                     instanceof MembershipOutcome.Failed(String sentence)) {

@@ -13,6 +13,8 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.GlobalEventExecutor;
+import io.ticketing.app.words.AppProblem;
+import io.ticketing.problem.ProblemException;
 import io.ticketing.protocol.HostPort;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -52,8 +54,8 @@ public final class ProxyNetwork implements AutoCloseable {
                 .bind(listen.host(), listen.port())
                 .awaitUninterruptibly();
         if (!bound.isSuccess()) {
-            throw new IOException("The address " + listen + " cannot be had for a link: "
-                    + bound.cause().getMessage());
+            throw new ProblemException(
+                    AppProblem.of("cluster.link", listen, bound.cause().getMessage()));
         }
         channels.add(bound.channel());
         return listen.withPort(((InetSocketAddress) bound.channel().localAddress()).getPort());

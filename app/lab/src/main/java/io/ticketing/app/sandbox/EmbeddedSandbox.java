@@ -6,6 +6,7 @@ import io.ticketing.app.localcluster.TemporaryCluster;
 import io.ticketing.app.state.Endpoint;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.state.Tokens;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
@@ -71,7 +72,7 @@ public final class EmbeddedSandbox implements Sandbox {
                 announce.accept(announcement(there.target()));
                 yield there;
             }
-            case StartOutcome.Failed(String problem) -> new Start.Failed(problem);
+            case StartOutcome.Failed(String problem) -> new Start.Failed(Problem.verbatim(problem));
         };
     }
 
@@ -129,7 +130,7 @@ public final class EmbeddedSandbox implements Sandbox {
             cluster = started;
             return new Start.Running(targetOf(started.cluster().plan()));
         } catch (IOException cannot) {
-            return new Start.Failed(String.valueOf(cannot.getMessage()));
+            return new Start.Failed(Problem.from(cannot));
         }
     }
 

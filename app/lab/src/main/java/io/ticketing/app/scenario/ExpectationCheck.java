@@ -1,5 +1,7 @@
 package io.ticketing.app.scenario;
 
+import io.ticketing.app.words.AppProblem;
+import io.ticketing.problem.Problem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -10,21 +12,21 @@ final class ExpectationCheck {
     private ExpectationCheck() {}
 
     /** A sentence when these are not exactly the expected ones, in order. */
-    static Optional<String> ordered(List<Expectation> expected, List<StepEffect> got) {
+    static Optional<Problem> ordered(List<Expectation> expected, List<StepEffect> got) {
         boolean same = expected.size() == got.size();
         for (int i = 0; same && i < got.size(); i++) {
             same = expected.get(i).fits(got.get(i));
         }
-        return same ? Optional.empty() : Optional.of(sentence(list(expected), list(got)));
+        return same ? Optional.empty() : Optional.of(problem(list(expected), list(got)));
     }
 
     /** A sentence when the replies are not the expected ones, in any order and whatever their rows. */
-    static Optional<String> replies(List<Expectation> expected, List<StepEffect> got) {
+    static Optional<Problem> replies(List<Expectation> expected, List<StepEffect> got) {
         List<Expectation> open = new ArrayList<>(repliesOf(expected));
         List<StepEffect> replies =
                 got.stream().filter(one -> one.outcome().isReply()).toList();
         boolean same = open.size() == replies.size() && replies.stream().allMatch(reply -> takeOne(open, reply));
-        return same ? Optional.empty() : Optional.of(sentence(list(repliesOf(expected)), list(replies)));
+        return same ? Optional.empty() : Optional.of(problem(list(repliesOf(expected)), list(replies)));
     }
 
     private static boolean takeOne(List<Expectation> open, StepEffect reply) {
@@ -40,7 +42,7 @@ final class ExpectationCheck {
     }
 
     /** A sentence when what a key looks like is not what was written. */
-    static Optional<String> check(Step.Check step, Optional<KeyPicture> picture) {
+    static Optional<Problem> check(Step.Check step, Optional<KeyPicture> picture) {
         String holder = picture.map(KeyPicture::holder).orElse(Step.Check.NOBODY);
         List<String> waiters = picture.map(KeyPicture::waiters).orElse(List.of());
         boolean expired = picture.map(KeyPicture::expired).orElse(false);
@@ -49,7 +51,7 @@ final class ExpectationCheck {
                 && step.expired().map(wanted -> wanted == expired).orElse(true);
         return same
                 ? Optional.empty()
-                : Optional.of(sentence(
+                : Optional.of(problem(
                         state(
                                 step.holder().orElse(holder),
                                 step.waiters().orElse(waiters),
@@ -57,17 +59,19 @@ final class ExpectationCheck {
                         state(holder, waiters, expired)));
     }
 
-    private static String state(String holder, List<String> waiters, boolean expired) {
-        return "holder " + holder + (expired ? " (expired)" : "") + ", waiters " + waiters;
+    private static Problem state(String holder, List<String> waiters, boolean expired) {
+        return expired
+                ? AppProblem.of("scenario.state.expired", holder, waiters)
+                : AppProblem.of("scenario.state", holder, waiters);
     }
 
-    static String sentence(String expected, String got) {
-        return "expected " + expected + "; got " + got + ".";
+    static Problem problem(Object expected, Object got) {
+        return AppProblem.of("scenario.other", expected, got);
     }
 
-    private static String list(List<?> things) {
+    private static Object list(List<?> things) {
         return things.isEmpty()
-                ? "nothing"
+                ? AppProblem.of("scenario.nothing")
                 : things.stream().map(Object::toString).collect(Collectors.joining(", "));
     }
 }

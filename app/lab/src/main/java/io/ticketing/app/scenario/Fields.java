@@ -1,5 +1,7 @@
 package io.ticketing.app.scenario;
 
+import io.ticketing.app.words.AppProblem;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.DurationText;
 import io.ticketing.server.config.NearName;
 import java.time.temporal.ChronoUnit;
@@ -35,7 +37,7 @@ final class Fields {
         if (node instanceof MappingNode mapping) {
             mapping.getValue().forEach(fields::add);
         } else {
-            problems.add(node, "Here stand names with values, such as \"title: …\".");
+            problems.add(node, AppProblem.of("scenario.names"));
         }
         return fields;
     }
@@ -43,7 +45,7 @@ final class Fields {
     private void add(NodeTuple tuple) {
         String name = tuple.getKeyNode() instanceof ScalarNode scalar ? scalar.getValue() : "";
         if (values.putIfAbsent(name, tuple.getValueNode()) != null) {
-            problems.add(tuple.getKeyNode(), "The name \"" + name + "\" stands here twice; keep one of them.");
+            problems.add(tuple.getKeyNode(), AppProblem.of("scenario.twice", name));
         }
     }
 
@@ -69,37 +71,37 @@ final class Fields {
     void allowOnly(Collection<String> names) {
         values.forEach((name, value) -> {
             if (!names.contains(name)) {
-                problems.add(value, "The name \"" + name + "\" is not known here; " + NearName.hint(name, names));
+                problems.add(value, AppProblem.of("scenario.unknown", name, NearName.hint(name, names)));
             }
         });
     }
 
-    String required(String name, String what) {
+    String required(String name, Problem what) {
         if (!has(name)) {
-            problems.add(node, "The name \"" + name + "\" is missing; it says " + what + ".");
+            problems.add(node, AppProblem.of("scenario.missing", name, what));
         }
         return text(name, what).orElse("");
     }
 
-    Optional<String> text(String name, String what) {
-        return find(name).flatMap(value -> scalar(value, "\"" + name + "\" is " + what + "."));
+    Optional<String> text(String name, Problem what) {
+        return find(name).flatMap(value -> scalar(value, AppProblem.of("scenario.is", name, what)));
     }
 
     /** The strings of a list, or of one value alone. */
-    List<String> texts(String name, String what) {
+    List<String> texts(String name, Problem what) {
         return find(name)
-                .map(value -> textsOf(value, "\"" + name + "\" is " + what + "."))
+                .map(value -> textsOf(value, AppProblem.of("scenario.is", name, what)))
                 .orElse(List.of());
     }
 
-    private List<String> textsOf(Node value, String problem) {
+    private List<String> textsOf(Node value, Problem problem) {
         List<Node> elements = value instanceof SequenceNode sequence ? sequence.getValue() : List.of(value);
         List<String> texts = new ArrayList<>();
         elements.forEach(element -> scalar(element, problem).ifPresent(texts::add));
         return texts;
     }
 
-    private Optional<String> scalar(Node value, String problem) {
+    private Optional<String> scalar(Node value, Problem problem) {
         if (value instanceof ScalarNode scalar && !scalar.getValue().isBlank()) {
             return Optional.of(scalar.getValue().strip());
         }
@@ -123,12 +125,12 @@ final class Fields {
     }
 
     private OptionalLong number(String name, long least, long most, ToLongFunction<String> reader) {
-        String what = "\"" + name + "\" is a whole number, " + least + " to " + most;
-        Optional<String> text = find(name).flatMap(value -> scalar(value, what + "."));
+        Problem what = AppProblem.of("scenario.is.number", least, most);
+        Optional<String> text = find(name).flatMap(value -> scalar(value, AppProblem.of("scenario.is", name, what)));
         OptionalLong number = text.map(typed -> parse(typed, reader)).orElse(OptionalLong.empty());
         boolean isRight = number.isPresent() && number.getAsLong() >= least && number.getAsLong() <= most;
         if (text.isPresent() && !isRight) {
-            problems.add(values.getOrDefault(name, node), what + ", not \"" + text.get() + "\".");
+            problems.add(values.getOrDefault(name, node), AppProblem.of("scenario.isnot", name, what, text.get()));
         }
         return isRight ? number : OptionalLong.empty();
     }
@@ -143,18 +145,18 @@ final class Fields {
 
     /** One of these words; the first when it is absent or wrong. */
     String word(String name, List<String> words) {
-        String what = "one of " + words.stream().collect(Collectors.joining(", "));
+        Problem what = AppProblem.of("scenario.is.word", words.stream().collect(Collectors.joining(", ")));
         String word = text(name, what).orElse(words.getFirst());
         Optional<String> known = words.stream().filter(word::equalsIgnoreCase).findFirst();
         if (known.isEmpty()) {
-            problem(name, "\"" + name + "\" is " + what + ", not \"" + word + "\".");
+            problem(name, AppProblem.of("scenario.isnot", name, what, word));
             return words.getFirst();
         }
         return known.get();
     }
 
     /** A problem at the line of this name's value. */
-    void problem(String name, String sentence) {
-        problems.add(values.getOrDefault(name, node), sentence);
+    void problem(String name, Problem problem) {
+        problems.add(values.getOrDefault(name, node), problem);
     }
 }

@@ -1,5 +1,6 @@
 package io.ticketing.app.scenario;
 
+import io.ticketing.problem.Problem;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -10,7 +11,7 @@ final class ProtectedResources {
     private final Map<String, Long> highest = new HashMap<>();
 
     /** Writes with the token that the step shows; a sentence when it has none, or when the answer is another than expected. */
-    Optional<String> write(Step.Write step, TokenBook tokens) {
+    Optional<Problem> write(Step.Write step, TokenBook tokens) {
         OptionalLong token = tokens.tokenFor(step);
         if (token.isEmpty()) {
             return Optional.of(TokenBook.NONE_YET);
@@ -18,7 +19,7 @@ final class ProtectedResources {
         boolean accepted = write(step.resource(), token.getAsLong());
         return accepted == step.accepted()
                 ? Optional.empty()
-                : Optional.of(ExpectationCheck.sentence(word(step.accepted()), word(accepted)));
+                : Optional.of(ExpectationCheck.problem(word(step.accepted()), word(accepted)));
     }
 
     private static String word(boolean accepted) {

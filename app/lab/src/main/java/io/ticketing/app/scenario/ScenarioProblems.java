@@ -1,5 +1,6 @@
 package io.ticketing.app.scenario;
 
+import io.ticketing.problem.Problem;
 import java.util.ArrayList;
 import java.util.List;
 import org.snakeyaml.engine.v2.nodes.Node;
@@ -19,19 +20,19 @@ final class ScenarioProblems {
         return node.getStartMark().map(mark -> mark.getLine() + 1).orElse(1);
     }
 
-    void add(Node node, String sentence) {
-        add(lineOf(node), sentence);
+    void add(Node node, Problem problem) {
+        add(lineOf(node), problem);
     }
 
-    void add(int line, String sentence) {
-        ScenarioProblem problem = new ScenarioProblem(file + ":" + line, sentence);
-        if (list.size() < MOST && !list.contains(problem)) {
-            list.add(problem);
+    void add(int line, Problem problem) {
+        ScenarioProblem placed = new ScenarioProblem(file + ":" + line, problem);
+        if (list.size() < MOST && !list.contains(placed)) {
+            list.add(placed);
         }
     }
 
-    void ofFile(String sentence) {
-        list.add(new ScenarioProblem(file, sentence));
+    void ofFile(Problem problem) {
+        list.add(new ScenarioProblem(file, problem));
     }
 
     List<ScenarioProblem> list() {

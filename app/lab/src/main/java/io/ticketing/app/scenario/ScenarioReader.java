@@ -1,7 +1,9 @@
 package io.ticketing.app.scenario;
 
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.file.TextFile;
 import io.ticketing.file.UnreadableText;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.MatrixRow;
 import io.ticketing.server.config.LockLimits;
 import java.nio.file.Path;
@@ -41,12 +43,12 @@ public final class ScenarioReader {
         try {
             return read(file, TextFile.read(path, MOST_BYTES));
         } catch (UnreadableText failure) {
-            return unreadable(file, failure.sentence("The file"));
+            return unreadable(file, failure.problem());
         }
     }
 
-    private static ReadOutcome unreadable(String file, String sentence) {
-        return new ReadOutcome.Unreadable(List.of(new ScenarioProblem(file, sentence)));
+    private static ReadOutcome unreadable(String file, Problem problem) {
+        return new ReadOutcome.Unreadable(List.of(new ScenarioProblem(file, problem)));
     }
 
     /** Reads a text that stands in this file. */
@@ -64,14 +66,14 @@ public final class ScenarioReader {
             Optional<Node> root =
                     new Compose(LoadSettings.builder().setLabel(file).build()).composeString(text);
             if (root.isEmpty()) {
-                problems.ofFile("The file is empty; it has names such as title, actors and steps.");
+                problems.ofFile(AppProblem.of("scenario.empty"));
             }
             return root;
         } catch (MarkedYamlEngineException notYaml) {
             int line = notYaml.getProblemMark().map(mark -> mark.getLine() + 1).orElse(1);
-            problems.add(line, "This is not YAML (" + notYaml.getProblem() + "); correct the line.");
+            problems.add(line, AppProblem.of("scenario.yaml.line", notYaml.getProblem()));
         } catch (YamlEngineException notYaml) {
-            problems.ofFile("This is not YAML (" + notYaml.getMessage() + "); correct the file.");
+            problems.ofFile(AppProblem.of("scenario.yaml", Problem.from(notYaml)));
         }
         return Optional.empty();
     }
@@ -83,9 +85,9 @@ public final class ScenarioReader {
         List<Step> steps = steps(fields, new StepReader(actors, problems));
         return new Scenario(
                 file,
-                fields.required("title", "in one line what the scenario shows"),
+                fields.required("title", AppProblem.of("scenario.is.title")),
                 rows(fields, steps),
-                fields.text("explain", "text").orElse(""),
+                fields.text("explain", AppProblem.of("scenario.is.text")).orElse(""),
                 fields.word("server", List.of("single", "cluster")).equals("cluster"),
                 limits(fields),
                 fields.has("limits"),
@@ -95,18 +97,15 @@ public final class ScenarioReader {
 
     private List<String> actors(Fields fields) {
         if (!fields.has("actors")) {
-            fields.problem("actors", "The name \"actors\" is missing; it lists who asks, such as [ada, ben].");
+            fields.problem("actors", AppProblem.of("scenario.actors"));
         }
-        List<String> actors = fields.texts("actors", "a list of names, such as [ada, ben]");
+        List<String> actors = fields.texts("actors", AppProblem.of("scenario.is.names"));
         if (actors.size() > MOST_ACTORS || new HashSet<>(actors).size() < actors.size()) {
-            fields.problem("actors", "At most " + MOST_ACTORS + " actors, each named once.");
+            fields.problem("actors", AppProblem.of("scenario.actors.many", MOST_ACTORS));
         }
         for (String actor : actors) {
             if (!ACTOR.matcher(actor).matches() || actor.equals(Step.Check.NOBODY)) {
-                fields.problem(
-                        "actors",
-                        "\"" + actor + "\" is no actor's name: it is 1 to 16 of a-z, 0-9 and -, with a letter first,"
-                                + " and not " + Step.Check.NOBODY + ".");
+                fields.problem("actors", AppProblem.of("scenario.actor.name", actor, Step.Check.NOBODY));
             }
         }
         return actors;
@@ -115,7 +114,7 @@ public final class ScenarioReader {
     private List<Step> steps(Fields fields, StepReader reader) {
         Optional<Node> node = fields.find("steps");
         if (node.isEmpty()) {
-            fields.problem("steps", "The name \"steps\" is missing; it lists what happens, one \"- …\" a step.");
+            fields.problem("steps", AppProblem.of("scenario.steps"));
             return List.of();
         }
         return reader.read(node.get());
@@ -123,20 +122,19 @@ public final class ScenarioReader {
 
     private Set<MatrixRow> rows(Fields fields, List<Step> steps) {
         if (!fields.has("rows")) {
-            fields.problem("rows", "The name \"rows\" is missing; it lists the rows that are shown, such as [A1, R2].");
+            fields.problem("rows", AppProblem.of("scenario.rows"));
         }
         Set<MatrixRow> rows = EnumSet.noneOf(MatrixRow.class);
-        for (String word : fields.texts("rows", "a list of rows, such as [A1, R2]")) {
+        for (String word : fields.texts("rows", AppProblem.of("scenario.is.rows"))) {
             rowOf(word)
                     .ifPresentOrElse(
-                            rows::add,
-                            () -> fields.problem("rows", "\"" + word + "\" is no row; rows are " + allRows() + "."));
+                            rows::add, () -> fields.problem("rows", AppProblem.of("scenario.row", word, allRows())));
         }
         Set<MatrixRow> expected = EnumSet.noneOf(MatrixRow.class);
         steps.forEach(step -> step.expected().forEach(one -> expected.add(one.row())));
         if (!expected.containsAll(rows)) {
             rows.removeAll(expected);
-            fields.problem("rows", "No step expects " + rows + "; take it out, or add a step that does.");
+            fields.problem("rows", AppProblem.of("scenario.unexpected", rows));
         }
         return rows;
     }

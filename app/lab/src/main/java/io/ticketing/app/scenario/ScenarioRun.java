@@ -1,5 +1,7 @@
 package io.ticketing.app.scenario;
 
+import io.ticketing.app.words.AppProblem;
+import io.ticketing.problem.Problem;
 import io.ticketing.server.single.LockLoop;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -76,24 +78,24 @@ public final class ScenarioRun {
         List<KeyPicture> before = server.pictures();
         Did did = act(step);
         List<StepEffect> happened = server.drain();
-        Optional<String> mismatch = did.problem().or(() -> take(happened)).or(() -> compare(step, happened));
+        Optional<Problem> mismatch = did.problem().or(() -> take(happened)).or(() -> compare(step, happened));
         return new StepReport(step, server.nowNanos(), did.asked(), happened, before, server.pictures(), mismatch);
     }
 
-    private Optional<String> compare(Step step, List<StepEffect> happened) {
+    private Optional<Problem> compare(Step step, List<StepEffect> happened) {
         return scenario.isOpen() ? Optional.empty() : ExpectationCheck.ordered(step.expected(), happened);
     }
 
     /** What a step sent, and why it could not be done or did not go as written by itself. */
-    private record Did(@Nullable SentRequest asked, Optional<String> problem) {
+    private record Did(@Nullable SentRequest asked, Optional<Problem> problem) {
         static final Did WELL = new Did(null, Optional.empty());
 
         static Did sent(SentRequest asked) {
             return new Did(asked, Optional.empty());
         }
 
-        static Did problem(Optional<String> sentence) {
-            return new Did(null, sentence);
+        static Did problem(Optional<Problem> problem) {
+            return new Did(null, problem);
         }
     }
 
@@ -145,8 +147,7 @@ public final class ScenarioRun {
 
     private Did await(Step.Await step) {
         if (!server.awaitsReply(step.actor())) {
-            return Did.problem(Optional.of(
-                    "No request of " + step.actor() + " is open, so this would wait for ever; take the step out."));
+            return Did.problem(Optional.of(AppProblem.of("scenario.await", step.actor())));
         }
         while (server.awaitsReply(step.actor())) {
             if (server.nowNanos() > TimeUnit.SECONDS.toNanos(Scenario.MOST_SECONDS)) {
@@ -157,11 +158,11 @@ public final class ScenarioRun {
         return Did.WELL;
     }
 
-    private static String tooLong() {
-        return "More than " + Scenario.MOST_SECONDS + " s would go by, which is the limit; let less time pass.";
+    private static Problem tooLong() {
+        return AppProblem.of("scenario.long", Scenario.MOST_SECONDS);
     }
 
-    private Optional<String> take(List<StepEffect> happened) {
+    private Optional<Problem> take(List<StepEffect> happened) {
         return happened.stream()
                 .filter(happening -> happening.outcome() == StepOutcome.GRANTED)
                 .flatMap(grant -> tokens.grant(grant).stream())

@@ -1,10 +1,12 @@
 package io.ticketing.app.scenario;
 
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.ReleaseOutcome;
 import io.ticketing.client.ReleaseRequest;
 import io.ticketing.client.TicketingClient;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import java.util.ArrayList;
@@ -32,7 +34,7 @@ public final class ServerRun implements AutoCloseable {
     private static final long REPLY_MILLIS = 5_000;
 
     /** What a client told: a reply, or why there is none. */
-    private record Told(SentRequest asked, @Nullable StepEffect happening, String problem) {}
+    private record Told(SentRequest asked, @Nullable StepEffect happening, Optional<Problem> problem) {}
 
     private record Held(String actor, KeySet keys, long token) {}
 
@@ -83,27 +85,23 @@ public final class ServerRun implements AutoCloseable {
     }
 
     private StepReport run(Step step) throws InterruptedException {
-        Optional<String> problem = nanoTime.getAsLong() > endNanos
-                ? Optional.of("The time limit is reached; the rest was not run.")
-                : act(step);
+        Optional<Problem> problem =
+                nanoTime.getAsLong() > endNanos ? Optional.of(AppProblem.of("scenario.time")) : act(step);
         List<Told> arrived = problem.isPresent()
                 ? List.of()
                 : collect(ExpectationCheck.repliesOf(step.expected()).size());
         List<StepEffect> happened =
                 arrived.stream().map(Told::happening).filter(Objects::nonNull).toList();
-        Optional<String> mismatch =
-                problem.or(() -> trouble(arrived)).or(() -> ExpectationCheck.replies(step.expected(), happened));
+        Optional<Problem> mismatch =
+                problem.or(() -> firstProblem(arrived)).or(() -> ExpectationCheck.replies(step.expected(), happened));
         return new StepReport(step, nanoTime.getAsLong() - startNanos, null, happened, List.of(), List.of(), mismatch);
     }
 
-    private static Optional<String> trouble(List<Told> arrived) {
-        return arrived.stream()
-                .map(Told::problem)
-                .filter(sentence -> !sentence.isEmpty())
-                .findFirst();
+    private static Optional<Problem> firstProblem(List<Told> arrived) {
+        return arrived.stream().map(Told::problem).flatMap(Optional::stream).findFirst();
     }
 
-    private Optional<String> act(Step step) throws InterruptedException {
+    private Optional<Problem> act(Step step) throws InterruptedException {
         switch (step) {
             case Step.Acquire acquire -> acquire(acquire);
             case Step.Release release -> {
@@ -145,14 +143,14 @@ public final class ServerRun implements AutoCloseable {
             case AcquireOutcome.Granted granted -> reply(asked, StepOutcome.GRANTED, granted.fencingToken());
             case AcquireOutcome.TimedOut _ -> reply(asked, StepOutcome.TIMED_OUT, 0);
             case AcquireOutcome.Busy _ -> reply(asked, StepOutcome.BUSY, 0);
-            case AcquireOutcome.Moved moved -> noReply(asked, "the leader is " + moved.leader() + ".");
+            case AcquireOutcome.Moved moved -> noReply(asked, AppProblem.of("scenario.leader", moved.leader()));
             case AcquireOutcome.Refused refused ->
-                noReply(asked, refused.refusal().sentence());
-            case AcquireOutcome.Unknown unknown -> noReply(asked, unknown.what());
+                noReply(asked, refused.refusal().problem());
+            case AcquireOutcome.Unknown unknown -> noReply(asked, unknown.problem());
         };
     }
 
-    private Optional<String> release(Step.Release step) {
+    private Optional<Problem> release(Step.Release step) {
         OptionalLong token = tokens.tokenFor(step);
         if (token.isEmpty()) {
             return Optional.of(TokenBook.NONE_YET);
@@ -170,26 +168,29 @@ public final class ServerRun implements AutoCloseable {
             case ReleaseOutcome.Released _ -> reply(asked, StepOutcome.RELEASED, asked.fencingToken());
             case ReleaseOutcome.NotCurrent _, ReleaseOutcome.OtherKeySet _ ->
                 reply(asked, StepOutcome.NOT_CURRENT, asked.fencingToken());
-            case ReleaseOutcome.Moved moved -> noReply(asked, "the leader is " + moved.leader() + ".");
+            case ReleaseOutcome.Moved moved -> noReply(asked, AppProblem.of("scenario.leader", moved.leader()));
             case ReleaseOutcome.Refused refused ->
-                noReply(asked, refused.refusal().sentence());
-            case ReleaseOutcome.Unknown unknown -> noReply(asked, unknown.what());
+                noReply(asked, refused.refusal().problem());
+            case ReleaseOutcome.Unknown unknown -> noReply(asked, unknown.problem());
         };
     }
 
     private static Told reply(SentRequest asked, StepOutcome outcome, long token) {
         long owner = asked instanceof SentRequest.Acquire acquire ? acquire.owner() : 0;
-        return new Told(asked, new StepEffect(null, outcome, asked.actor(), asked, asked.keys(), owner, token), "");
+        return new Told(
+                asked,
+                new StepEffect(null, outcome, asked.actor(), asked, asked.keys(), owner, token),
+                Optional.empty());
     }
 
-    private static Told noReply(SentRequest asked, String why) {
-        return new Told(asked, null, "The server gave " + asked.actor() + " no reply: " + why);
+    private static Told noReply(SentRequest asked, Problem why) {
+        return new Told(asked, null, Optional.of(AppProblem.of("scenario.noreply", asked.actor(), why)));
     }
 
-    private Optional<String> await(String actor) throws InterruptedException {
+    private Optional<Problem> await(String actor) throws InterruptedException {
         while (isOpen(actor)) {
             if (nanoTime.getAsLong() > endNanos) {
-                return Optional.of("The time limit is reached while " + actor + " still waits for a reply.");
+                return Optional.of(AppProblem.of("scenario.time.waiting", actor));
             }
             Thread.sleep(20);
         }

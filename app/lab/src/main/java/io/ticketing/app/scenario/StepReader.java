@@ -1,5 +1,7 @@
 package io.ticketing.app.scenario;
 
+import io.ticketing.app.words.AppProblem;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.server.config.NearName;
@@ -37,7 +39,7 @@ final class StepReader {
 
     private void readInto(List<Step> read, Node steps, int depth) {
         if (!(steps instanceof SequenceNode sequence) || sequence.getValue().isEmpty()) {
-            problems.add(steps, "\"steps\" is a list with one \"- …\" for each step.");
+            problems.add(steps, AppProblem.of("scenario.steps.list"));
             return;
         }
         for (Node step : sequence.getValue()) {
@@ -51,10 +53,7 @@ final class StepReader {
     private boolean isFull(List<Step> read, Node next) {
         if (read.size() >= Scenario.MOST_STEPS && !tooMany) {
             tooMany = true;
-            problems.add(
-                    next,
-                    "There are more than " + Scenario.MOST_STEPS
-                            + " steps, with every repeat counted; take some out or repeat less often.");
+            problems.add(next, AppProblem.of("scenario.many", Scenario.MOST_STEPS));
         }
         return tooMany;
     }
@@ -63,7 +62,7 @@ final class StepReader {
         Fields fields = Fields.of(node, problems);
         Optional<String> kind = fields.oneOf(KINDS);
         if (kind.isEmpty()) {
-            problems.add(node, "A step has exactly one of these names: " + String.join(", ", KINDS) + ".");
+            problems.add(node, AppProblem.of("scenario.step", String.join(", ", KINDS)));
         } else if (kind.get().equals("repeat")) {
             repeat(read, fields, depth);
         } else {
@@ -76,9 +75,9 @@ final class StepReader {
         long times = fields.number("repeat", 1, Scenario.MOST_STEPS, 1);
         Optional<Node> steps = fields.find("steps");
         if (steps.isEmpty()) {
-            fields.problem("repeat", "A repeat has \"steps\" of its own.");
+            fields.problem("repeat", AppProblem.of("scenario.repeat"));
         } else if (depth >= DEEPEST) {
-            fields.problem("steps", "Repeats stand in each other at most " + DEEPEST + " deep.");
+            fields.problem("steps", AppProblem.of("scenario.deep", DEEPEST));
         } else {
             for (long i = 0; i < times && !tooMany; i++) {
                 readInto(read, steps.get(), depth + 1);
@@ -88,7 +87,8 @@ final class StepReader {
 
     private Step step(String kind, Fields fields) {
         Step.Note note = new Step.Note(
-                fields.line(), fields.text("say", "the explanation").orElse(""));
+                fields.line(),
+                fields.text("say", AppProblem.of("scenario.is.say")).orElse(""));
         return switch (kind) {
             case "acquire" -> acquire(note, fields);
             case "release" -> release(note, fields);
@@ -103,7 +103,7 @@ final class StepReader {
 
     private Step acquire(Step.Note note, Fields fields) {
         fields.allowOnly(List.of("acquire", "by", "owner", "wait", "lease", "as", "expect", "say"));
-        Optional<String> as = fields.text("as", "a name for the token");
+        Optional<String> as = fields.text("as", AppProblem.of("scenario.is.as"));
         as.ifPresent(tokenNames::add);
         return new Step.Acquire(
                 note,
@@ -142,15 +142,20 @@ final class StepReader {
         boolean accepted =
                 fields.word("expect", List.of("accepted", "rejected")).equals("accepted");
         return new Step.Write(
-                note, actor(fields, "by"), fields.required("write", "which resource"), token(fields), accepted);
+                note,
+                actor(fields, "by"),
+                fields.required("write", AppProblem.of("scenario.is.resource")),
+                token(fields),
+                accepted);
     }
 
     private Step check(Step.Note note, Fields fields) {
         fields.allowOnly(List.of("check", "holder", "waiters", "expired", "say"));
-        Optional<String> holder = fields.text("holder", "an actor, or " + Step.Check.NOBODY);
+        Optional<String> holder = fields.text("holder", AppProblem.of("scenario.is.holder", Step.Check.NOBODY));
         holder.filter(name -> !name.equals(Step.Check.NOBODY)).ifPresent(name -> known(fields, "holder", name));
-        Optional<List<String>> waiters =
-                fields.has("waiters") ? Optional.of(fields.texts("waiters", "a list of actors")) : Optional.empty();
+        Optional<List<String>> waiters = fields.has("waiters")
+                ? Optional.of(fields.texts("waiters", AppProblem.of("scenario.is.actors")))
+                : Optional.empty();
         waiters.ifPresent(names -> names.forEach(name -> known(fields, "waiters", name)));
         Optional<Boolean> expired = fields.has("expired")
                 ? Optional.of(fields.word("expired", List.of("false", "true")).equals("true"))
@@ -159,7 +164,7 @@ final class StepReader {
     }
 
     private String actor(Fields fields, String name) {
-        String actor = fields.required(name, "which actor");
+        String actor = fields.required(name, AppProblem.of("scenario.is.actor"));
         if (!actor.isEmpty()) {
             known(fields, name, actor);
         }
@@ -171,17 +176,19 @@ final class StepReader {
         if (!known) {
             fields.problem(
                     name,
-                    "There is no actor \"" + actor + "\" in this scenario; "
-                            + NearName.hint(actor, actors.isEmpty() ? List.of("none") : actors));
+                    AppProblem.of(
+                            "scenario.actor",
+                            actor,
+                            NearName.hint(actor, actors.isEmpty() ? List.of("none") : actors)));
         }
         return known;
     }
 
     private KeySet keys(Fields fields, String name) {
         KeySet none = KeySet.of(Key.of("-"));
-        List<String> texts = fields.texts(name, "a key, or a list of keys");
+        List<String> texts = fields.texts(name, AppProblem.of("scenario.is.keys"));
         for (String text : texts) {
-            Key.problemOf(text).ifPresent(problem -> fields.problem(name, problem.sentence()));
+            Key.problemOf(text).ifPresent(problem -> fields.problem(name, problem.problem()));
         }
         boolean wrong = texts.isEmpty()
                 || texts.stream().anyMatch(text -> Key.problemOf(text).isPresent());
@@ -191,13 +198,13 @@ final class StepReader {
         try {
             return KeySet.sorted(texts.stream().map(Key::of).toList());
         } catch (IllegalArgumentException bad) {
-            fields.problem(name, String.valueOf(bad.getMessage()));
+            fields.problem(name, Problem.from(bad));
             return none;
         }
     }
 
     private TokenChoice token(Fields fields) {
-        Optional<String> text = fields.text("token", "a name that a step before gave with \"as\", or a number");
+        Optional<String> text = fields.text("token", AppProblem.of("scenario.is.token"));
         if (text.isEmpty()) {
             return new TokenChoice.Latest();
         }
@@ -208,10 +215,12 @@ final class StepReader {
         if (!tokenNames.contains(text.get())) {
             fields.problem(
                     "token",
-                    "No step before names a token \"" + text.get() + "\"; "
-                            + (tokenNames.isEmpty()
-                                    ? "name one with \"as: " + text.get() + "\" at its acquire."
-                                    : NearName.hint(text.get(), tokenNames)));
+                    AppProblem.of(
+                            "scenario.token",
+                            text.get(),
+                            (tokenNames.isEmpty()
+                                    ? AppProblem.of("scenario.token.name", text.get())
+                                    : NearName.hint(text.get(), tokenNames))));
         }
         return new TokenChoice.Named(text.get());
     }
@@ -226,7 +235,7 @@ final class StepReader {
 
     private List<Expectation> expected(Fields fields) {
         List<Expectation> expected = new ArrayList<>();
-        for (String text : fields.texts("expect", "what comes of the step, such as [A1 granted ada]")) {
+        for (String text : fields.texts("expect", AppProblem.of("scenario.is.expect"))) {
             expected(fields, text).ifPresent(expected::add);
         }
         return List.copyOf(expected);
@@ -235,18 +244,16 @@ final class StepReader {
     private Optional<Expectation> expected(Fields fields, String text) {
         String[] words = text.split(" +", -1);
         if (words.length < 3 || words.length > 4) {
-            fields.problem(
-                    "expect",
-                    "\"" + text + "\" is no expectation: it is row, outcome and actor, and the key if you like, such as"
-                            + " \"A1 granted ada\".");
+            fields.problem("expect", AppProblem.of("scenario.expectation", text));
             return Optional.empty();
         }
         Optional<StepOutcome> outcome = StepOutcome.of(words[1]);
         if (ScenarioReader.rowOf(words[0]).isEmpty()) {
-            fields.problem("expect", "\"" + words[0] + "\" is no row; rows are " + ScenarioReader.allRows() + ".");
+            fields.problem("expect", AppProblem.of("scenario.row", words[0], ScenarioReader.allRows()));
         } else if (outcome.isEmpty()) {
             fields.problem(
-                    "expect", "\"" + words[1] + "\" is no outcome; " + NearName.hint(words[1], StepOutcome.words()));
+                    "expect",
+                    AppProblem.of("scenario.outcome", words[1], NearName.hint(words[1], StepOutcome.words())));
         } else if (known(fields, "expect", words[2])) {
             Optional<Key> key = words.length == 4 ? Optional.of(keyOf(fields, words[3])) : Optional.empty();
             return Optional.of(new Expectation(ScenarioReader.rowOf(words[0]).get(), outcome.get(), words[2], key));
@@ -255,7 +262,7 @@ final class StepReader {
     }
 
     private static Key keyOf(Fields fields, String text) {
-        Key.problemOf(text).ifPresent(problem -> fields.problem("expect", problem.sentence()));
+        Key.problemOf(text).ifPresent(problem -> fields.problem("expect", problem.problem()));
         return Key.problemOf(text).isPresent() ? Key.of("-") : Key.of(text);
     }
 }

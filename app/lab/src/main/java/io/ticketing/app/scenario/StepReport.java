@@ -1,5 +1,6 @@
 package io.ticketing.app.scenario;
 
+import io.ticketing.problem.Problem;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -21,4 +22,4 @@ public record StepReport(
         List<StepEffect> happenings,
         List<KeyPicture> before,
         List<KeyPicture> after,
-        Optional<String> mismatch) {}
+        Optional<Problem> mismatch) {}

@@ -1,5 +1,7 @@
 package io.ticketing.app.scenario;
 
+import io.ticketing.app.words.AppProblem;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.KeySet;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -11,8 +13,7 @@ import java.util.OptionalLong;
 /** Which tokens were granted to whom in a run, and what their requests called them. */
 final class TokenBook {
     /** Why a step cannot show a token. */
-    static final String NONE_YET =
-            "This step shows a token that nobody has been granted yet; let it be granted before.";
+    static final Problem NONE_YET = AppProblem.of("scenario.notyet");
 
     private record Entry(String actor, KeySet keys, long token) {}
 
@@ -27,7 +28,7 @@ final class TokenBook {
     }
 
     /** Takes a grant in; a sentence when its token is not higher than every one before it. */
-    Optional<String> grant(StepEffect grant) {
+    Optional<Problem> grant(StepEffect grant) {
         granted.add(new Entry(grant.actor(), grant.keys(), grant.fencingToken()));
         String name = grant.asked() == null ? null : names.get(grant.asked());
         if (name != null) {
@@ -37,8 +38,8 @@ final class TokenBook {
         highest = grant.fencingToken();
         return Long.compareUnsigned(before, highest) < 0
                 ? Optional.empty()
-                : Optional.of("Token " + Long.toUnsignedString(highest) + " was granted after token "
-                        + Long.toUnsignedString(before) + "; tokens rise with every grant.");
+                : Optional.of(AppProblem.of(
+                        "scenario.token.fell", Long.toUnsignedString(highest), Long.toUnsignedString(before)));
     }
 
     /** The token that a step shows for these keys, or empty when there is none yet. */

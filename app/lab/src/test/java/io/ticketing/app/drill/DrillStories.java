@@ -5,11 +5,13 @@ import io.ticketing.history.Outcome;
 import io.ticketing.history.Request;
 import io.ticketing.history.Violation;
 import io.ticketing.observer.proto.Role;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
@@ -114,7 +116,7 @@ public final class DrillStories {
                 queue,
                 12_240,
                 violations,
-                unchecked,
+                unchecked.isEmpty() ? Optional.empty() : Optional.of(Problem.verbatim(unchecked)),
                 grants,
                 FAULT_TENTH,
                 OptionalInt.of(UNDONE_TENTH));

@@ -13,6 +13,7 @@ import io.ticketing.protocol.KeySet;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
 /** Figures of histories that are made up, in virtual time. */
@@ -24,6 +25,23 @@ final class MeasurementsTest {
     private final List<Operation> operations = new ArrayList<>();
     private final List<LeaderSeen> leaders = new ArrayList<>();
     private long token;
+
+    @Test
+    void theReportIsWhollyInTheLanguageThatIsSpokenAndEnglishForFiles() {
+        Locale before = Locale.getDefault();
+        Locale.setDefault(Locale.GERMANY);
+        try {
+            DrillResult result = runWithAnOutageOf(400);
+            assertThat(ReportText.SPOKEN.lines(result))
+                    .contains(new ReportText.Line("leader", "Neuer Leader nach", "nie"))
+                    .extracting(ReportText.Line::value)
+                    .noneMatch(value -> value.matches(".*(granted|node|leader).*"));
+            assertThat(ReportText.ENGLISH.lines(result))
+                    .contains(new ReportText.Line("leader", "new leader after", "never"));
+        } finally {
+            Locale.setDefault(before);
+        }
+    }
 
     @Test
     void anOutageLastsFromTheLastGrantBeforeTheFaultToTheFirstAfterIt() {
@@ -145,7 +163,7 @@ final class MeasurementsTest {
         assertThat(result.keyOutageMillis()).containsEntry("a", 400.0);
         assertThat(result.acquires()).containsEntry("granted", 200L);
         assertThat(result.soundness()).isEqualTo(Soundness.UNCHECKED);
-        assertThat(ReportText.lines(result)).noneMatch(ReportText.Line::isBad);
+        assertThat(ReportText.ENGLISH.lines(result)).noneMatch(ReportText.Line::isBad);
         assertThat(ReportHtml.of(List.of(result), Instant.EPOCH))
                 .contains("not everything could be checked", "5; 395 later operations were not kept")
                 .doesNotContain("Something was wrong");
@@ -165,7 +183,7 @@ final class MeasurementsTest {
     void anOrderThatNobodySawIsCalledUnknown() {
         held("a", 900);
 
-        assertThat(ReportText.lines(resultOfAFaultAt(1_000)))
+        assertThat(ReportText.ENGLISH.lines(resultOfAFaultAt(1_000)))
                 .filteredOn(line -> line.id().equals("after"))
                 .singleElement()
                 .satisfies(line -> assertThat(line.value()).startsWith("not known"));
@@ -184,7 +202,7 @@ final class MeasurementsTest {
     void severalRunsComeToTheirMiddleBetweenTheShortestAndTheLongest() {
         List<DrillResult> runs = List.of(runWithAnOutageOf(400), runWithAnOutageOf(900), runWithAnOutageOf(500));
 
-        assertThat(ReportText.summary(runs))
+        assertThat(ReportText.ENGLISH.summary(runs))
                 .contains(
                         new ReportText.Line("runs", "runs", "3"),
                         new ReportText.Line("medianoutage", "median outage", "500 ms (400 ms to 900 ms)"),
@@ -202,14 +220,14 @@ final class MeasurementsTest {
     void aRunThatNeverHadANewLeaderIsLongerThanAnyOther() {
         List<DrillResult> runs = List.of(runWithAnOutageOf(400), runWithAnOutageOf(500));
 
-        assertThat(ReportText.summary(runs))
+        assertThat(ReportText.ENGLISH.summary(runs))
                 .contains(new ReportText.Line("medianleader", "median new leader after", "never (never to never)"));
         assertThat(ReportJson.of(runs)).contains("\"median\" : null");
     }
 
     @Test
     void aSingleRunNeedsNoSummary() {
-        assertThat(ReportText.summary(List.of(runWithAnOutageOf(400)))).isEmpty();
+        assertThat(ReportText.ENGLISH.summary(List.of(runWithAnOutageOf(400)))).isEmpty();
     }
 
     @Test
@@ -227,7 +245,7 @@ final class MeasurementsTest {
         assertThat(result.undoneOutageMillis()).isEqualTo(400);
         assertThat(result.firstGrantMillis()).hasValue(300);
         assertThat(result.undoneTenth()).hasValue(14);
-        assertThat(ReportText.lines(result))
+        assertThat(ReportText.ENGLISH.lines(result))
                 .contains(new ReportText.Line("undone", "outage once it was undone", "400 ms"));
         assertThat(ReportJson.of(List.of(result))).contains("\"undoneTenth\" : 14");
         assertThat(ReportHtml.of(List.of(result), Instant.EPOCH)).contains("class=\"undone\"");

@@ -16,7 +16,7 @@ final class CaughtUpCheckTest {
         follows(0, 1, 4, 100);
         follows(2, 1, 4, 99);
         assertThat(wholeness.isWhole()).isFalse();
-        assertThat(wholeness.missing()).isEqualTo("node 2 is behind");
+        assertThat(wholeness.missing()).hasToString("node 2 is behind");
 
         follows(2, 1, 4, 100);
         assertThat(wholeness.isWhole()).isTrue();
@@ -36,7 +36,7 @@ final class CaughtUpCheckTest {
         leads(0, 4, 100);
         follows(1, 0, 4, 100);
         assertThat(wholeness.isWhole()).isFalse();
-        assertThat(wholeness.missing()).isEqualTo("node 2 does not answer");
+        assertThat(wholeness.missing()).hasToString("node 2 does not answer");
     }
 
     @Test
@@ -45,7 +45,7 @@ final class CaughtUpCheckTest {
         follows(1, -1, 4, 100);
         follows(2, -1, 4, 100);
         assertThat(wholeness.isWhole()).isFalse();
-        assertThat(wholeness.missing()).isEqualTo("no node leads");
+        assertThat(wholeness.missing()).hasToString("no node leads");
     }
 
     @Test

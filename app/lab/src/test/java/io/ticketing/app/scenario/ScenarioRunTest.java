@@ -17,7 +17,7 @@ class ScenarioRunTest {
         Scenario scenario = scenario(steps);
         return ScenarioRun.firstMismatch(scenario)
                 .map(report ->
-                        scenario.place(report.step()) + ": " + report.mismatch().orElse(""))
+                        scenario.place(report.step()) + ": " + report.mismatch().orElseThrow())
                 .orElse("");
     }
 

@@ -1,5 +1,6 @@
 package io.ticketing.app.archive;
 
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -28,7 +29,7 @@ public interface Archive {
      * @return what could not be read and is left out, in sentences
      * @throws IOException what the taker or the pause threw, or if the folder cannot be read
      */
-    List<String> read(Question question, Taker taker, Pause pause) throws IOException;
+    List<Problem> read(Question question, Taker taker, Pause pause) throws IOException;
 
     /** Where the files are. */
     Path folder();
@@ -65,5 +66,5 @@ public interface Archive {
      * @param bytes of all files together
      * @param problems what could not be read, in sentences
      */
-    record Found(List<EventLine> lines, boolean isMore, long bytes, List<String> problems) {}
+    record Found(List<EventLine> lines, boolean isMore, long bytes, List<Problem> problems) {}
 }

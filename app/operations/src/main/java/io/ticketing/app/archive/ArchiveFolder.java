@@ -1,6 +1,8 @@
 package io.ticketing.app.archive;
 
 import io.ticketing.app.recording.NoRecording;
+import io.ticketing.app.words.AppProblem;
+import io.ticketing.problem.Problem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -63,10 +65,11 @@ record ArchiveFolder(Path path) {
     }
 
     /** Why it is left out, in a sentence. */
-    static String problem(Path file, Exception unreadable) {
+    static Problem problem(Path file, Exception unreadable) {
         return unreadable instanceof NoRecording none
-                ? String.valueOf(none.getMessage())
-                : file + " cannot be read: " + (unreadable.getCause() == null ? unreadable : unreadable.getCause());
+                ? Problem.from(none)
+                : AppProblem.of(
+                        "file.unreadable", file, (unreadable.getCause() == null ? unreadable : unreadable.getCause()));
     }
 
     /** Of all files together. */

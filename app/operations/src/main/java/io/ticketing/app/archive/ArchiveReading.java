@@ -5,6 +5,7 @@ import io.ticketing.app.recording.Recording;
 import io.ticketing.app.recording.RecordingCursor;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObserverSignal;
+import io.ticketing.problem.Problem;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;
@@ -22,7 +23,7 @@ final class ArchiveReading {
     private final Archive.Question question;
     private final Archive.Taker taker;
     private final Archive.Pause pause;
-    private final List<String> problems = new ArrayList<>();
+    private final List<Problem> problems = new ArrayList<>();
     private String beginning = "";
     private @Nullable SourcedEvent before;
     /** Whether what follows under this beginning happened after all that is wanted. */
@@ -35,7 +36,7 @@ final class ArchiveReading {
     }
 
     /** Returns what could not be read, in sentences. */
-    List<String> through(ArchiveFolder folder) throws IOException {
+    List<Problem> through(ArchiveFolder folder) throws IOException {
         for (Path file : folder.newestFirst().reversed()) {
             if (!ArchiveFolder.beginning(file).equals(beginning)) {
                 beginning = ArchiveFolder.beginning(file);

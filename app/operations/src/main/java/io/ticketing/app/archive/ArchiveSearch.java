@@ -2,8 +2,10 @@ package io.ticketing.app.archive;
 
 import io.ticketing.app.recording.RecordedSignal;
 import io.ticketing.app.recording.Recording;
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObserverSignal;
+import io.ticketing.problem.Problem;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;
@@ -23,7 +25,7 @@ final class ArchiveSearch {
     private final int most;
     private final BooleanSupplier isWanted;
     private final List<EventLine> newestFirst = new ArrayList<>();
-    private final List<String> problems = new ArrayList<>();
+    private final List<Problem> problems = new ArrayList<>();
     private @Nullable SourcedEvent newer;
     private boolean isOver;
 
@@ -44,7 +46,7 @@ final class ArchiveSearch {
             search(folder.newestFirst());
             bytes = folder.bytes();
         } catch (IOException unreadable) {
-            problems.add(folder.path() + " cannot be read: " + unreadable);
+            problems.add(AppProblem.of("file.unreadable", folder.path(), unreadable));
         }
         Collections.reverse(newestFirst);
         return new Archive.Found(List.copyOf(newestFirst), newestFirst.size() >= most, bytes, problems);

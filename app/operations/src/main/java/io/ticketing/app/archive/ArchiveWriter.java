@@ -1,7 +1,9 @@
 package io.ticketing.app.archive;
 
 import io.ticketing.app.recording.Recorder;
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.observer.ObserverSignal;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,7 +24,7 @@ final class ArchiveWriter {
     private final LongSupplier nanoTime;
     private final InstantSource wall;
     private final Starter starter;
-    private final Consumer<String> problems;
+    private final Consumer<Problem> problems;
     private @Nullable Recorder file;
     private long limitBytes;
     private boolean isFailing;
@@ -46,7 +48,7 @@ final class ArchiveWriter {
             LongSupplier nanoTime,
             InstantSource wall,
             Starter starter,
-            Consumer<String> problems) {
+            Consumer<Problem> problems) {
         this.folder = folder;
         this.nanoTime = nanoTime;
         this.wall = wall;
@@ -113,8 +115,7 @@ final class ArchiveWriter {
         failedNanos = nanoTime.getAsLong();
         end();
         if (isNew) {
-            problems.accept("Events are not kept on disk for now: " + failed + ". Make room in " + folder.path()
-                    + ", or choose less; what was kept before can still be read.");
+            problems.accept(AppProblem.of("history.unkept", failed, folder.path()));
         }
     }
 

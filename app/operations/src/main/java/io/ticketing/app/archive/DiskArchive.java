@@ -6,6 +6,7 @@ import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.SerialExecutor;
 import io.ticketing.app.state.Store;
 import io.ticketing.observer.ObserverSignal;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -47,7 +48,8 @@ public final class DiskArchive implements Archive, AutoCloseable {
      * @param nanoTime the clock of all its instants
      * @param problems told once when the disk fails, in a sentence, on a thread of the archive
      */
-    public DiskArchive(Store store, Path folder, LongSupplier nanoTime, InstantSource wall, Consumer<String> problems) {
+    public DiskArchive(
+            Store store, Path folder, LongSupplier nanoTime, InstantSource wall, Consumer<Problem> problems) {
         this.folder = new ArchiveFolder(folder);
         this.keeping = new ArchiveWriter(
                 this.folder, nanoTime, wall, (path, limit) -> Recorder.create(path, limit, nanoTime, wall), problems);
@@ -100,7 +102,7 @@ public final class DiskArchive implements Archive, AutoCloseable {
     }
 
     @Override
-    public List<String> read(Question question, Taker taker, Pause pause) throws IOException {
+    public List<Problem> read(Question question, Taker taker, Pause pause) throws IOException {
         return new ArchiveReading(question, taker, pause).through(folder);
     }
 

@@ -1,7 +1,9 @@
 package io.ticketing.app.audit;
 
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.file.TextFile;
 import io.ticketing.file.UnreadableText;
+import io.ticketing.problem.Problem;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -42,7 +44,7 @@ public final class AuditFile implements AuditLog {
     }
 
     @Override
-    public synchronized Optional<String> append(AuditLine line) {
+    public synchronized Optional<Problem> append(AuditLine line) {
         try {
             Files.createDirectories(path.toAbsolutePath().getParent());
             try (FileChannel file = open()) {
@@ -50,8 +52,7 @@ public final class AuditFile implements AuditLog {
             }
             return Optional.empty();
         } catch (IOException failed) {
-            return Optional.of("The audit file " + path + " cannot be written (" + failed
-                    + "). Make room or make it writable, and try again.");
+            return Optional.of(AppProblem.of("audit.full", path, failed));
         }
     }
 

@@ -24,8 +24,9 @@ record AuditOutcome(String word, String tokenAfter, String detail) {
             case RequestStatus.NoLongerHeld gone -> after("unknown, no longer held", gone.now());
             case RequestStatus.NotHeld _ -> plain("unknown, not held");
             case RequestStatus.StillHeld _ -> plain("unknown, still held");
-            case RequestStatus.Refused refused -> new AuditOutcome("refused", "", refused.sentence());
-            case RequestStatus.Unknown unknown -> unknown(unknown.sentence());
+            case RequestStatus.Refused refused ->
+                new AuditOutcome("refused", "", refused.problem().toString());
+            case RequestStatus.Unknown unknown -> unknown(unknown.problem().toString());
             case RequestStatus.Left _ -> unknown("The console left the server before the reply came.");
         };
     }

@@ -3,6 +3,7 @@ package io.ticketing.app.audit;
 import io.ticketing.app.state.RequestEntry;
 import io.ticketing.app.state.RequestStatus;
 import io.ticketing.app.state.Target;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import java.time.InstantSource;
@@ -22,7 +23,7 @@ public final class AuditTrail implements AutoCloseable {
     private final InstantSource clock;
     private final String operator;
     private final String run;
-    private final Consumer<String> problems;
+    private final Consumer<Problem> problems;
     private final Map<Long, Followed> followed = new HashMap<>();
 
     /** A request that is not forgotten yet. */
@@ -43,7 +44,7 @@ public final class AuditTrail implements AutoCloseable {
      * @param run names this start of the console among all others
      * @param problems told when an outcome could not be written
      */
-    public AuditTrail(AuditLog log, InstantSource clock, String operator, String run, Consumer<String> problems) {
+    public AuditTrail(AuditLog log, InstantSource clock, String operator, String run, Consumer<Problem> problems) {
         this.log = log;
         this.clock = clock;
         this.operator = operator;
@@ -52,7 +53,7 @@ public final class AuditTrail implements AutoCloseable {
     }
 
     /** The trail of this process, in this file. */
-    public static AuditTrail ofThisProcess(AuditLog log, Consumer<String> problems) {
+    public static AuditTrail ofThisProcess(AuditLog log, Consumer<Problem> problems) {
         String run = Long.toString(System.currentTimeMillis(), 36) + "-"
                 + ProcessHandle.current().pid();
         return new AuditTrail(log, InstantSource.system(), System.getProperty("user.name", ""), run, problems);
@@ -65,9 +66,9 @@ public final class AuditTrail implements AutoCloseable {
      * @param keys all that it is about
      * @return empty when it stands on the disk; otherwise why it must not be sent
      */
-    public Optional<String> begin(Target target, String node, RequestEntry entry, KeySet keys) {
+    public Optional<Problem> begin(Target target, String node, RequestEntry entry, KeySet keys) {
         AuditLine line = intent(target, node, entry, keys);
-        Optional<String> problem = log.append(line);
+        Optional<Problem> problem = log.append(line);
         if (problem.isEmpty()) {
             followed.put(entry.id(), new Followed(line));
         }

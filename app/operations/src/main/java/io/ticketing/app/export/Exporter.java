@@ -1,6 +1,6 @@
 package io.ticketing.app.export;
 
-import io.ticketing.app.recording.DiskTrouble;
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.file.WholeFile;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
@@ -58,7 +58,7 @@ public final class Exporter {
         } catch (RowCount.Stopped stopped) {
             return new ExportOutcome.Stopped(file);
         } catch (IOException failed) {
-            return new ExportOutcome.Failed(file, DiskTrouble.cause(failed));
+            return new ExportOutcome.Failed(file, AppProblem.ofWriting(failed));
         }
     }
 }

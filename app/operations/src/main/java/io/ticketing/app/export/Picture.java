@@ -3,6 +3,8 @@ package io.ticketing.app.export;
 import io.ticketing.app.drawing.Drawing;
 import io.ticketing.app.drawing.Ink;
 import io.ticketing.app.drawing.Svg;
+import io.ticketing.app.words.AppProblem;
+import io.ticketing.problem.ProblemException;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -39,7 +41,7 @@ public sealed interface Picture {
             BufferedImage image = new BufferedImage(width, height, BufferedImage.TYPE_INT_RGB);
             image.setRGB(0, 0, width, height, argb, 0, width);
             if (!ImageIO.write(image, "png", out)) {
-                throw new IOException("this Java cannot write PNG");
+                throw new ProblemException(AppProblem.of("export.png"));
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.ticketing.app.export;
 
+import io.ticketing.problem.Problem;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,7 +10,7 @@ final class RowCount {
     private static final int TOLD_EVERY = 10_000;
 
     private final Progress progress;
-    private final List<String> leftOut = new ArrayList<>();
+    private final List<Problem> leftOut = new ArrayList<>();
     private long rows;
 
     RowCount(Progress progress) {
@@ -36,11 +37,11 @@ final class RowCount {
     }
 
     /** Some rows are not there to be written. */
-    void leaveOut(String problem) {
+    void leaveOut(Problem problem) {
         leftOut.add(problem);
     }
 
-    List<String> leftOut() {
+    List<Problem> leftOut() {
         return List.copyOf(leftOut);
     }
 

@@ -1,5 +1,6 @@
 package io.ticketing.app.export;
 
+import io.ticketing.problem.Problem;
 import java.io.IOException;
 import java.util.List;
 
@@ -31,7 +32,7 @@ public interface Rows<R> {
         default void goOn() throws IOException {}
 
         /** Some rows cannot be had, for this reason, in a sentence. */
-        default void leaveOut(String problem) {}
+        default void leaveOut(Problem problem) {}
     }
 
     /** These, as they are now. */

@@ -1,5 +1,6 @@
 package io.ticketing.app.export;
 
+import io.ticketing.problem.Problem;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Function;
@@ -46,7 +47,7 @@ public record Sheet<R>(List<Field<R>> fields, Rows<R> rows) implements TableSnap
         }
 
         @Override
-        public void leaveOut(String problem) {
+        public void leaveOut(Problem problem) {
             count.leaveOut(problem);
         }
     }

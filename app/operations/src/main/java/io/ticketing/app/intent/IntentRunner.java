@@ -8,11 +8,13 @@ import io.ticketing.app.state.RequestStatus;
 import io.ticketing.app.state.SerialExecutor;
 import io.ticketing.app.state.Store;
 import io.ticketing.app.state.Target;
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.ConnectionState;
 import io.ticketing.client.ReleaseRequest;
 import io.ticketing.client.TicketingClient;
 import io.ticketing.client.WireTap;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.WireVersion;
@@ -105,7 +107,7 @@ public final class IntentRunner implements AutoCloseable {
         }
     }
 
-    private void carryOut(Intent.Request request, Optional<String> whyNot) {
+    private void carryOut(Intent.Request request, Optional<Problem> whyNot) {
         switch (request) {
             case Intent.Acquire acquire -> acquire(acquire, whyNot);
             case Intent.Release release -> release(release, whyNot);
@@ -138,7 +140,7 @@ public final class IntentRunner implements AutoCloseable {
     private void show(Sandbox.Start outcome, boolean isSandbox) {
         switch (outcome) {
             case Sandbox.Start.Running running -> connect(running.target(), isSandbox);
-            case Sandbox.Start.Failed failed -> store.dispatch(new Action.SandboxFailed(failed.sentence()));
+            case Sandbox.Start.Failed failed -> store.dispatch(new Action.SandboxFailed(failed.problem()));
         }
     }
 
@@ -155,7 +157,7 @@ public final class IntentRunner implements AutoCloseable {
         }
     }
 
-    private void acquire(Intent.Acquire wanted, Optional<String> whyNot) {
+    private void acquire(Intent.Acquire wanted, Optional<Problem> whyNot) {
         RequestEntry entry = RequestEntry.acquire(
                 ++lastRequestId,
                 wanted.key(),
@@ -169,7 +171,7 @@ public final class IntentRunner implements AutoCloseable {
                 .thenApply(RequestStatuses::acquire));
     }
 
-    private void release(Intent.Release wanted, Optional<String> whyNot) {
+    private void release(Intent.Release wanted, Optional<Problem> whyNot) {
         RequestEntry entry = RequestEntry.release(
                 ++lastRequestId,
                 RequestEntry.Kind.RELEASE,
@@ -180,7 +182,7 @@ public final class IntentRunner implements AutoCloseable {
         release(entry, wanted.keys(), whyNot);
     }
 
-    private void forceRelease(Intent.ForceRelease wanted, Optional<String> whyNot) {
+    private void forceRelease(Intent.ForceRelease wanted, Optional<Problem> whyNot) {
         RequestEntry entry = RequestEntry.release(
                 ++lastRequestId,
                 RequestEntry.Kind.FORCE_RELEASE,
@@ -191,7 +193,7 @@ public final class IntentRunner implements AutoCloseable {
         release(entry, wanted.keys(), whyNot.or(() -> target().flatMap(target -> permission.whyNot(target, wanted))));
     }
 
-    private void release(RequestEntry entry, KeySet keys, Optional<String> whyNot) {
+    private void release(RequestEntry entry, KeySet keys, Optional<Problem> whyNot) {
         ReleaseRequest request = new ReleaseRequest(keys, entry.fencingToken());
         ask(entry, keys, whyNot, client -> client.release(request, tap(client, entry.id()))
                 .thenApply(RequestStatuses::release));
@@ -201,18 +203,18 @@ public final class IntentRunner implements AutoCloseable {
     private void ask(
             RequestEntry entry,
             KeySet keys,
-            Optional<String> whyNot,
+            Optional<Problem> whyNot,
             Function<TicketingClient, CompletableFuture<RequestStatus>> request) {
         start(entry);
         Connections current = connections;
         TicketingClient client = current == null ? null : current.client();
         if (current == null || client == null) {
-            end(entry.id(), new RequestStatus.Refused("No server is connected. Connect to one first."));
+            end(entry.id(), new RequestStatus.Refused(AppProblem.of("unconnected")));
             return;
         }
         whyNot.or(() -> permission.whyNot(current.target()))
                 .or(() -> audit.begin(current.target(), nodeOf(client), entry, keys)
-                        .map(why -> why + " Nothing was sent, as it could not be written down."))
+                        .map(why -> AppProblem.of("audit.unsent", why)))
                 .ifPresentOrElse(reason -> end(entry.id(), new RequestStatus.Refused(reason)), () -> {
                     var _ = request.apply(client).thenAccept(fate -> end(entry.id(), fate));
                 });

@@ -2,6 +2,8 @@ package io.ticketing.app.intent;
 
 import io.ticketing.app.state.Safeguards;
 import io.ticketing.app.state.Target;
+import io.ticketing.app.words.AppProblem;
+import io.ticketing.problem.Problem;
 import java.util.Optional;
 
 /**
@@ -16,28 +18,26 @@ record Permission(boolean readOnly) {
     }
 
     /** Why nothing may be sent to this target, or empty. */
-    Optional<String> whyNot(Target target) {
+    Optional<Problem> whyNot(Target target) {
         if (readOnly) {
-            return Optional.of("The console was started with --read-only: it only looks. Nothing was sent.");
+            return Optional.of(AppProblem.of("readonly.console"));
         }
         return target.care().readOnly()
-                ? Optional.of("The profile " + target.name() + " is read-only. Nothing was sent.")
+                ? Optional.of(AppProblem.of("readonly.profile", target.name()))
                 : Optional.empty();
     }
 
     /** Why a request that was made while this server was shown, or none, may not be sent to the target, or empty. */
-    Optional<String> whyNot(Target target, Optional<Target> shown) {
+    Optional<Problem> whyNot(Target target, Optional<Target> shown) {
         return shown.filter(target::equals).isPresent()
                 ? Optional.empty()
-                : Optional.of("This was meant for another server than " + target.name()
-                        + ", to which the console is connected by now. Nothing was sent.");
+                : Optional.of(AppProblem.of("elsewhere", target.name()));
     }
 
     /** Why this may not be sent, whatever else is allowed there, or empty. */
-    Optional<String> whyNot(Target target, Intent.ForceRelease wanted) {
+    Optional<Problem> whyNot(Target target, Intent.ForceRelease wanted) {
         return target.care().production() && !wanted.isConfirmed()
-                ? Optional.of(target.name()
-                        + " is a production profile: type the name of the key to release it. Nothing was sent.")
+                ? Optional.of(AppProblem.of("production", target.name()))
                 : Optional.empty();
     }
 }

@@ -2,6 +2,7 @@ package io.ticketing.app.intent;
 
 import io.ticketing.app.state.RequestStatus;
 import io.ticketing.app.state.RequestStatus.After;
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.ReleaseOutcome;
 
@@ -17,8 +18,8 @@ public final class RequestStatuses {
             case AcquireOutcome.Busy _ -> new RequestStatus.Busy();
             case AcquireOutcome.Moved moved -> moved(moved.leader().toString());
             case AcquireOutcome.Refused refused ->
-                new RequestStatus.Refused(refused.refusal().sentence());
-            case AcquireOutcome.Unknown unknown -> new RequestStatus.Unknown(unknown.what());
+                new RequestStatus.Refused(refused.refusal().problem());
+            case AcquireOutcome.Unknown unknown -> new RequestStatus.Unknown(unknown.problem());
         };
     }
 
@@ -27,16 +28,15 @@ public final class RequestStatuses {
         return switch (outcome) {
             case ReleaseOutcome.Released _ -> new RequestStatus.Released(new After.NotYetKnown());
             case ReleaseOutcome.NotCurrent _ -> new RequestStatus.NotCurrent(new After.NotYetKnown());
-            case ReleaseOutcome.OtherKeySet _ ->
-                new RequestStatus.Refused("The token belongs to a set of keys; name all of them to release it.");
+            case ReleaseOutcome.OtherKeySet _ -> new RequestStatus.Refused(AppProblem.of("release.set"));
             case ReleaseOutcome.Moved moved -> moved(moved.leader().toString());
             case ReleaseOutcome.Refused refused ->
-                new RequestStatus.Refused(refused.refusal().sentence());
-            case ReleaseOutcome.Unknown unknown -> new RequestStatus.Unknown(unknown.what());
+                new RequestStatus.Refused(refused.refusal().problem());
+            case ReleaseOutcome.Unknown unknown -> new RequestStatus.Unknown(unknown.problem());
         };
     }
 
     private static RequestStatus moved(String leader) {
-        return new RequestStatus.Refused("The leader is " + leader + ". Connect to it and ask again.");
+        return new RequestStatus.Refused(AppProblem.of("leader.elsewhere", leader));
     }
 }

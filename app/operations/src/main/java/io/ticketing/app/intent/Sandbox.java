@@ -1,6 +1,7 @@
 package io.ticketing.app.intent;
 
 import io.ticketing.app.state.Target;
+import io.ticketing.problem.Problem;
 
 /** An embedded server and a cluster on this machine, for demos and teaching. */
 public interface Sandbox extends AutoCloseable {
@@ -20,6 +21,6 @@ public interface Sandbox extends AutoCloseable {
         record Running(Target target) implements Start {}
 
         /** It does not, for this reason. */
-        record Failed(String sentence) implements Start {}
+        record Failed(Problem problem) implements Start {}
     }
 }

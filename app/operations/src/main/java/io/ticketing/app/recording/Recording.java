@@ -1,6 +1,8 @@
 package io.ticketing.app.recording;
 
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.observer.ObserverSignal;
+import io.ticketing.problem.ProblemException;
 import io.ticketing.protocol.HostPort;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -151,7 +153,7 @@ public final class Recording implements AutoCloseable {
      */
     public void requireNodes() {
         if (nodes().isEmpty()) {
-            throw new UncheckedIOException(new NoRecording(path, new NoRecording.Why.DamagedBeginning()));
+            throw new UncheckedIOException(new NoRecording(AppProblem.of("recording.damaged", path)));
         }
     }
 
@@ -224,7 +226,7 @@ public final class Recording implements AutoCloseable {
             ByteBuffer body = ByteBuffer.allocate(place.bodyBytes());
             Scan.readFully(file, body, place.bodyOffset());
             if (Block.checksum(body.duplicate()) != place.checksum()) {
-                throw new IOException("the file has other content than when it was opened");
+                throw new ProblemException(AppProblem.of("recording.changed"));
             }
             return Block.read(body.array()).entries();
         } catch (IOException changed) {

@@ -1,6 +1,8 @@
 package io.ticketing.app.recording;
 
 import io.ticketing.app.recording.RecordingStatus.Reason;
+import io.ticketing.app.words.AppProblem;
+import io.ticketing.problem.Problem;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
@@ -43,7 +45,7 @@ public final class RecordingDesk implements Recorders, AutoCloseable {
         private final long limitBytes;
         private final long sinceNanos;
         private long retryNanos;
-        private String trouble = "";
+        private Optional<Problem> trouble = Optional.empty();
 
         private Running(Path file, Recorder recorder, long limitBytes, long nowNanos) {
             this.file = file;
@@ -105,7 +107,7 @@ public final class RecordingDesk implements Recorders, AutoCloseable {
         } catch (FileAlreadyExistsException _) {
             refuse(new RecordingStatus.Taken(file));
         } catch (IOException failed) {
-            refuse(new RecordingStatus.Failed(file, DiskTrouble.cause(failed)));
+            refuse(new RecordingStatus.Failed(file, AppProblem.ofWriting(failed)));
         }
     }
 
@@ -132,11 +134,11 @@ public final class RecordingDesk implements Recorders, AutoCloseable {
             work.run();
         } catch (RuntimeException | Error bug) {
             LOG.error("The recording ended.", bug);
-            fail(bug.toString());
+            fail(Problem.verbatim(bug.toString()));
         }
     }
 
-    private void fail(String cause) {
+    private void fail(Problem cause) {
         Running open = running;
         running = null;
         buffer.end();
@@ -147,7 +149,7 @@ public final class RecordingDesk implements Recorders, AutoCloseable {
                     nanoTime.getAsLong() - open.sinceNanos,
                     open.recorder.bytes(),
                     new Reason.Stopped(),
-                    cause);
+                    Optional.of(cause));
         }
     }
 
@@ -162,9 +164,9 @@ public final class RecordingDesk implements Recorders, AutoCloseable {
     private void write(Running open) {
         try {
             writeAll(open.recorder);
-            open.trouble = "";
+            open.trouble = Optional.empty();
         } catch (IOException failed) {
-            open.trouble = DiskTrouble.cause(failed);
+            open.trouble = Optional.of(AppProblem.ofWriting(failed));
             open.retryNanos = nanoTime.getAsLong() + RETRY_NANOS;
         }
         status = new RecordingStatus.Running(
@@ -194,19 +196,19 @@ public final class RecordingDesk implements Recorders, AutoCloseable {
         if (open == null) {
             return;
         }
-        String trouble = close(open.recorder);
+        Optional<Problem> trouble = close(open.recorder);
         running = null;
         buffer.end();
         status = new RecordingStatus.Ended(
                 open.file, nanoTime.getAsLong() - open.sinceNanos, open.recorder.bytes(), reason, trouble);
     }
 
-    private String close(Recorder recorder) {
+    private Optional<Problem> close(Recorder recorder) {
         try (recorder) {
             writeAll(recorder);
-            return "";
+            return Optional.empty();
         } catch (IOException failed) {
-            return DiskTrouble.cause(failed);
+            return Optional.of(AppProblem.ofWriting(failed));
         }
     }
 

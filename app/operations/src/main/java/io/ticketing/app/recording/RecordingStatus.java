@@ -1,6 +1,8 @@
 package io.ticketing.app.recording;
 
+import io.ticketing.problem.Problem;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** How the recording of what the console sees stands. Immutable. */
 public sealed interface RecordingStatus {
@@ -16,7 +18,8 @@ public sealed interface RecordingStatus {
      * @param missedEvents that could not be kept while the disk took none
      * @param trouble why the disk takes nothing at the moment, or empty; what comes is kept meanwhile
      */
-    record Running(Path file, long sinceNanos, long bytes, long limitBytes, long missedEvents, String trouble)
+    record Running(
+            Path file, long sinceNanos, long bytes, long limitBytes, long missedEvents, Optional<Problem> trouble)
             implements RecordingStatus {}
 
     /**
@@ -24,7 +27,8 @@ public sealed interface RecordingStatus {
      *
      * @param trouble why its last seconds are missing, or empty
      */
-    record Ended(Path file, long lengthNanos, long bytes, Reason reason, String trouble) implements RecordingStatus {}
+    record Ended(Path file, long lengthNanos, long bytes, Reason reason, Optional<Problem> trouble)
+            implements RecordingStatus {}
 
     /** Why it ended. */
     sealed interface Reason {
@@ -49,5 +53,5 @@ public sealed interface RecordingStatus {
     record Blind() implements RecordingStatus {}
 
     /** It could not begin. */
-    record Failed(Path file, String cause) implements RecordingStatus {}
+    record Failed(Path file, Problem cause) implements RecordingStatus {}
 }

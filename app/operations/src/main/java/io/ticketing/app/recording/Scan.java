@@ -1,6 +1,7 @@
 package io.ticketing.app.recording;
 
-import java.io.EOFException;
+import io.ticketing.app.words.AppProblem;
+import io.ticketing.problem.ProblemException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -65,21 +66,21 @@ record Scan(RecordingHeader header, List<Place> blocks, List<Flaw> flaws) {
 
     private static RecordingHeader header(FileChannel file, Path path) throws IOException {
         if (file.size() < RecordingHeader.BYTES) {
-            throw new NoRecording(path, new NoRecording.Why.Short());
+            throw new NoRecording(AppProblem.of("recording.short", path));
         }
         ByteBuffer head = ByteBuffer.allocate(RecordingHeader.BYTES);
         readFully(file, head, 0);
         if (head.getLong() != RecordingHeader.MAGIC) {
-            throw new NoRecording(path, new NoRecording.Why.OtherFile());
+            throw new NoRecording(AppProblem.of("recording.other", path));
         }
         int version = head.getInt();
         if (version != RecordingHeader.VERSION) {
-            throw new NoRecording(path, new NoRecording.Why.OtherVersion(version));
+            throw new NoRecording(AppProblem.of("recording.version", path, version, RecordingHeader.VERSION));
         }
         RecordingHeader header = new RecordingHeader(head.getLong(), head.getLong());
         int sum = head.getInt();
         if (Block.checksum(head.duplicate().flip().limit(RecordingHeader.BYTES - Integer.BYTES)) != sum) {
-            throw new NoRecording(path, new NoRecording.Why.DamagedBeginning());
+            throw new NoRecording(AppProblem.of("recording.damaged", path));
         }
         return header;
     }
@@ -137,7 +138,7 @@ record Scan(RecordingHeader header, List<Place> blocks, List<Flaw> flaws) {
     static void readFully(FileChannel file, ByteBuffer into, long from) throws IOException {
         while (into.hasRemaining()) {
             if (file.read(into, from + into.position()) < 0) {
-                throw new EOFException("the file has become shorter");
+                throw new ProblemException(AppProblem.of("recording.shorter"));
             }
         }
         into.flip();

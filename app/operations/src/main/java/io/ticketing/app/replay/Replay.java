@@ -9,11 +9,13 @@ import io.ticketing.app.state.Store;
 import io.ticketing.app.threshold.Alarms;
 import io.ticketing.app.threshold.AlarmsSnapshot;
 import io.ticketing.app.threshold.Threshold;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
@@ -55,7 +57,7 @@ public final class Replay implements Player, AutoCloseable {
     private volatile ReplayInsights findings;
     private volatile ReplayStatus status;
     /** Of the last wish, on the replay's thread. */
-    private String problem = "";
+    private Optional<Problem> problem = Optional.empty();
 
     private long refreshedNanos;
     /** When the store began, and since when {@link #findings} were told all. */
@@ -229,7 +231,7 @@ public final class Replay implements Player, AutoCloseable {
     }
 
     private void carryOut(Runnable wish) {
-        problem = "";
+        problem = Optional.empty();
         try {
             wish.run();
         } catch (UncheckedIOException changed) {
@@ -307,7 +309,7 @@ public final class Replay implements Player, AutoCloseable {
         IOException cause = Objects.requireNonNull(changed.getCause());
         clock.pause();
         clock.moveTo(status.shownNanos());
-        problem = cause.getMessage() == null ? cause.toString() : cause.getMessage();
+        problem = Optional.of(Problem.from(cause));
         status = status(status.shownNanos(), false);
     }
 

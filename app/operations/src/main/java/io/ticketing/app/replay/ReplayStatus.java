@@ -1,5 +1,7 @@
 package io.ticketing.app.replay;
 
+import io.ticketing.problem.Problem;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -19,4 +21,4 @@ public record ReplayStatus(
         double speed,
         boolean isReading,
         OptionalLong partlySinceNanos,
-        String problem) {}
+        Optional<Problem> problem) {}

@@ -3,6 +3,8 @@ package io.ticketing.app.settings;
 import io.ticketing.app.state.Endpoint;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.state.Tokens;
+import io.ticketing.app.words.AppProblem;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.AddressText;
 import io.ticketing.protocol.HostPort;
 import java.util.HashSet;
@@ -29,31 +31,10 @@ public record ConnectForm(String address, String observer, String name) {
     private static final int MAX_PORT = 65_535;
     private static final Pattern COLON_BEFORE_PORT = Pattern.compile("(^|[,;])\\s*:(?=\\d)");
 
-    /** What can be wrong with it. */
-    public sealed interface Problem {
-        /** Nothing is typed. */
-        record AddressMissing() implements Problem {}
-
-        /** An address that cannot be read; the sentence says why. */
-        record AddressBad(String sentence) implements Problem {}
-
-        /** The same address more than once. */
-        record AddressTwice(HostPort address) implements Problem {}
-
-        /** More addresses than a cluster has nodes. */
-        record TooMany() implements Problem {}
-
-        /** The convention leads beyond the last port. */
-        record ObserverOutOfRange() implements Problem {}
-
-        /** Not as many observer addresses as addresses. */
-        record ObserverCount(int addresses) implements Problem {}
-    }
-
     /** What is wrong with the client addresses, or empty. */
     public Optional<Problem> addressProblem() {
         boolean missing = AddressText.split(address).stream().allMatch(String::isEmpty);
-        return missing ? Optional.of(new Problem.AddressMissing()) : problemOf(this::clients);
+        return missing ? Optional.of(AppProblem.of("address.empty")) : problemOf(this::clients);
     }
 
     /** What is wrong with the observer addresses, or empty; nothing is while the addresses they build on are wrong. */
@@ -67,7 +48,7 @@ public record ConnectForm(String address, String observer, String name) {
     private Optional<Problem> problemOfConvention() {
         boolean beyond =
                 clients().stream().anyMatch(client -> client.port() + HostPort.OBSERVER_PORT_OFFSET > MAX_PORT);
-        return beyond ? Optional.of(new Problem.ObserverOutOfRange()) : Optional.empty();
+        return beyond ? Optional.of(AppProblem.of("observer.range")) : Optional.empty();
     }
 
     private Optional<Problem> problemOfObservers() {
@@ -75,14 +56,14 @@ public record ConnectForm(String address, String observer, String name) {
         return problemOf(this::observersTyped)
                 .or(() -> observersTyped().size() == wanted
                         ? Optional.empty()
-                        : Optional.of(new Problem.ObserverCount(wanted)));
+                        : Optional.of(AppProblem.of("observer.count", wanted)));
     }
 
     private static Optional<Problem> problemOf(Supplier<List<HostPort>> reading) {
         try {
             return problemOf(reading.get());
         } catch (IllegalArgumentException bad) {
-            return Optional.of(new Problem.AddressBad(String.valueOf(bad.getMessage())));
+            return Optional.of(Problem.from(bad));
         }
     }
 
@@ -92,8 +73,10 @@ public record ConnectForm(String address, String observer, String name) {
         return read.stream()
                 .filter(one -> !seen.add(one))
                 .findFirst()
-                .<Problem>map(Problem.AddressTwice::new)
-                .or(() -> read.size() > MAX_ADDRESSES ? Optional.of(new Problem.TooMany()) : Optional.empty());
+                .map(twice -> AppProblem.of("address.twice", twice))
+                .or(() -> read.size() > MAX_ADDRESSES
+                        ? Optional.of(AppProblem.of("address.many", MAX_ADDRESSES))
+                        : Optional.empty());
     }
 
     /** The same with the observer ports where convention puts them. */

@@ -1,5 +1,7 @@
 package io.ticketing.app.settings;
 
+import io.ticketing.app.words.AppProblem;
+import io.ticketing.problem.Problem;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
@@ -20,7 +22,7 @@ public final class ProfileExchange {
         record Found(List<Profile> profiles) implements Read {}
 
         /** Another file, a damaged one, or one of a newer version; the sentence says which. */
-        record Unreadable(String sentence) implements Read {}
+        record Unreadable(Problem problem) implements Read {}
     }
 
     /** As a file has them. */
@@ -36,7 +38,7 @@ public final class ProfileExchange {
                     .map(Profile::asImported)
                     .toList());
         } catch (SettingsJson.Malformed malformed) {
-            return new Read.Unreadable(String.valueOf(malformed.getMessage()));
+            return new Read.Unreadable(Problem.from(malformed));
         }
     }
 
@@ -47,11 +49,11 @@ public final class ProfileExchange {
         }
         List<Profile> listed = SettingsJson.read(file, Bundle.class).profiles();
         if (listed == null) {
-            throw new SettingsJson.Malformed("It holds no profiles.");
+            throw new SettingsJson.Malformed(AppProblem.of("profiles.none"));
         }
         for (int i = 0; i < listed.size(); i++) {
             if (!Profiles.isWhole(listed.get(i))) {
-                throw new SettingsJson.Malformed("Profile number " + (i + 1) + " has no address in access/client.");
+                throw new SettingsJson.Malformed(AppProblem.of("profiles.address", (i + 1)));
             }
         }
         return new Profiles(listed);

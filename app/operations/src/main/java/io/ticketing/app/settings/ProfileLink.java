@@ -1,5 +1,7 @@
 package io.ticketing.app.settings;
 
+import io.ticketing.app.words.AppProblem;
+import io.ticketing.problem.Problem;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -30,14 +32,13 @@ public record ProfileLink(String address, String observer, String name, String t
         record Link(ProfileLink link) implements Parsed {}
 
         /** None; the sentence says why. */
-        record Bad(String sentence) implements Parsed {}
+        record Bad(Problem problem) implements Parsed {}
     }
 
     /** Reads a link. */
     public static Parsed parse(String text) {
         if (!text.startsWith(SCHEME) || text.length() > MAX_LENGTH) {
-            return new Parsed.Bad("A link looks like ticketing://db7:5225?name=orders, not longer than " + MAX_LENGTH
-                    + " characters.");
+            return new Parsed.Bad(AppProblem.of("link.shape", MAX_LENGTH));
         }
         String rest = text.substring(SCHEME.length());
         int mark = rest.indexOf('?');
@@ -45,7 +46,7 @@ public record ProfileLink(String address, String observer, String name, String t
             String address = decoded(mark < 0 ? rest : rest.substring(0, mark));
             return link(withoutSlash(address), parameters(mark < 0 ? "" : rest.substring(mark + 1)));
         } catch (IllegalArgumentException bad) {
-            return new Parsed.Bad("The link cannot be read: " + bad.getMessage());
+            return new Parsed.Bad(AppProblem.of("link.unreadable", Problem.from(bad)));
         }
     }
 
@@ -71,14 +72,14 @@ public record ProfileLink(String address, String observer, String name, String t
 
     private static Parsed link(String address, Map<String, String> parameters) {
         if (address.isBlank() || address.contains("@")) {
-            return new Parsed.Bad("A link names a server or a profile, without a user and without secrets.");
+            return new Parsed.Bad(AppProblem.of("link.secrets"));
         }
         if (!KNOWN.containsAll(parameters.keySet())) {
-            return new Parsed.Bad("A link may say observer, name, tls and readonly, and nothing else.");
+            return new Parsed.Bad(AppProblem.of("link.names"));
         }
         String tls = parameters.getOrDefault("tls", "off");
         if (!Set.of("off", "system").contains(tls)) {
-            return new Parsed.Bad("In a link tls is off or system; whom else to trust is chosen in the console.");
+            return new Parsed.Bad(AppProblem.of("link.tls"));
         }
         return new Parsed.Link(new ProfileLink(
                 address,

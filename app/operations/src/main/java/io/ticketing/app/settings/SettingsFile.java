@@ -1,8 +1,10 @@
 package io.ticketing.app.settings;
 
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.file.TextFile;
 import io.ticketing.file.UserFolders;
 import io.ticketing.file.WholeFile;
+import io.ticketing.problem.Problem;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -56,7 +58,7 @@ public final class SettingsFile {
         record Read(Settings settings) implements Loaded {}
 
         /** Not to be used as it is; the sentence says what is used instead, and what became of the file. */
-        record Unreadable(Settings settings, String sentence) implements Loaded {}
+        record Unreadable(Settings settings, Problem problem) implements Loaded {}
     }
 
     /** Reads the file. */
@@ -73,24 +75,16 @@ public final class SettingsFile {
             return setAside(freeAside(), reason(malformed));
         } catch (IOException unreadable) {
             return new Loaded.Unreadable(
-                    Settings.FIRST,
-                    "The settings in " + path + " cannot be read (" + reason(unreadable)
-                            + "). They are left as they are.");
+                    Settings.FIRST, AppProblem.of("settings.unreadable", path, reason(unreadable)));
         }
     }
 
     /** It stays where it is: the newer console and the command line go on reading it. */
     private Loaded ofNewerVersion(ObjectNode file) {
         try {
-            return new Loaded.Unreadable(
-                    Settings.FIRST.with(profiles(file)),
-                    "The settings in " + path
-                            + " are from a newer version. Their servers are used; to save changes, use that version.");
+            return new Loaded.Unreadable(Settings.FIRST.with(profiles(file)), AppProblem.of("settings.newer", path));
         } catch (SettingsJson.Malformed _) {
-            return new Loaded.Unreadable(
-                    Settings.FIRST,
-                    "The settings in " + path
-                            + " are from a newer version. Their servers and marks are not known here; use that version.");
+            return new Loaded.Unreadable(Settings.FIRST, AppProblem.of("settings.newer.unknown", path));
         }
     }
 
@@ -143,8 +137,8 @@ public final class SettingsFile {
     }
 
     /** The message of a file system's failure may be no more than a path. */
-    private static String reason(IOException failure) {
-        return failure instanceof FileSystemException ? failure.toString() : String.valueOf(failure.getMessage());
+    private static Problem reason(IOException failure) {
+        return failure instanceof FileSystemException ? Problem.verbatim(failure.toString()) : Problem.from(failure);
     }
 
     /** A place where nothing stands: what was set aside before stays too. */
@@ -157,40 +151,40 @@ public final class SettingsFile {
                 .orElseThrow();
     }
 
-    private Loaded setAside(Path aside, String why) {
+    private Loaded setAside(Path aside, Problem why) {
         try {
             Files.move(path, aside);
         } catch (IOException stuck) {
-            return new Loaded.Unreadable(
-                    Settings.FIRST, "The settings file " + path + " is damaged, and cannot be moved: " + stuck);
+            return new Loaded.Unreadable(Settings.FIRST, AppProblem.of("settings.stuck", path, stuck));
         }
-        String what = "The settings file is damaged. " + why + " It stands aside as " + aside;
+
         Optional<Settings> backup = new SettingsFile(WholeFile.backupOf(path)).look();
         // At once, so that the command line knows the marks. A failure is told at the next change.
         backup.ifPresent(this::save);
-        return backup.map(settings -> new Loaded.Unreadable(settings, what + "; those of the last backup are used."))
-                .orElseGet(() -> new Loaded.Unreadable(Settings.FIRST, what + "; new ones begin."));
+        return backup.map(
+                        settings -> new Loaded.Unreadable(settings, AppProblem.of("settings.aside.backup", why, aside)))
+                .orElseGet(
+                        () -> new Loaded.Unreadable(Settings.FIRST, AppProblem.of("settings.aside.new", why, aside)));
     }
 
     /** Writes the file, whatever stands in it; empty, or why it was not written. The old one is still whole then. */
-    public Optional<String> save(Settings settings) {
+    public Optional<Problem> save(Settings settings) {
         return write(() -> settings);
     }
 
     /** Likewise, but only what differs between these two: the rest stays as other consoles have saved it. */
-    Optional<String> saveChanges(Settings before, Settings after) {
+    Optional<Problem> saveChanges(Settings before, Settings after) {
         return write(() -> Files.exists(path) ? Merge.of(before, after, read(path), Settings.class) : after);
     }
 
-    private Optional<String> write(UpdateLock.Update<Settings> next) {
+    private Optional<Problem> write(UpdateLock.Update<Settings> next) {
         try {
             return UpdateLock.locked(path, () -> {
                 WholeFile.writeWithBackup(path, SettingsJson.write(next.run()), WholeFile.Readers.AS_USUAL);
                 return Optional.empty();
             });
         } catch (IOException failed) {
-            return Optional.of("The settings could not be written to " + path + " (" + reason(failed)
-                    + "). The console goes on; what was chosen now is lost when it ends.");
+            return Optional.of(AppProblem.of("settings.unwritten", path, reason(failed)));
         }
     }
 }

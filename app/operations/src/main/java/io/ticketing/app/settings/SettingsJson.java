@@ -1,9 +1,11 @@
 package io.ticketing.app.settings;
 
 import io.ticketing.app.time.TimeText;
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.file.TextFile;
 import io.ticketing.file.UnreadableText;
-import java.io.IOException;
+import io.ticketing.problem.Problem;
+import io.ticketing.problem.ProblemException;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Objects;
@@ -55,16 +57,16 @@ final class SettingsJson {
     }
 
     /** Content that cannot be used; the message is a sentence with the place. */
-    static final class Malformed extends IOException {
-        Malformed(String sentence) {
-            super(sentence);
+    static final class Malformed extends ProblemException {
+        Malformed(Problem problem) {
+            super(problem);
         }
     }
 
     /** A file as people edit it, brought to this version unless it {@linkplain Migrations#isNewer is newer}. */
     static ObjectNode parse(byte[] bytes) throws Malformed {
         if (!(syntax(bytes) instanceof ObjectNode file)) {
-            throw new Malformed("It holds no JSON object.");
+            throw new Malformed(AppProblem.of("json.object"));
         }
         if (!Migrations.isNewer(file) && !Migrations.migrate(file)) {
             throw notUnderstood("version");
@@ -76,11 +78,11 @@ final class SettingsJson {
         try {
             return JSON.readTree(TextFile.decode(bytes));
         } catch (UnreadableText noText) {
-            throw new Malformed(noText.sentence("The file"));
+            throw new Malformed(noText.problem());
         } catch (JacksonException wrong) {
             TokenStreamLocation at = Objects.requireNonNullElse(wrong.getLocation(), TokenStreamLocation.NA);
-            throw new Malformed("It is no JSON at line " + Math.max(1, at.getLineNr()) + ", column "
-                    + Math.max(1, at.getColumnNr()) + ".");
+            throw new Malformed(
+                    AppProblem.of("json.syntax", Math.max(1, at.getLineNr()), Math.max(1, at.getColumnNr())));
         }
     }
 
@@ -109,10 +111,10 @@ final class SettingsJson {
     }
 
     private static Malformed notUnderstood(String place) {
-        return new Malformed("The value of \"" + place + "\" is not understood.");
+        return new Malformed(AppProblem.of("json.value", place));
     }
 
     static Malformed newer() {
-        return new Malformed("It is from a newer version.");
+        return new Malformed(AppProblem.of("json.newer"));
     }
 }

@@ -1,5 +1,6 @@
 package io.ticketing.app.settings;
 
+import io.ticketing.problem.Problem;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -18,7 +19,7 @@ public final class SettingsKeeper implements AutoCloseable {
     private static final long LOOK_EVERY_MILLIS = 1_000;
 
     private final SettingsFile file;
-    private final Consumer<String> problems;
+    private final Consumer<Problem> problems;
     private final ScheduledExecutorService disk = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("console-settings").daemon().factory());
     private Settings settings;
@@ -33,7 +34,7 @@ public final class SettingsKeeper implements AutoCloseable {
      *
      * @param problems told, on the disk's thread, when the file could not be written
      */
-    public SettingsKeeper(SettingsFile file, Settings settings, Consumer<String> problems) {
+    public SettingsKeeper(SettingsFile file, Settings settings, Consumer<Problem> problems) {
         this.file = file;
         this.settings = settings;
         this.written = settings;

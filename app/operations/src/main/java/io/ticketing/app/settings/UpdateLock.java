@@ -1,5 +1,7 @@
 package io.ticketing.app.settings;
 
+import io.ticketing.app.words.AppProblem;
+import io.ticketing.problem.ProblemException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -33,7 +35,7 @@ public final class UpdateLock {
         try (FileChannel channel = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             for (int tries = 0; !tryLock(channel); tries++) {
                 if (tries == LOCK_TRIES) {
-                    throw new IOException("another console keeps it locked");
+                    throw new ProblemException(AppProblem.of("settings.locked"));
                 }
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(LOCK_PAUSE_MILLIS));
             }

@@ -2,6 +2,7 @@ package io.ticketing.app.state;
 
 import io.ticketing.client.ConnectionState;
 import io.ticketing.observer.ObserverSignal;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.util.Optional;
 
@@ -17,7 +18,7 @@ public sealed interface Action {
     record SandboxStarting() implements Action {}
 
     /** The embedded server could not start. */
-    record SandboxFailed(String sentence) implements Action {}
+    record SandboxFailed(Problem problem) implements Action {}
 
     /**
      * An observer session of the chosen target reported something.

@@ -1,6 +1,7 @@
 package io.ticketing.app.state;
 
 import io.ticketing.client.ConnectionState;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.util.HashSet;
 import java.util.List;
@@ -22,7 +23,7 @@ import java.util.Set;
 public record ConsoleState(
         Optional<Target> target,
         boolean sandbox,
-        String problem,
+        Optional<Problem> problem,
         Nodes nodes,
         Optional<ReplicaState> replica,
         ConnectionState client,
@@ -32,7 +33,7 @@ public record ConsoleState(
     public static final ConsoleState EMPTY = new ConsoleState(
             Optional.empty(),
             false,
-            "",
+            Optional.empty(),
             Nodes.NONE,
             Optional.empty(),
             new ConnectionState.Closed(),
@@ -44,7 +45,7 @@ public record ConsoleState(
         if (isStarting()) {
             return new Link.Connecting(1);
         }
-        return problem.isEmpty() ? nodes.link() : new Link.Refused(problem);
+        return problem.isEmpty() ? nodes.link() : new Link.Refused(problem.get());
     }
 
     /** Whether a server is being started on this machine, to be looked at. */
@@ -53,7 +54,7 @@ public record ConsoleState(
     }
 
     ConsoleState starting() {
-        return new ConsoleState(target, true, "", nodes, replica, client, clientAddresses, requests);
+        return new ConsoleState(target, true, Optional.empty(), nodes, replica, client, clientAddresses, requests);
     }
 
     /** What the server that they come from said of itself. */
@@ -72,8 +73,8 @@ public record ConsoleState(
         return tokens;
     }
 
-    ConsoleState withProblem(String next) {
-        return new ConsoleState(target, sandbox, next, nodes, replica, client, clientAddresses, requests);
+    ConsoleState withProblem(Problem next) {
+        return new ConsoleState(target, sandbox, Optional.of(next), nodes, replica, client, clientAddresses, requests);
     }
 
     ConsoleState withNodes(Nodes next) {

@@ -1,5 +1,7 @@
 package io.ticketing.app.state;
 
+import io.ticketing.problem.Problem;
+
 /** How the observer link to a server or a cluster stands. Instants are of the local monotonic clock. */
 public sealed interface Link {
     /** Nothing is connected. */
@@ -15,10 +17,10 @@ public sealed interface Link {
     record Silent(long lastFrameNanos) implements Link {}
 
     /** The connection is gone; the next attempt has a time. */
-    record Lost(String reason, long nextTryNanos) implements Link {}
+    record Lost(Problem reason, long nextTryNanos) implements Link {}
 
     /** The server refused, or has no observer port; no further attempt is made. */
-    record Refused(String sentence) implements Link {}
+    record Refused(Problem problem) implements Link {}
 
     /** Of a cluster: this node leads now, and its keys are being read. */
     record Reading(String leader) implements Link {}

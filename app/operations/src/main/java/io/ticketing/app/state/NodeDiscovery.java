@@ -1,8 +1,10 @@
 package io.ticketing.app.state;
 
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.observer.proto.Mode;
 import io.ticketing.observer.proto.NodeAddress;
 import io.ticketing.observer.proto.Welcome;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,9 +21,9 @@ final class NodeDiscovery {
 
     /** The nodes once this one has been welcomed: it may be refused, and others may become known through it. */
     static List<NodeState> after(List<NodeState> nodes, NodeState welcomed) {
-        Optional<String> stranger = strangeness(nodes, welcomed);
-        if (stranger.isPresent()) {
-            return replaced(nodes, welcomed.withLink(new Link.Refused(stranger.get())));
+        Optional<Problem> mismatch = whyNoMember(nodes, welcomed);
+        if (mismatch.isPresent()) {
+            return replaced(nodes, welcomed.withLink(new Link.Refused(mismatch.get())));
         }
         if (!welcomed.isOfCluster()) {
             return replaced(nodes, welcomed);
@@ -36,19 +38,15 @@ final class NodeDiscovery {
                 .toList();
     }
 
-    private static Optional<String> strangeness(List<NodeState> nodes, NodeState welcomed) {
+    private static Optional<Problem> whyNoMember(List<NodeState> nodes, NodeState welcomed) {
         Welcome welcome = welcomed.facts().welcome();
         if (welcome.getMode() != Mode.MODE_CLUSTER) {
-            return nodes.size() == 1
-                    ? Optional.empty()
-                    : Optional.of(
-                            welcomed.id() + " runs in single mode and is no node of a cluster. Connect to it alone.");
+            return nodes.size() == 1 ? Optional.empty() : Optional.of(AppProblem.of("single", welcomed.id()));
         }
         return members(nodes, welcomed)
                 .filter(member -> !isSameCluster(member.facts().welcome(), welcome))
                 .findFirst()
-                .map(member -> welcomed.id() + " is a node of another cluster than " + member.id()
-                        + ": it names other nodes. Check the addresses.")
+                .map(member -> AppProblem.of("other.cluster", welcomed.id(), member.id()))
                 .or(() -> sameProcess(nodes, welcomed));
     }
 
@@ -68,12 +66,12 @@ final class NodeDiscovery {
         return 2 * alike > size;
     }
 
-    private static Optional<String> sameProcess(List<NodeState> nodes, NodeState welcomed) {
+    private static Optional<Problem> sameProcess(List<NodeState> nodes, NodeState welcomed) {
         return members(nodes, welcomed)
                 .filter(member -> !member.told() || welcomed.told())
                 .filter(member -> !(member.link() instanceof Link.Lost) && isSameProcess(member, welcomed))
                 .findFirst()
-                .map(member -> welcomed.id() + " leads to the same node as " + member.id() + ".");
+                .map(member -> AppProblem.of("same.node", welcomed.id(), member.id()));
     }
 
     private static boolean isSameProcess(NodeState one, NodeState other) {

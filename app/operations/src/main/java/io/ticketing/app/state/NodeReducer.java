@@ -15,11 +15,11 @@ final class NodeReducer {
             case ObserverSignal.Connecting next -> nodes.with(node.withLink(new Link.Connecting(next.attempt())));
             case ObserverSignal.Connected connected ->
                 welcomed(nodes, node, connected.welcome()).read(node, false);
-            case ObserverSignal.Refused refused -> nodes.with(node.withLink(new Link.Refused(refused.sentence())));
+            case ObserverSignal.Refused refused -> nodes.with(node.withLink(new Link.Refused(refused.problem())));
             case ObserverSignal.Silent silent -> nodes.with(node.withLink(new Link.Silent(silent.lastFrameNanos())));
             case ObserverSignal.Heard _ -> nodes.with(node.withLink(new Link.Live()));
             case ObserverSignal.Lost lost ->
-                nodes.with(node.withLink(new Link.Lost(lost.reason(), lost.nextTryNanos())))
+                nodes.with(node.withLink(new Link.Lost(lost.problem(), lost.nextTryNanos())))
                         .read(node, false);
             case ObserverSignal.Snapshot snapshot ->
                 nodes.with(snapshot(node, snapshot)).read(node, true);

@@ -35,7 +35,7 @@ final class Reducer {
                     case Action.TargetChosen chosen -> chosen(state, chosen);
                     case Action.TargetLeft _ -> left(state);
                     case Action.SandboxStarting _ -> unchanged(state.starting());
-                    case Action.SandboxFailed failed -> unchanged(state.withProblem(failed.sentence()));
+                    case Action.SandboxFailed failed -> unchanged(state.withProblem(failed.problem()));
                     case Action.Observed observed -> observed(state, observed);
                     case Action.ClientChanged changed -> clientChanged(state, changed);
                     case Action.RequestStarted started ->
@@ -89,7 +89,7 @@ final class Reducer {
                 new ConsoleState(
                         Optional.of(chosen.target()),
                         chosen.sandbox(),
-                        "",
+                        Optional.empty(),
                         Nodes.of(chosen.target()),
                         replica.choose(Optional.empty()),
                         new ConnectionState.Connecting(chosen.target().client(), 1),

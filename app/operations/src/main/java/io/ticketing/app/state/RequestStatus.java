@@ -1,5 +1,7 @@
 package io.ticketing.app.state;
 
+import io.ticketing.problem.Problem;
+
 /** Where a request stands, and afterwards what the server's state and events told about it. Immutable. */
 public sealed interface RequestStatus {
     /** Sent or waiting to be sent. */
@@ -32,10 +34,10 @@ public sealed interface RequestStatus {
     record NoLongerHeld(After now) implements RequestStatus {}
 
     /** Nothing was sent or done, for a reason. */
-    record Refused(String sentence) implements RequestStatus {}
+    record Refused(Problem problem) implements RequestStatus {}
 
     /** Sent, and no reply came; what the server shows may tell. */
-    record Unknown(String sentence) implements RequestStatus {}
+    record Unknown(Problem problem) implements RequestStatus {}
 
     /** No reply to an acquire came, and the state, read again since, shows that the lock is not held by this request. */
     record NotHeld() implements RequestStatus {}

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.ResourceBundle;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 
 /**
  * One feature's strings in every language, read once, so that each is the same object for ever: what stands on the screen
@@ -40,19 +39,17 @@ public final class Strings {
         return READ.computeIfAbsent(bundle, Strings::new);
     }
 
-    /** All in English, by their names. */
-    Map<String, String> english() {
-        return english.keySet().stream().collect(Collectors.toMap(name -> name, english::getString));
+    static boolean isGerman(Locale locale) {
+        return locale.getLanguage().equals(Locale.GERMAN.getLanguage());
     }
 
-    /** In the language of the moment. */
-    String now(String name) {
-        return (Texts.isGerman() ? german : english).getString(name);
+    ResourceBundle in(Locale locale) {
+        return isGerman(locale) ? german : english;
     }
 
     /** The same string in the language of the moment; empty for text that is not one of ours, or has values in it. */
     public static Optional<String> again(String shown) {
         return Optional.ofNullable(ORIGINS.get(shown))
-                .map(origin -> origin.strings().now(origin.name()));
+                .map(origin -> origin.strings().in(Locale.getDefault()).getString(origin.name()));
     }
 }

@@ -46,7 +46,8 @@ class ArchiveTest {
     }
 
     private ArchiveWriter keeping(long limitBytes) {
-        ArchiveWriter keeping = new ArchiveWriter(folder, () -> nowNanos, this::wall, this::start, problems::add);
+        ArchiveWriter keeping = new ArchiveWriter(
+                folder, () -> nowNanos, this::wall, this::start, problem -> problems.add(problem.toString()));
         keeping.limit(limitBytes);
         return keeping;
     }
@@ -79,7 +80,9 @@ class ArchiveTest {
 
     private List<EventLine> read(Predicate<EventLine> wanted) throws IOException {
         List<EventLine> lines = new ArrayList<>();
-        problems.addAll(new ArchiveReading(question(wanted), lines::add, () -> {}).through(folder));
+        new ArchiveReading(question(wanted), lines::add, () -> {})
+                .through(folder)
+                .forEach(problem -> problems.add(problem.toString()));
         return lines;
     }
 

@@ -6,6 +6,7 @@ import io.ticketing.app.state.RequestEntry;
 import io.ticketing.app.state.RequestStatus;
 import io.ticketing.app.state.RequestStatus.After;
 import io.ticketing.app.state.Target;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
@@ -24,8 +25,12 @@ class AuditTrailTest {
     private final List<AuditLine> written = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
     private Optional<String> disk = Optional.empty();
-    private final AuditTrail trail =
-            new AuditTrail(this::append, InstantSource.fixed(NOON), "ada", "run", problems::add);
+    private final AuditTrail trail = new AuditTrail(
+            line -> append(line).map(Problem::verbatim),
+            InstantSource.fixed(NOON),
+            "ada",
+            "run",
+            problem -> problems.add(problem.toString()));
 
     private Optional<String> append(AuditLine line) {
         if (disk.isEmpty()) {
@@ -42,7 +47,8 @@ class AuditTrailTest {
 
     private Optional<String> begin() {
         return trail.begin(
-                TARGET, "10.0.3.1:5225", forced(new RequestStatus.Running()), KeySet.of(KEY, Key.of("stock:A")));
+                        TARGET, "10.0.3.1:5225", forced(new RequestStatus.Running()), KeySet.of(KEY, Key.of("stock:A")))
+                .map(Problem::toString);
     }
 
     @Test
@@ -82,7 +88,7 @@ class AuditTrailTest {
     @Test
     void aLostReplyIsUnknownUntilTheStateTells() {
         begin();
-        trail.follow(List.of(forced(new RequestStatus.Unknown("No reply came."))));
+        trail.follow(List.of(forced(new RequestStatus.Unknown(Problem.verbatim("No reply came.")))));
         trail.follow(List.of(forced(new RequestStatus.StillHeld())));
 
         assertThat(written).extracting(AuditLine::outcome).containsExactly("", "unknown", "unknown, still held");

@@ -2,6 +2,7 @@ package io.ticketing.app.export;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.problem.Problem;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -67,12 +68,12 @@ class ExporterTest {
     void whatCouldNotBeHadIsToldWithTheOutcome() {
         Path file = folder.resolve("keys.csv");
         Sheet<String> partly = sheet(taker -> {
-            taker.leaveOut("a.rec cannot be read");
+            taker.leaveOut(Problem.verbatim("a.rec cannot be read"));
             taker.take("b");
         });
 
         assertThat(exporter.write(partly, Format.CSV, file, Progress.SILENT))
-                .isEqualTo(new ExportOutcome.Written(file, 1, List.of("a.rec cannot be read")));
+                .isEqualTo(new ExportOutcome.Written(file, 1, List.of(Problem.verbatim("a.rec cannot be read"))));
     }
 
     @Test
@@ -125,7 +126,7 @@ class ExporterTest {
         });
 
         assertThat(exporter.write(tooMuch, Format.CSV, file, Progress.SILENT))
-                .isEqualTo(new ExportOutcome.Failed(file, "No space left on device"));
+                .isEqualTo(new ExportOutcome.Failed(file, Problem.verbatim("No space left on device")));
         assertThat(file).hasContent("before");
         assertThat(filesThere()).containsExactly("keys.csv");
     }
@@ -138,7 +139,7 @@ class ExporterTest {
         });
 
         assertThat(exporter.write(refused, Format.JSON_LINES, file, Progress.SILENT))
-                .isEqualTo(new ExportOutcome.Failed(file, "Read-only file system"));
+                .isEqualTo(new ExportOutcome.Failed(file, Problem.verbatim("Read-only file system")));
         assertThat(filesThere()).isEmpty();
     }
 
@@ -146,7 +147,7 @@ class ExporterTest {
     void aFolderThatIsNotThereIsTold() {
         Path file = folder.resolve("gone").resolve("keys.csv");
         assertThat(exporter.write(MANY, Format.CSV, file, Progress.SILENT))
-                .isEqualTo(new ExportOutcome.Failed(file, "the folder is not there"));
+                .isEqualTo(new ExportOutcome.Failed(file, Problem.verbatim("the folder is not there")));
     }
 
     @Test

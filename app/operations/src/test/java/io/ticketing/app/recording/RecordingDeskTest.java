@@ -7,6 +7,7 @@ import io.ticketing.app.replay.StoreSeeker;
 import io.ticketing.app.state.Target;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObserverSignal;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,7 +63,7 @@ class RecordingDeskTest {
         desk.begin(file, LIMIT);
         disk.isFull = true;
         happenEverySecond(1, 5);
-        assertThat(running().trouble()).contains("No space");
+        assertThat(running().trouble()).get().asString().contains("No space");
         disk.isFull = false;
         happenEverySecond(6, 2);
 
@@ -86,8 +87,9 @@ class RecordingDeskTest {
         desk.stepOrEnd();
 
         assertThat(desk.status())
-                .isInstanceOfSatisfying(RecordingStatus.Ended.class, ended -> assertThat(ended.trouble())
-                        .contains("a bug"));
+                .isInstanceOfSatisfying(
+                        RecordingStatus.Ended.class,
+                        ended -> assertThat(ended.trouble()).get().asString().contains("a bug"));
         assertThat(disk.open).isEmpty();
     }
 
@@ -102,8 +104,9 @@ class RecordingDeskTest {
         desk.close();
 
         assertThat(desk.status())
-                .isInstanceOfSatisfying(RecordingStatus.Ended.class, ended -> assertThat(ended.trouble())
-                        .contains("a bug"));
+                .isInstanceOfSatisfying(
+                        RecordingStatus.Ended.class,
+                        ended -> assertThat(ended.trouble()).get().asString().contains("a bug"));
         assertThat(disk.open).isEmpty();
     }
 
@@ -177,7 +180,8 @@ class RecordingDeskTest {
         disk.isFull = true;
         desk.begin(file, LIMIT);
 
-        assertThat(desk.status()).isEqualTo(new RecordingStatus.Failed(file, "No space left on device"));
+        assertThat(desk.status())
+                .isEqualTo(new RecordingStatus.Failed(file, Problem.verbatim("No space left on device")));
         assertThat(file).doesNotExist();
     }
 

@@ -11,7 +11,6 @@ import io.ticketing.app.recording.Recording;
 import io.ticketing.app.state.KeyMirror;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.protocol.HostPort;
-import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -146,7 +145,8 @@ class ReplayTest {
             Files.write(folder.resolve("a.rec"), new byte[40]);
             hindsight.lookBefore(70 * SECOND, 75 * SECOND);
 
-            await().untilAsserted(() -> assertThatThrownBy(hindsight::take).hasRootCauseInstanceOf(EOFException.class));
+            await().untilAsserted(() ->
+                    assertThatThrownBy(hindsight::take).hasRootCauseMessage("the file has become shorter"));
             assertThat(hindsight.isLooking()).isFalse();
         }
     }
@@ -160,7 +160,7 @@ class ReplayTest {
         replay.moveTo(3 * SECOND);
         await().until(() -> !replay.status().problem().isEmpty());
 
-        assertThat(replay.status().problem()).contains("shorter");
+        assertThat(replay.status().problem()).get().asString().contains("shorter");
         assertThat(replay.status().shownNanos()).isEqualTo(70 * SECOND);
         assertThat(hops.get()).isBetween(before, before + 1);
     }

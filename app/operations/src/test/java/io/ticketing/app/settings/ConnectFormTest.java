@@ -2,8 +2,9 @@ package io.ticketing.app.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.settings.ConnectForm.Problem;
 import io.ticketing.app.state.Target;
+import io.ticketing.app.words.AppProblem;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,7 +55,7 @@ class ConnectFormTest {
 
     @Test
     void anEmptyAddressIsMissingNotWrong() {
-        assertThat(form("  ", "").addressProblem()).contains(new Problem.AddressMissing());
+        assertThat(form("  ", "").addressProblem()).contains(AppProblem.of("address.empty"));
         assertThat(form("", "").target()).isEmpty();
     }
 
@@ -62,29 +63,27 @@ class ConnectFormTest {
     @ValueSource(strings = {"host:", "host:abc", "host:70000", "host:-1", "[::1", "[::1]5225", "[]:5225"})
     void anAddressThatCannotBeReadSaysWhy(String typed) {
         assertThat(form(typed, "").addressProblem()).hasValueSatisfying(problem -> assertThat(problem)
-                .isInstanceOfSatisfying(Problem.AddressBad.class, bad -> assertThat(bad.sentence())
-                        .endsWith(".")));
+                .satisfies(bad -> assertThat(bad.toString()).endsWith(".")));
         assertThat(form(typed, "").target()).isEmpty();
     }
 
     @Test
     void aHostNameWithASpaceIsNone() {
         assertThat(form("lock server:5225", "").addressProblem())
-                .contains(new Problem.AddressBad(
-                        "A host name has no space; write HOST:PORT, with commas between several."));
+                .contains(Problem.verbatim("A host name has no space; write HOST:PORT, with commas between several."));
     }
 
     @Test
     void portZeroCannotBeConnectedTo() {
         assertThat(form("host:0", "").addressProblem())
-                .contains(new Problem.AddressBad("A port to connect to is 1 to 65535."));
+                .contains(Problem.verbatim("A port to connect to is 1 to 65535."));
         assertThat(form("host:1", "0").observerProblem())
-                .contains(new Problem.AddressBad("A port to connect to is 1 to 65535."));
+                .contains(Problem.verbatim("A port to connect to is 1 to 65535."));
     }
 
     @Test
     void whereTheConventionLeadsBeyondTheLastPortTheObserverMustBeGiven() {
-        assertThat(form("host:65500", "").observerProblem()).contains(new Problem.ObserverOutOfRange());
+        assertThat(form("host:65500", "").observerProblem()).contains(AppProblem.of("observer.range"));
         assertThat(form("host:65500", "").observerByConvention()).isEmpty();
         assertThat(form("host:65500", "9000").target().orElseThrow().observer()).hasToString("host:9000");
     }
@@ -93,7 +92,7 @@ class ConnectFormTest {
     @ValueSource(strings = {"99999", "host:x", "999999999999"})
     void anObserverAddressThatCannotBeReadSaysWhy(String typed) {
         assertThat(form("host:5225", typed).observerProblem())
-                .hasValueSatisfying(problem -> assertThat(problem).isInstanceOf(Problem.AddressBad.class));
+                .hasValueSatisfying(problem -> assertThat(problem.code()).startsWith("address."));
     }
 
     @Test
@@ -130,27 +129,27 @@ class ConnectFormTest {
 
     @Test
     void observersOfAListAreOneForEachAddress() {
-        assertThat(form("a,b,c", "x:1, y:1").observerProblem()).contains(new Problem.ObserverCount(3));
-        assertThat(form("a", "x:1, y:1").observerProblem()).contains(new Problem.ObserverCount(1));
+        assertThat(form("a,b,c", "x:1, y:1").observerProblem()).contains(AppProblem.of("observer.count", 3));
+        assertThat(form("a", "x:1, y:1").observerProblem()).contains(AppProblem.of("observer.count", 1));
     }
 
     @Test
     void anAddressTwiceIsAMistake() {
         assertThat(form("a, b, a:5225", "").addressProblem())
-                .contains(new Problem.AddressTwice(new HostPort("a", 5225)));
+                .contains(AppProblem.of("address.twice", new HostPort("a", 5225)));
         assertThat(form("a:1, a:2", "9000").observerProblem())
-                .contains(new Problem.AddressTwice(new HostPort("a", 9000)));
+                .contains(AppProblem.of("address.twice", new HostPort("a", 9000)));
     }
 
     @Test
     void moreAddressesThanAClusterHasNodesAreTooMany() {
         assertThat(form("a,b,c,d,e", "").addressProblem()).isEmpty();
-        assertThat(form("a,b,c,d,e,f", "").addressProblem()).contains(new Problem.TooMany());
+        assertThat(form("a,b,c,d,e,f", "").addressProblem()).contains(AppProblem.of("address.many", 5));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {",", " , ,"})
     void commasAloneAreNoAddress(String typed) {
-        assertThat(form(typed, "").addressProblem()).contains(new Problem.AddressMissing());
+        assertThat(form(typed, "").addressProblem()).contains(AppProblem.of("address.empty"));
     }
 }

@@ -3,6 +3,7 @@ package io.ticketing.app.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.settings.ProfileExchange.Read;
+import io.ticketing.problem.Problem;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
@@ -83,6 +84,6 @@ class ProfileExchangeTest {
                 "{profiles: [{} {}]} | It is no JSON at line 1, column 16."
             })
     void aMistakeIsToldWithItsPlace(String text, String sentence) {
-        assertThat(read(text)).isEqualTo(new Read.Unreadable(sentence));
+        assertThat(read(text)).isEqualTo(new Read.Unreadable(Problem.verbatim(sentence)));
     }
 }

@@ -94,7 +94,7 @@ class SettingsFileTest {
         assertThat(loaded.settings()).isEqualTo(SOME);
         assertThat(file().profiles()).as("what commands see").isEqualTo(SOME.profiles());
         assertThat(loaded).isInstanceOfSatisfying(SettingsFile.Loaded.Unreadable.class, unreadable -> assertThat(
-                        unreadable.sentence())
+                        unreadable.problem().toString())
                 .contains("console.json.aside")
                 .contains("backup"));
         assertThat(Files.readString(path().resolveSibling("console.json.aside")))
@@ -122,6 +122,7 @@ class SettingsFileTest {
 
         assertThat(file().load().settings().profiles()).isEqualTo(SOME.profiles());
         assertThat(file().saveChanges(SOME, SOME.withTheme(Theme.LIGHT)).orElseThrow())
+                .asString()
                 .contains("newer version");
         assertThat(path()).hasContent(newer);
     }
@@ -166,8 +167,9 @@ class SettingsFileTest {
         assertThat(file().save(SOME)).isEmpty();
         Files.createSymbolicLink(path().resolveSibling("console.json.partial"), Path.of("/dev/full"));
         assertThat(file().save(SOME.withTheme(Theme.LIGHT)))
-                .hasValueSatisfying(sentence ->
-                        assertThat(sentence).contains("could not be written").contains(path().toString()));
+                .hasValueSatisfying(sentence -> assertThat(sentence.toString())
+                        .contains("could not be written")
+                        .contains(path().toString()));
         assertThat(file().load()).isEqualTo(new SettingsFile.Loaded.Read(SOME));
     }
 
@@ -175,7 +177,7 @@ class SettingsFileTest {
     void aPlaceThatCannotBeWrittenIsToldAndDoesNoHarm() throws IOException {
         Files.writeString(folder.resolve("ticketing"), "a file where the folder should be");
         assertThat(file().save(SOME))
-                .hasValueSatisfying(sentence -> assertThat(sentence).contains("could not be written"));
+                .hasValueSatisfying(sentence -> assertThat(sentence.toString()).contains("could not be written"));
         assertThat(file().load().settings()).isEqualTo(Settings.FIRST);
     }
 
@@ -195,7 +197,8 @@ class SettingsFileTest {
     void theKeeperTellsWhatCouldNotBeWritten() throws IOException {
         Files.writeString(folder.resolve("ticketing"), "a file where the folder should be");
         BlockingQueue<String> told = new LinkedBlockingQueue<>();
-        try (SettingsKeeper keeper = new SettingsKeeper(file(), Settings.FIRST, told::add)) {
+        try (SettingsKeeper keeper =
+                new SettingsKeeper(file(), Settings.FIRST, problem -> told.add(problem.toString()))) {
             keeper.change(now -> now.withTheme(Theme.DARK));
         }
         assertThat(told).singleElement().asString().contains("could not be written");

@@ -19,6 +19,7 @@ import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Welcome;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.WireVersion;
@@ -196,7 +197,7 @@ class ClusterReducerTest {
         clusterLedBy(0);
         observe(2, new ObserverSignal.Refused(observer(2), "Another observer token."));
         observe(0, snapshot(held("a", 5, SECOND)));
-        assertThat(node(2).link()).isEqualTo(new Link.Refused("Another observer token."));
+        assertThat(node(2).link()).isEqualTo(new Link.Refused(Problem.verbatim("Another observer token.")));
         assertThat(state.link().isLive()).isTrue();
     }
 
@@ -210,8 +211,8 @@ class ClusterReducerTest {
                 .build();
         observe(1, new ObserverSignal.Connected(observer(1), other));
         assertThat(node(1).link())
-                .isEqualTo(new Link.Refused("10.0.3.2:5325 is a node of another cluster than"
-                        + " 10.0.3.1:5325: it names other nodes. Check the addresses."));
+                .isEqualTo(new Link.Refused(Problem.verbatim("10.0.3.2:5325 is a node of another cluster than"
+                        + " 10.0.3.1:5325: it names other nodes. Check the addresses.")));
         figures(1, leads(1, 99, 1));
         assertThat(state.nodes().leader()).isEmpty();
     }
@@ -234,7 +235,8 @@ class ClusterReducerTest {
         HostPort again = new HostPort("localhost", 5325);
         reduce(new Action.Observed(target(), again, new ObserverSignal.Connected(again, welcome(0))));
         assertThat(state.nodes().node(again).orElseThrow().link())
-                .isEqualTo(new Link.Refused("localhost:5325 leads to the same node as 10.0.3.1:5325."));
+                .isEqualTo(
+                        new Link.Refused(Problem.verbatim("localhost:5325 leads to the same node as 10.0.3.1:5325.")));
     }
 
     @Test
@@ -289,11 +291,11 @@ class ClusterReducerTest {
         startAcquire();
         observe(0, lost(0, now));
         int reading = state.nodes().reading();
-        reduce(new Action.RequestEnded(1, new RequestStatus.Unknown("cut"), now));
+        reduce(new Action.RequestEnded(1, new RequestStatus.Unknown(Problem.verbatim("cut")), now));
         assertThat(state.nodes().reading()).isGreaterThan(reading);
 
         figures(1, leads(1, 6, 10));
-        assertThat(fate()).isEqualTo(new RequestStatus.Unknown("cut"));
+        assertThat(fate()).isEqualTo(new RequestStatus.Unknown(Problem.verbatim("cut")));
         observe(1, snapshot(held("k", 9, now + 60 * SECOND)));
         assertThat(fate()).isEqualTo(new RequestStatus.Granted(9, true));
     }
@@ -304,7 +306,7 @@ class ClusterReducerTest {
         observe(0, snapshot());
         startAcquire();
         observe(0, lost(0, now));
-        reduce(new Action.RequestEnded(1, new RequestStatus.Unknown("cut"), now));
+        reduce(new Action.RequestEnded(1, new RequestStatus.Unknown(Problem.verbatim("cut")), now));
         figures(1, leads(1, 6, 10));
         observe(1, snapshot(held("k", 12, now + 60 * SECOND)));
         assertThat(fate()).isEqualTo(new RequestStatus.NotHeld());
@@ -320,7 +322,7 @@ class ClusterReducerTest {
         reduce(new Action.RequestStarted(
                 RequestEntry.release(1, RequestEntry.Kind.FORCE_RELEASE, Key.of("k"), 5, "", now)));
         observe(0, lost(0, now));
-        reduce(new Action.RequestEnded(1, new RequestStatus.Unknown("cut"), now));
+        reduce(new Action.RequestEnded(1, new RequestStatus.Unknown(Problem.verbatim("cut")), now));
         figures(1, leads(1, 6, 10));
         observe(1, snapshot(held("k", 5, now + 60 * SECOND)));
         assertThat(fate()).isEqualTo(new RequestStatus.StillHeld());

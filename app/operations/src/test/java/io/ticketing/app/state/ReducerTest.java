@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.app.state.RequestStatus.After;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObserverSignal;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import java.util.List;
@@ -33,7 +34,7 @@ class ReducerTest {
     void aLostLinkIsToldWithReasonAndNextTryAndComesBackWithASnapshot() {
         connect();
         observe(new ObserverSignal.Lost(TARGET.observer(), "cable cut", 99));
-        assertThat(state.link()).isEqualTo(new Link.Lost("cable cut", 99));
+        assertThat(state.link()).isEqualTo(new Link.Lost(Problem.verbatim("cable cut"), 99));
 
         observe(new ObserverSignal.Snapshot(List.of(held("a", 1, SECOND)), 1, 5));
         assertThat(state.link()).isEqualTo(new Link.Live());
@@ -75,9 +76,9 @@ class ReducerTest {
     void aLostReplyStaysUnknownUntilTheStateShowsThatTheLockIsOurs() {
         connect();
         start(RequestEntry.Kind.ACQUIRE, 0);
-        end(new RequestStatus.Unknown("cut"));
+        end(new RequestStatus.Unknown(Problem.verbatim("cut")));
         delta(held("other", 1, SECOND));
-        assertThat(fate()).isEqualTo(new RequestStatus.Unknown("cut"));
+        assertThat(fate()).isEqualTo(new RequestStatus.Unknown(Problem.verbatim("cut")));
 
         delta(held("k", 9, 60 * SECOND));
         assertThat(fate()).isEqualTo(new RequestStatus.Granted(9, true));

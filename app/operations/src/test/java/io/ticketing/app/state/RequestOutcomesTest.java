@@ -16,6 +16,7 @@ import io.ticketing.app.state.RequestStatus.After;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.proto.Welcome;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
@@ -71,7 +72,7 @@ class RequestOutcomesTest {
     }
 
     private static RequestStatus lost() {
-        return new RequestStatus.Unknown("The connection was lost.");
+        return new RequestStatus.Unknown(Problem.verbatim("The connection was lost."));
     }
 
     private static RequestStatus released(After after) {

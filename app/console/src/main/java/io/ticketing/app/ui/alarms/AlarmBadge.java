@@ -26,7 +26,7 @@ final class AlarmBadge extends Button {
 
     /** Shows this number. */
     void show(int alarms) {
-        String words = alarms == 1 ? texts.text("badge.one") : texts.text("badge.many", Formats.count(alarms));
+        String words = texts.text("badge", Formats.count(alarms));
         if (!words.equals(getText())) {
             setText(words);
         }

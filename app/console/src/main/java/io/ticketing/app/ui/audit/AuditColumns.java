@@ -4,7 +4,6 @@ import io.ticketing.app.audit.AuditLine;
 import io.ticketing.app.export.Cell;
 import io.ticketing.app.table.Columns;
 import io.ticketing.app.words.Formats;
-import io.ticketing.app.words.Sentences;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.function.Function;
@@ -18,8 +17,8 @@ final class AuditColumns extends Columns<AuditRow> {
         field("operator", asked(AuditLine::operator)).shown("operator", 90);
         field("profile", asked(AuditLine::profile)).shown("profile", 120);
         field("node", asked(AuditLine::node)).shown("node", 130);
-        field("action", asked(AuditLine::action))
-                .shown("action", 100, (row, _) -> Sentences.said(row.asked().action()));
+        field("action", asked(AuditLine::action)).shown("action", 100, (row, _) -> texts().ofStored(
+                        "stored.", row.asked().action()));
         field("key", asked(AuditLine::key)).shown("key", 160);
         field(
                 "otherKeys",
@@ -36,12 +35,14 @@ final class AuditColumns extends Columns<AuditRow> {
         field("outcome", row -> Cell.text(row.isOpen() ? "unknown" : row.last().outcome()))
                 .shown("outcome", 120, (row, _) -> outcome(row));
         field("detail", row -> Cell.text(row.last().detail()))
-                .shown("detail", 220, (row, _) -> Sentences.said(row.last().detail()));
+                .shown("detail", 220, (row, _) -> row.last().detail());
         screenOrder("time", "operator", "profile", "node", "action", "key", "seen", "after", "outcome");
     }
 
     private String outcome(AuditRow row) {
-        return row.isOpen() ? texts().text("open") : Sentences.said(row.last().outcome());
+        return row.isOpen()
+                ? texts().text("open")
+                : texts().ofStored("stored.", row.last().outcome());
     }
 
     private static String localTime(String text) {

@@ -3,6 +3,8 @@ package io.ticketing.app.ui.audit;
 import io.ticketing.app.audit.AuditFile;
 import io.ticketing.app.export.Rows;
 import io.ticketing.app.export.TableSnapshot;
+import io.ticketing.app.words.AppProblem;
+import io.ticketing.problem.Problem;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -81,11 +83,11 @@ public final class AuditViewModel {
                 .sheet(taker -> Rows.of(rowsOr(taker::leaveOut)).forEach(taker));
     }
 
-    private List<AuditRow> rowsOr(Consumer<String> problem) {
+    private List<AuditRow> rowsOr(Consumer<Problem> problem) {
         try {
             return AuditRow.of(file.read().lines());
         } catch (IOException unreadable) {
-            problem.accept(file.path() + " cannot be read: " + unreadable);
+            problem.accept(AppProblem.of("file.unreadable", file.path(), unreadable));
             return List.of();
         }
     }

@@ -5,6 +5,7 @@ import io.ticketing.app.settings.ProfileExchange;
 import io.ticketing.file.TextFile;
 import io.ticketing.file.UnreadableText;
 import io.ticketing.file.WholeFile;
+import io.ticketing.problem.Problem;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,8 +31,8 @@ final class ProfileFiles {
         /** Read. */
         record Imported(List<Profile> profiles) implements Done {}
 
-        /** Nothing of it can be taken in; the sentence says why, in English. */
-        record NoProfiles(Path file, String sentence) implements Done {}
+        /** Nothing of it can be taken in; the sentence says why. */
+        record NoProfiles(Path file, Problem problem) implements Done {}
 
         /** The disk said no. */
         record Failed(String cause) implements Done {}
@@ -49,10 +50,10 @@ final class ProfileFiles {
             try {
                 return switch (ProfileExchange.read(TextFile.bytes(from, ProfileExchange.MAX_BYTES))) {
                     case ProfileExchange.Read.Found(List<Profile> profiles) -> new Done.Imported(profiles);
-                    case ProfileExchange.Read.Unreadable(String sentence) -> new Done.NoProfiles(from, sentence);
+                    case ProfileExchange.Read.Unreadable(Problem problem) -> new Done.NoProfiles(from, problem);
                 };
             } catch (UnreadableText unreadable) {
-                return new Done.NoProfiles(from, unreadable.sentence("The file"));
+                return new Done.NoProfiles(from, unreadable.problem());
             }
         });
     }

@@ -1,6 +1,5 @@
 package io.ticketing.app.ui.connect;
 
-import io.ticketing.app.words.Sentences;
 import io.ticketing.app.words.Texts;
 import java.io.File;
 import java.util.concurrent.Executor;
@@ -52,7 +51,7 @@ final class ProfileFilesPane extends VBox {
                 switch (done) {
                     case ProfileFiles.Done.Exported exported -> texts.text("saved.exported", exported.to());
                     case ProfileFiles.Done.NoProfiles none ->
-                        texts.text("saved.unreadable", none.file(), Sentences.said(none.sentence()));
+                        texts.text("saved.unreadable", none.file(), none.problem());
                     case ProfileFiles.Done.Failed failed -> texts.text("saved.failed", failed.cause());
                     case ProfileFiles.Done.Imported imported -> {
                         model.take(imported.profiles());

@@ -76,8 +76,8 @@ final class ServerFields extends GridPane {
         getStyleClass().add("form-grid");
         nameFields();
         layOut();
-        checks.check(address, () -> typed().addressProblem().map(this::words));
-        checks.check(observer, () -> typed().observerProblem().map(this::words));
+        checks.check(address, () -> typed().addressProblem().map(Texts::said));
+        checks.check(observer, () -> typed().observerProblem().map(Texts::said));
         checks.check(name, this::nameProblem);
         tls.onChange(this::validate);
         clientToken.textProperty().bindBidirectional(model.typedTokens().clientProperty());
@@ -166,8 +166,8 @@ final class ServerFields extends GridPane {
 
     private void validate() {
         ConnectForm form = typed();
-        addressProblem.setText(form.addressProblem().map(this::words).orElse(""));
-        observerProblem.setText(form.observerProblem().map(this::words).orElse(""));
+        addressProblem.setText(form.addressProblem().map(Texts::said).orElse(""));
+        observerProblem.setText(form.observerProblem().map(Texts::said).orElse(""));
         nameProblem.setText(nameProblem().orElse(""));
         checks.again(observer);
         observer.setPromptText(form.observerByConvention()
@@ -207,19 +207,6 @@ final class ServerFields extends GridPane {
         colour.setValue(marks.colour());
         production.setSelected(marks.production());
         readOnly.setSelected(marks.readOnly());
-    }
-
-    private String words(ConnectForm.Problem problem) {
-        return switch (problem) {
-            case ConnectForm.Problem.AddressMissing _ -> texts.text("problem.address.empty");
-            case ConnectForm.Problem.AddressBad bad -> texts.text("problem.address.bad", bad.sentence());
-
-            case ConnectForm.Problem.AddressTwice twice ->
-                texts.text("problem.address.twice", twice.address().toString());
-            case ConnectForm.Problem.TooMany _ -> texts.text("problem.address.many", ConnectForm.MAX_ADDRESSES);
-            case ConnectForm.Problem.ObserverOutOfRange _ -> texts.text("problem.observer.range");
-            case ConnectForm.Problem.ObserverCount count -> texts.text("problem.observer.count", count.addresses());
-        };
     }
 
     /** Whether the fields say a server. */

@@ -91,7 +91,7 @@ final class CoursePane extends VBox {
             case RUNNING -> words(shown.moment().map(DrillMoment::phase).orElse(DrillPhase.STARTING), shown);
             case STOPPING -> texts.text("phase.stopping");
             case STOPPED -> texts.text("phase.stopped");
-            case FAILED -> texts.text("phase.failed", shown.problem());
+            case FAILED -> texts.text("phase.failed", shown.problem().orElseThrow());
             case DONE -> texts.text("what." + fault(shown).label());
         };
     }

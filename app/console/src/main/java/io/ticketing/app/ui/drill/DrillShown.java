@@ -3,6 +3,7 @@ package io.ticketing.app.ui.drill;
 import io.ticketing.app.drill.DrillMoment;
 import io.ticketing.app.drill.DrillOrder;
 import io.ticketing.app.drill.DrillResult;
+import io.ticketing.problem.Problem;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -23,7 +24,7 @@ record DrillShown(
         GrantStrip strip,
         OptionalInt asked,
         Optional<DrillResult> result,
-        String problem,
+        Optional<Problem> problem,
         String note) {
     static final DrillShown NOTHING = new DrillShown(
             Stage.IDLE,
@@ -32,7 +33,7 @@ record DrillShown(
             GrantStrip.EMPTY,
             OptionalInt.empty(),
             Optional.empty(),
-            "",
+            Optional.empty(),
             "");
 
     /** How it stands. */
@@ -58,7 +59,7 @@ record DrillShown(
                 GrantStrip.EMPTY,
                 OptionalInt.empty(),
                 Optional.empty(),
-                "",
+                Optional.empty(),
                 "");
     }
 
@@ -71,13 +72,20 @@ record DrillShown(
         return new DrillShown(stage, order, moment, strip, leaderSlot, result, problem, note);
     }
 
-    DrillShown at(Stage next, String sentence) {
-        return new DrillShown(next, order, moment, strip, OptionalInt.empty(), result, sentence, note);
+    DrillShown at(Stage next, Optional<Problem> why) {
+        return new DrillShown(next, order, moment, strip, OptionalInt.empty(), result, why, note);
     }
 
     DrillShown done(DrillResult came) {
         return new DrillShown(
-                Stage.DONE, order, moment, GrantStrip.of(came), OptionalInt.empty(), Optional.of(came), "", "");
+                Stage.DONE,
+                order,
+                moment,
+                GrantStrip.of(came),
+                OptionalInt.empty(),
+                Optional.of(came),
+                Optional.empty(),
+                "");
     }
 
     DrillShown noting(String sentence) {

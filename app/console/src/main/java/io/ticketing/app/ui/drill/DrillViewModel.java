@@ -9,8 +9,10 @@ import io.ticketing.app.drill.Drills;
 import io.ticketing.app.drill.ReportHtml;
 import io.ticketing.app.drill.ReportJson;
 import io.ticketing.app.fx.Frame;
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.app.words.Texts;
 import io.ticketing.file.WholeFile;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.IdentityFingerprint;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -86,7 +88,7 @@ public final class DrillViewModel {
 
     private void start(DrillOrder order) {
         shown.set(DrillShown.begun(order));
-        drills.start(order, new Ears());
+        drills.start(order, new ProgressListener());
     }
 
     /** What the drill waits for is done, or may be done. */
@@ -98,7 +100,7 @@ public final class DrillViewModel {
     /** Ends the drill that runs. */
     void stop() {
         if (shown().stage() == DrillShown.Stage.RUNNING) {
-            change(now -> now.at(DrillShown.Stage.STOPPING, ""));
+            change(now -> now.at(DrillShown.Stage.STOPPING, Optional.empty()));
             drills.stop();
         }
     }
@@ -124,12 +126,12 @@ public final class DrillViewModel {
                     file, WholeFile.Contents.of(isJson ? ReportJson.of(results) : ReportHtml.of(results, now)));
             return texts.text("saved", file);
         } catch (IOException failed) {
-            return texts.text("saved.not", file, String.valueOf(failed.getMessage()));
+            return texts.text("saved.not", file, AppProblem.ofWriting(failed));
         }
     }
 
     /** Brings what a drill says to the JavaFX thread. */
-    private final class Ears implements DrillListener {
+    private final class ProgressListener implements DrillListener {
         @Override
         public void at(DrillMoment moment) {
             fx.execute(() -> change(now -> now.isRunning() ? now.with(moment) : now));
@@ -144,8 +146,8 @@ public final class DrillViewModel {
         public void ended(DrillEnd end) {
             fx.execute(() -> change(now -> switch (end) {
                 case DrillEnd.Done(DrillResult result) -> now.done(result);
-                case DrillEnd.Stopped _ -> now.at(DrillShown.Stage.STOPPED, "");
-                case DrillEnd.Failed(String sentence) -> now.at(DrillShown.Stage.FAILED, sentence);
+                case DrillEnd.Stopped _ -> now.at(DrillShown.Stage.STOPPED, Optional.empty());
+                case DrillEnd.Failed(Problem problem) -> now.at(DrillShown.Stage.FAILED, Optional.of(problem));
             }));
         }
     }

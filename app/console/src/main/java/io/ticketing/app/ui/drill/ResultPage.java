@@ -61,7 +61,8 @@ final class ResultPage extends ScrollPane {
     private void fill(DrillResult result) {
         page.getChildren().setAll(head(result));
         result.violations().forEach(violation -> page.getChildren().add(violation(violation)));
-        page.getChildren().addAll(figures(result), heading("result.method"), wrapped(ReportText.METHOD, "hint"));
+        page.getChildren()
+                .addAll(figures(result), heading("result.method"), wrapped(ReportText.SPOKEN.method(), "hint"));
     }
 
     private Node head(DrillResult result) {
@@ -93,13 +94,12 @@ final class ResultPage extends ScrollPane {
         GridPane grid = new GridPane();
         grid.getStyleClass().add("facts");
         int row = 0;
-        for (ReportText.Line line : ReportText.lines(result)) {
-            Label name = new Label(texts.text("figure." + line.id()));
+        for (ReportText.Line line : ReportText.SPOKEN.lines(result)) {
+            Label name = new Label(
+                    Character.toUpperCase(line.name().charAt(0)) + line.name().substring(1));
             name.getStyleClass().add("fact-name");
             name.setMinWidth(Region.USE_PREF_SIZE);
-            boolean isUnknown = line.id().equals("after") && !result.isOrderKnown();
-            String text = isUnknown ? texts.text("order.unknown") : line.value();
-            Label value = wrapped(text, line.isBad() ? "drill-wrong" : "plain");
+            Label value = wrapped(line.value(), line.isBad() ? "drill-wrong" : "plain");
             value.setId("drill-figure-" + line.id());
             GridPane.setHgrow(value, Priority.ALWAYS);
             grid.addRow(row, name, value);
@@ -110,13 +110,13 @@ final class ResultPage extends ScrollPane {
 
     private Node violation(Violation violation) {
         long origin = violation.evidence().getFirst().callNanos();
-        Label title = wrapped(violation.rule().title(), "drill-wrong");
+        Label title = wrapped(Texts.said(violation.rule().problem()), "drill-wrong");
         Label evidence = wrapped(
                 violation.evidence().stream()
                         .map(operation -> OperationText.line(operation, origin))
                         .collect(Collectors.joining("\n")),
                 "hex");
-        return new VBox(2, title, wrapped(violation.sentence(), "plain"), evidence);
+        return new VBox(2, title, wrapped(Texts.said(violation.problem()), "plain"), evidence);
     }
 
     private Label heading(String name) {

@@ -6,7 +6,6 @@ import io.ticketing.app.ui.kit.EmptyView;
 import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.words.Formats;
-import io.ticketing.app.words.Sentences;
 import io.ticketing.app.words.Texts;
 import java.util.stream.Collectors;
 import javafx.geometry.Pos;
@@ -90,7 +89,7 @@ final class ArchivePane extends BorderPane {
         String lines = Formats.count(found.lines().size());
         note.setText(
                 texts.text(!found.isMore() ? "disk.all" : model.hasOlder() ? "disk.newest" : "disk.most", lines, size));
-        problems.setText(found.problems().stream().map(Sentences::said).collect(Collectors.joining("\n")));
+        problems.setText(found.problems().stream().map(Texts::said).collect(Collectors.joining("\n")));
         String why = found.bytes() == 0 ? "disk.nothing" : "disk.none";
         empty.say(texts.text(why + ".title"), texts.text(why + ".text", model.folder()));
         table.scrollTo(Math.max(0, found.lines().size() - Math.max(1, shownBefore)));

@@ -13,8 +13,8 @@ import io.ticketing.app.ui.kit.ListWords;
 import io.ticketing.app.ui.kit.Painter;
 import io.ticketing.app.ui.kit.ThemeColours;
 import io.ticketing.app.words.Formats;
-import io.ticketing.app.words.Sentences;
 import io.ticketing.app.words.Texts;
+import io.ticketing.problem.Problem;
 import java.io.File;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -234,7 +234,7 @@ public final class ExportDialog {
             case ExportNote.IsThere(Path there) -> texts.text("there", there);
             case ExportNote.Ended(ExportOutcome.Written written) -> words(written);
             case ExportNote.Ended(ExportOutcome.Stopped(Path stopped)) -> texts.text("stopped", stopped);
-            case ExportNote.Ended(ExportOutcome.Failed(Path failed, String cause)) ->
+            case ExportNote.Ended(ExportOutcome.Failed(Path failed, Problem cause)) ->
                 texts.text("failed", failed, cause);
         };
     }
@@ -244,7 +244,7 @@ public final class ExportDialog {
             return texts.text("written", written.file());
         }
         String rows = Formats.count(written.rows());
-        List<String> leftOut = written.leftOut();
+        List<Problem> leftOut = written.leftOut();
         return leftOut.isEmpty()
                 ? texts.text("written.rows", rows, written.file())
                 : texts.text(
@@ -252,6 +252,6 @@ public final class ExportDialog {
                         rows,
                         written.file(),
                         Formats.count(leftOut.size()),
-                        leftOut.stream().limit(MOST_NAMED).map(Sentences::said).collect(Collectors.joining("\n")));
+                        leftOut.stream().limit(MOST_NAMED).map(Texts::said).collect(Collectors.joining("\n")));
     }
 }

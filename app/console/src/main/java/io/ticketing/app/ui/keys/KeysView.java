@@ -212,7 +212,7 @@ public final class KeysView extends BorderPane {
             case Link.Live _ when !model.isEmpty() -> say("wait");
             case Link.Live _ -> say("calm");
             case Link.Refused refused ->
-                empty.say(texts.text("empty.blind.title"), texts.text("empty.blind.text", refused.sentence()));
+                empty.say(texts.text("empty.blind.title"), texts.text("empty.blind.text", refused.problem()));
             case Link.Lost lost ->
                 empty.say(texts.text("empty.unseen.title"), texts.text("empty.unseen.text", lost.reason()));
             case Link.NoLeader _ -> say("leaderless");

@@ -2,7 +2,7 @@ package io.ticketing.app.ui.matrix;
 
 import io.ticketing.app.ui.kit.Dialogs;
 import io.ticketing.app.ui.kit.Icons;
-import io.ticketing.app.words.Sentences;
+import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.MatrixRow;
 import java.io.File;
 import java.nio.file.Path;
@@ -105,7 +105,7 @@ final class ScenarioPane extends StoryPane {
                         : ScenarioTexts.said(model.scenario().explanation()));
         problems.setText(shelf.problemsProperty().get().stream()
                 .limit(MOST_PROBLEMS)
-                .map(problem -> Sentences.said(problem.toString()))
+                .map(problem -> problem.place() + ": " + Texts.said(problem.problem()))
                 .collect(Collectors.joining("\n")));
         step.setDisable(model.isOver() || model.isGuessDue());
         play.setDisable(model.isOver());

@@ -4,7 +4,6 @@ import io.ticketing.app.scenario.Step;
 import io.ticketing.app.scenario.StepReport;
 import io.ticketing.app.ui.kit.Dialogs;
 import io.ticketing.app.words.Formats;
-import io.ticketing.app.words.Sentences;
 import io.ticketing.app.words.Texts;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
@@ -43,8 +42,7 @@ final class StepList extends ScrollPane {
                     "scenario-outcome");
         }
         report.mismatch()
-                .ifPresent(sentence ->
-                        add(isOpen ? Sentences.said(sentence) : texts.text("mismatch", sentence), "problem"));
+                .ifPresent(problem -> add(isOpen ? Texts.said(problem) : texts.text("mismatch", problem), "problem"));
         if (!report.step().note().say().isEmpty()) {
             add(ScenarioTexts.said(report.step().note().say()), "scenario-say");
         }

@@ -3,7 +3,6 @@ package io.ticketing.app.ui.nodes;
 import io.ticketing.app.state.Link;
 import io.ticketing.app.state.NodeState;
 import io.ticketing.app.words.Formats;
-import io.ticketing.app.words.Sentences;
 import io.ticketing.app.words.Texts;
 import io.ticketing.observer.proto.FollowerLag;
 import io.ticketing.observer.proto.NodeFigures;
@@ -52,7 +51,7 @@ final class NodeWords {
         if (entries == 0) {
             return texts.text("behind.none");
         }
-        return entries == 1 ? texts.text("behind.one") : texts.text("behind", Formats.count(entries));
+        return texts.text("behind", Formats.count(entries));
     }
 
     Lines lag(NodeRow row) {
@@ -106,7 +105,7 @@ final class NodeWords {
             case Link.Silent silent -> texts.text("silent.for", Formats.duration(nowNanos - silent.lastFrameNanos()));
             case Link.Lost lost ->
                 texts.text("lost.reason", lost.reason(), Formats.seconds(lost.nextTryNanos() - nowNanos));
-            case Link.Refused refused -> Sentences.said(refused.sentence());
+            case Link.Refused refused -> Texts.said(refused.problem());
             case Link.None _, Link.Reading _, Link.NoLeader _ -> "";
         };
     }

@@ -1,6 +1,8 @@
 package io.ticketing.app.ui.recordings;
 
 import io.ticketing.app.recording.NoRecording;
+import io.ticketing.app.words.AppProblem;
+import io.ticketing.problem.Problem;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -16,26 +18,21 @@ public sealed interface Opening {
     /** It is shown. */
     record Shown(Path file) implements Opening {}
 
-    /** There is no such file. */
-    record Missing(Path file) implements Opening {}
-
-    /** It is something else. */
-    record NotOne(Path file, NoRecording.Why why) implements Opening {}
-
-    /** It cannot be read. */
-    record Unreadable(Path file, String cause) implements Opening {}
+    /** It is missing, no recording, or cannot be read. */
+    record Failed(Problem problem) implements Opening {}
 
     /** Why this file cannot be read. */
     static Opening failed(Path file, IOException cause) {
-        return switch (cause) {
-            case NoSuchFileException _ -> new Missing(file);
-            case NoRecording none -> new NotOne(file, none.why());
-            default -> new Unreadable(file, String.valueOf(cause.getMessage()));
-        };
+        return new Failed(
+                switch (cause) {
+                    case NoSuchFileException _ -> AppProblem.of("file.missing", file);
+                    case NoRecording none -> none.problem();
+                    default -> AppProblem.of("file.unreadable", file, Problem.from(cause));
+                });
     }
 
     /** Whether it cannot be shown. */
     default boolean isProblem() {
-        return this instanceof Missing || this instanceof NotOne || this instanceof Unreadable;
+        return this instanceof Failed;
     }
 }

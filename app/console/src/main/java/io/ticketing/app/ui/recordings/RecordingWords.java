@@ -1,7 +1,6 @@
 package io.ticketing.app.ui.recordings;
 
 import io.ticketing.app.recording.Flaw;
-import io.ticketing.app.recording.NoRecording;
 import io.ticketing.app.recording.RecordingStatus;
 import io.ticketing.app.recording.RecordingStatus.Reason;
 import io.ticketing.app.words.Formats;
@@ -46,11 +45,13 @@ record RecordingWords(Texts texts) {
     String trouble(RecordingStatus status) {
         return switch (status) {
             case RecordingStatus.Running running
-            when !running.trouble().isEmpty() -> texts.text("trouble.running", running.trouble());
+            when running.trouble().isPresent() ->
+                texts.text("trouble.running", running.trouble().get());
             case RecordingStatus.Running running
             when running.missedEvents() > 0 -> texts.text("trouble.missed", Formats.count(running.missedEvents()));
             case RecordingStatus.Ended ended
-            when !ended.trouble().isEmpty() -> texts.text("trouble.ended", ended.trouble());
+            when ended.trouble().isPresent() ->
+                texts.text("trouble.ended", ended.trouble().get());
             default -> "";
         };
     }
@@ -66,18 +67,7 @@ record RecordingWords(Texts texts) {
             case Opening.Nothing _ -> "";
             case Opening.Reading reading -> texts.text("opening.reading", reading.file());
             case Opening.Shown shown -> texts.text("opening.shown", shown.file());
-            case Opening.Missing missing -> texts.text("opening.missing", missing.file());
-            case Opening.NotOne other -> notOne(other);
-            case Opening.Unreadable unreadable ->
-                texts.text("opening.unreadable", unreadable.file(), unreadable.cause());
-        };
-    }
-
-    private String notOne(Opening.NotOne other) {
-        return switch (other.why()) {
-            case NoRecording.Why.Short _, NoRecording.Why.OtherFile _ -> texts.text("opening.other", other.file());
-            case NoRecording.Why.OtherVersion(int version) -> texts.text("opening.version", other.file(), version);
-            case NoRecording.Why.DamagedBeginning _ -> texts.text("opening.damaged", other.file());
+            case Opening.Failed failed -> Texts.said(failed.problem());
         };
     }
 

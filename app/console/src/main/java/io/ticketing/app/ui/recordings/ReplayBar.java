@@ -140,7 +140,9 @@ public final class ReplayBar extends VBox {
         longest.setText(placeText(recorded.lengthNanos()));
         place.setText(placeText(now.shownNanos() - recorded.startNanos()));
         trouble.setText(
-                now.problem().isEmpty() ? words.flaws(recorded.flaws()) : texts.text("unreadable", now.problem()));
+                now.problem().isEmpty()
+                        ? words.flaws(recorded.flaws())
+                        : texts.text("unreadable", now.problem().get()));
         showPlaying(now.isPlaying());
     }
 

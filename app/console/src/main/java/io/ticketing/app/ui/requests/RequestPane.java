@@ -73,7 +73,7 @@ abstract class RequestPane extends VBox {
 
     /** An empty key is not yet wrong. */
     final Optional<String> keyProblem(TextField key, Optional<KeyProblem> problem) {
-        return key.getText().isEmpty() ? Optional.empty() : problem.map(found -> texts.text("problem.key." + found));
+        return key.getText().isEmpty() ? Optional.empty() : problem.map(found -> Texts.said(found.problem()));
     }
 
     final Optional<String> problemIf(boolean wrong, String name) {

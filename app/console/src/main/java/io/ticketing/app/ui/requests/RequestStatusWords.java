@@ -25,8 +25,8 @@ public final class RequestStatusWords {
             case RequestStatus.NotHeld _ -> texts.text("fate.notheld");
             case RequestStatus.StillHeld _ -> texts.text("fate.stillheld");
             case RequestStatus.Left _ -> texts.text("fate.left");
-            case RequestStatus.Refused refused -> texts.text("fate.refused", refused.sentence());
-            case RequestStatus.Unknown unknown -> texts.text("fate.unknown", unknown.sentence());
+            case RequestStatus.Refused refused -> texts.text("fate.refused", refused.problem());
+            case RequestStatus.Unknown unknown -> texts.text("fate.unknown", unknown.problem());
         };
     }
 

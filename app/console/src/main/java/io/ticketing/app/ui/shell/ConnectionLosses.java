@@ -5,6 +5,7 @@ import io.ticketing.app.state.Link;
 import io.ticketing.app.state.NodeState;
 import io.ticketing.app.state.Nodes;
 import io.ticketing.app.state.Target;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -28,13 +29,13 @@ final class ConnectionLosses {
     /** What is not as it should be. */
     sealed interface Trouble {
         /** Nothing comes from the server, or from any node. */
-        record LinkLost(String reason) implements Trouble {}
+        record LinkLost(Problem reason) implements Trouble {}
 
         /** Nodes are seen, and none of them leads. */
         record NoLeader() implements Trouble {}
 
         /** A node is not seen any more, while others are. */
-        record NodeLost(String name, String reason) implements Trouble {}
+        record NodeLost(String name, Problem reason) implements Trouble {}
     }
 
     private record Open(Trouble trouble, long sinceNanos, boolean isTold) {}

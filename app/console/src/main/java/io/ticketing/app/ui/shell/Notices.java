@@ -88,7 +88,7 @@ final class Notices {
 
     private void refusalNotice(Link was, Link is) {
         if (is instanceof Link.Refused refused && !(was instanceof Link.Refused)) {
-            say(texts.text("notice.link.refused", refused.sentence()));
+            say(texts.text("notice.link.refused", refused.problem()));
         }
     }
 

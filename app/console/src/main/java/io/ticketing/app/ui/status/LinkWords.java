@@ -45,7 +45,7 @@ public final class LinkWords {
             case Link.Silent silent -> texts.text("link.silent", Formats.seconds(nowNanos - silent.lastFrameNanos()));
             case Link.Lost lost ->
                 texts.text("link.lost", lost.reason(), Formats.seconds(lost.nextTryNanos() - nowNanos));
-            case Link.Refused refused -> texts.text("link.refused", refused.sentence());
+            case Link.Refused refused -> texts.text("link.refused", refused.problem());
             case Link.Reading reading -> texts.text("link.reading", reading.leader());
             case Link.NoLeader none -> noLeader(none, Formats.seconds(nowNanos - none.sinceNanos()));
         };
@@ -56,10 +56,10 @@ public final class LinkWords {
         return switch (connection) {
             case ConnectionState.Connected connected ->
                 texts.text("client.connected", connected.wire().label());
-            case ConnectionState.Waiting waiting -> texts.text("client.waiting", waiting.reason());
+            case ConnectionState.Waiting waiting -> texts.text("client.waiting", waiting.problem());
             case ConnectionState.Connecting _ -> texts.text("client.connecting");
             case ConnectionState.Rejected rejected ->
-                texts.text("client.rejected", rejected.refusal().sentence());
+                texts.text("client.rejected", rejected.refusal().problem());
             case ConnectionState.Closed _ -> texts.text("client.closed");
         };
     }

@@ -14,6 +14,7 @@ import io.ticketing.app.state.ClusterObservations;
 import io.ticketing.app.state.Safeguards;
 import io.ticketing.app.state.Steps;
 import io.ticketing.app.state.Target;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -160,9 +161,9 @@ class DrillViewModelTest {
     @Test
     void whyItCouldNotRunIsShownAndAnotherMayStart() {
         model.start();
-        drills.listener().ended(new DrillEnd.Failed("There are no free ports."));
+        drills.listener().ended(new DrillEnd.Failed(Problem.verbatim("There are no free ports.")));
 
-        assertThat(model.shown().problem()).isEqualTo("There are no free ports.");
+        assertThat(model.shown().problem()).get().hasToString("There are no free ports.");
         model.start();
         assertThat(model.shown().problem()).isEmpty();
         assertThat(drills.orders).hasSize(2);

@@ -6,6 +6,7 @@ import io.ticketing.app.Observed;
 import io.ticketing.app.archive.Archive;
 import io.ticketing.app.archive.EventLine;
 import io.ticketing.app.export.Written;
+import io.ticketing.problem.Problem;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -38,7 +39,7 @@ class ArchiveViewModelTest {
         }
 
         @Override
-        public List<String> read(Question question, Taker taker, Pause pause) throws IOException {
+        public List<Problem> read(Question question, Taker taker, Pause pause) throws IOException {
             for (EventLine line : all) {
                 if (question.wanted().test(line)) {
                     taker.take(line);

@@ -12,6 +12,7 @@ import io.ticketing.app.export.Picture;
 import io.ticketing.app.export.PictureFormat;
 import io.ticketing.app.export.Rows;
 import io.ticketing.app.export.Sheet;
+import io.ticketing.problem.Problem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -158,8 +159,8 @@ class ExportViewModelTest {
     void aPlaceThatCannotBeWrittenIsToldAndTheNameStays() {
         model.fileProperty().set("gone/k.csv");
         assertThat(export())
-                .isEqualTo(new ExportNote.Ended(
-                        new ExportOutcome.Failed(folder.resolve("gone/k.csv"), "the folder is not there")));
+                .isEqualTo(new ExportNote.Ended(new ExportOutcome.Failed(
+                        folder.resolve("gone/k.csv"), Problem.verbatim("the folder is not there"))));
         assertThat(model.fileProperty().get()).isEqualTo("gone/k.csv");
 
         model.fileProperty().set("a\0b");

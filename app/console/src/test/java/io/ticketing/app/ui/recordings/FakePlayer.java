@@ -4,12 +4,13 @@ import io.ticketing.app.replay.Player;
 import io.ticketing.app.replay.ReplayStatus;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Is where a test puts it, and keeps what it was asked for. */
 final class FakePlayer implements Player {
     final List<String> asked = new ArrayList<>();
-    ReplayStatus status = new ReplayStatus(0, false, 1, false, OptionalLong.empty(), "");
+    ReplayStatus status = new ReplayStatus(0, false, 1, false, OptionalLong.empty(), Optional.empty());
 
     @Override
     public ReplayStatus status() {

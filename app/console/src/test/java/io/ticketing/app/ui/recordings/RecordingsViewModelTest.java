@@ -4,13 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.Observed;
 import io.ticketing.app.recording.Flaw;
-import io.ticketing.app.recording.NoRecording;
 import io.ticketing.app.recording.Recorder;
 import io.ticketing.app.recording.Recorders;
 import io.ticketing.app.recording.RecordingStatus;
 import io.ticketing.app.replay.Replay;
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.app.words.Texts;
 import io.ticketing.observer.ObserverSignal;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -43,7 +45,7 @@ class RecordingsViewModelTest {
         @Override
         public void start(Path file, long limit) {
             limitBytes = limit;
-            status = new RecordingStatus.Running(file, 0, 0, limit, 0, "");
+            status = new RecordingStatus.Running(file, 0, 0, limit, 0, Optional.empty());
         }
 
         @Override
@@ -81,7 +83,8 @@ class RecordingsViewModelTest {
 
     @Test
     void aFullDiskIsToldWithWhatBecomesOfWhatComes() {
-        recorders.status = new RecordingStatus.Running(Path.of("a.rec"), 0, 2_097_152, 1, 0, "No space left on device");
+        recorders.status = new RecordingStatus.Running(
+                Path.of("a.rec"), 0, 2_097_152, 1, 0, Optional.of(Problem.verbatim("No space left on device")));
 
         assertThat(words.trouble(recorders.status))
                 .contains("No space left on device")
@@ -96,7 +99,8 @@ class RecordingsViewModelTest {
     void aLimitThatAllKeysFillIsToldWithOneThatHasRoom() {
         RecordingStatus.Reason small = new RecordingStatus.Reason.SmallLimit(24L * 1024 * 1024);
 
-        assertThat(words.status(new RecordingStatus.Ended(Path.of("a.rec"), Observed.SECOND, 0, small, ""), 0))
+        assertThat(words.status(
+                        new RecordingStatus.Ended(Path.of("a.rec"), Observed.SECOND, 0, small, Optional.empty()), 0))
                 .contains("too little room")
                 .contains("at least 24.0 MiB");
     }
@@ -114,7 +118,7 @@ class RecordingsViewModelTest {
         newer[11] = 2;
         model.open(Files.write(folder.resolve("newer.rec"), newer));
         assertThat(model.openingProperty().get())
-                .isEqualTo(new Opening.NotOne(folder.resolve("newer.rec"), new NoRecording.Why.OtherVersion(2)));
+                .isEqualTo(new Opening.Failed(AppProblem.of("recording.version", folder.resolve("newer.rec"), 2, 1)));
 
         assertThat(shown).isEmpty();
     }
@@ -140,7 +144,7 @@ class RecordingsViewModelTest {
         model.open(Files.write(file, Arrays.copyOf(whole, whole.length - 1)));
 
         assertThat(model.openingProperty().get())
-                .isEqualTo(new Opening.NotOne(file, new NoRecording.Why.DamagedBeginning()));
+                .isEqualTo(new Opening.Failed(AppProblem.of("recording.damaged", file)));
     }
 
     static Path record(Path file) throws IOException {

@@ -8,6 +8,7 @@ import io.ticketing.app.replay.ReplayStatus;
 import io.ticketing.protocol.HostPort;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
@@ -65,7 +66,7 @@ class ReplayViewModelTest {
     @Test
     void oneButtonPlaysAndPauses() {
         model.playOrPause();
-        player.status = new ReplayStatus(START, true, 1, false, OptionalLong.empty(), "");
+        player.status = new ReplayStatus(START, true, 1, false, OptionalLong.empty(), Optional.empty());
         model.playOrPause();
 
         assertThat(player.asked).containsExactly("play", "pause");
@@ -80,7 +81,7 @@ class ReplayViewModelTest {
     }
 
     private void seen(long nanos, boolean isReading) {
-        player.status = new ReplayStatus(nanos, false, 1, isReading, OptionalLong.empty(), "");
+        player.status = new ReplayStatus(nanos, false, 1, isReading, OptionalLong.empty(), Optional.empty());
         model.tick();
     }
 }

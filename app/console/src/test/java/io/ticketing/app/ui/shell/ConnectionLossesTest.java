@@ -8,6 +8,7 @@ import io.ticketing.app.state.Steps;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.ui.shell.ConnectionLosses.Trouble;
 import io.ticketing.observer.ObserverSignal;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +44,7 @@ class ConnectionLossesTest {
             single(new ObserverSignal.Connecting(SINGLE.observer(), attempt));
             passMillis(8_800);
         }
-        assertThat(told).containsExactly(new Trouble.LinkLost("Attempt 1 failed."));
+        assertThat(told).containsExactly(new Trouble.LinkLost(Problem.verbatim("Attempt 1 failed.")));
 
         single(KEYS);
         single(lost("Again."));

@@ -73,7 +73,7 @@ class HistoryUiTest {
         Screenshots.take("export-light-1240", name);
         robot.type(KeyCode.ENTER);
         await().until(() ->
-                robot.lookup("#export-note").<Labeled>query().getText().startsWith("1 rows written"));
+                robot.lookup("#export-note").<Labeled>query().getText().startsWith("1 row written"));
         assertThat(Files.readAllLines(file)).hasSize(2).last().asString().contains(",GRANTED,A1,,stock,7000,7,");
         robot.type(KeyCode.ESCAPE);
 

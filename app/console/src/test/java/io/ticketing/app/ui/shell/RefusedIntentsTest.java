@@ -12,6 +12,7 @@ import io.ticketing.app.state.RequestStatus;
 import io.ticketing.app.state.Safeguards;
 import io.ticketing.app.state.Store;
 import io.ticketing.app.state.Target;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
@@ -33,7 +34,8 @@ class RefusedIntentsTest {
     private IntentRunner runner = runner(false);
 
     private IntentRunner runner(boolean readOnly) {
-        AuditTrail trail = new AuditTrail(this::append, InstantSource.system(), "ada", "run", _ -> {});
+        AuditTrail trail = new AuditTrail(
+                line -> append(line).map(Problem::verbatim), InstantSource.system(), "ada", "run", _ -> {});
         return new IntentRunner(
                 store, network, new ConsoleFixture.PretendedSandbox(), System::nanoTime, trail, readOnly);
     }
@@ -62,9 +64,9 @@ class RefusedIntentsTest {
     }
 
     private void isRefused(RequestEntry entry, String because) {
-        assertThat(entry.fate())
-                .isInstanceOfSatisfying(RequestStatus.Refused.class, refused -> assertThat(refused.sentence())
-                        .contains(because, "Nothing was sent"));
+        assertThat(entry.fate()).isInstanceOfSatisfying(RequestStatus.Refused.class, refused -> assertThat(
+                        refused.problem().toString())
+                .contains(because, "Nothing was sent"));
         assertThat(network.releases).isEmpty();
         assertThat(network.acquires).isEmpty();
     }

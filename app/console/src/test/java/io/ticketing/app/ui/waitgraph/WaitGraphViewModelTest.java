@@ -169,7 +169,7 @@ class WaitGraphViewModelTest {
     void whoWaitsUnseenIsCounted() {
         scene.keys(START, held("a", 1, 5, 30));
         show();
-        assertThat(words.leftOut(model.graph())).isEqualTo("1 more wait whose requests were not seen");
+        assertThat(words.leftOut(model.graph())).isEqualTo("1 more waits whose request was not seen");
     }
 
     private void show() {
