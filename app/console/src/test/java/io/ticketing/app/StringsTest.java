@@ -174,8 +174,9 @@ class StringsTest {
 
     /** By its whole name, or by a literal that a value is added to, as in "kind." + kind. */
     private static boolean isUsed(String name, String code) {
-        // The title of a column is asked for by its id.
-        if (code.contains("\"" + name.replaceFirst("^column\\.", "") + "\"")) {
+        // The title of a column is asked for by its id, the two strings of an empty view by their stem.
+        if (code.contains("\"" + name + "\"")
+                || code.contains("\"" + name.replaceFirst("^column\\.|\\.(title|text)$", "") + "\"")) {
             return true;
         }
         for (int dot = name.indexOf('.'); dot >= 0; dot = name.indexOf('.', dot + 1)) {

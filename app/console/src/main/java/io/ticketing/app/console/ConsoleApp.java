@@ -171,7 +171,7 @@ public final class ConsoleApp extends Application {
         bridge.show(window::accept);
         ConsoleStage.furnish(stage, "Ticketing Console", window, kept, nanoTime);
         window.placeIn(stage);
-        stage.addEventHandler(WindowEvent.WINDOW_HIDING, _ -> window.noteArrangement());
+        stage.addEventHandler(WindowEvent.WINDOW_HIDING, _ -> window.saveLayout());
         stage.setOnHidden(_ -> ConsoleStage.closeOthers(stage));
         shown = window;
         kept.follow(FxBridge::later, Objects.requireNonNull(servers)::refresh);

@@ -2,11 +2,15 @@ package io.ticketing.app.support;
 
 import io.ticketing.app.log.LogFile;
 import io.ticketing.app.settings.SettingsFile;
+import io.ticketing.file.WholeFile;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
@@ -67,6 +71,14 @@ public final class SupportBundle {
      * @throws IOException if it is there, or cannot be written
      */
     public List<String> writeTo(Path file) throws IOException {
+        if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+            throw new FileAlreadyExistsException(file.toString());
+        }
+        return replace(file);
+    }
+
+    /** The same over a file that may be there, and that stays if this fails. */
+    public List<String> replace(Path file) throws IOException {
         Map<String, String> texts = new LinkedHashMap<>();
         Instant now = wall.instant();
         texts.put("about.txt", Facts.about(version, now));
@@ -79,7 +91,7 @@ public final class SupportBundle {
         for (Path log : logFiles()) {
             texts.put("logs/" + log.getFileName(), tail(log));
         }
-        zip(texts, file, now);
+        WholeFile.writeDocument(file, out -> zip(texts, out, now));
         return List.copyOf(texts.keySet());
     }
 
@@ -99,10 +111,10 @@ public final class SupportBundle {
         return new String(bytes, start, bytes.length - start, StandardCharsets.UTF_8);
     }
 
-    private void zip(Map<String, String> texts, Path file, Instant now) throws IOException {
+    private void zip(Map<String, String> texts, OutputStream out, Instant now) throws IOException {
         Scrubber scrubber = Scrubber.of(environment);
-        try (ZipOutputStream zip = new ZipOutputStream(
-                Files.newOutputStream(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE))) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
             for (Map.Entry<String, String> text : texts.entrySet()) {
                 ZipEntry entry = new ZipEntry(scrubber.scrub(text.getKey()));
                 entry.setTimeLocal(now.atZone(ZoneOffset.UTC).toLocalDateTime());
@@ -111,5 +123,6 @@ public final class SupportBundle {
                 zip.closeEntry();
             }
         }
+        bytes.writeTo(out);
     }
 }

@@ -4,10 +4,15 @@ import io.ticketing.app.threshold.Alarm;
 import io.ticketing.app.threshold.AlarmWords;
 import io.ticketing.app.threshold.Alarms;
 import io.ticketing.app.threshold.AlarmsSnapshot;
+import io.ticketing.app.ui.kit.Buttons;
+import io.ticketing.app.words.Formats;
+import io.ticketing.app.words.Texts;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignB;
 
 /** Lets alarms be noticed whatever view is open: a badge with their number, and a notice now and then. */
 public final class AlarmBell {
@@ -16,7 +21,8 @@ public final class AlarmBell {
     private final Alarms alarms;
     private final BooleanSupplier isQuiet;
     private final Consumer<String> tell;
-    private final AlarmBadge badge;
+    private final Texts texts = Texts.beside(AlarmBell.class);
+    private final Button badge;
 
     /**
      * Rings for these alarms.
@@ -29,7 +35,7 @@ public final class AlarmBell {
         this.alarms = alarms;
         this.isQuiet = isQuiet;
         this.tell = tell;
-        this.badge = new AlarmBadge(open);
+        this.badge = Buttons.badge("alarm-badge", texts.text("badge.hint"), MaterialDesignB.BELL_RING, open);
     }
 
     /** Their number, out of the way while there are none. */
@@ -40,7 +46,8 @@ public final class AlarmBell {
     /** Shows and says what is new. */
     public void tick(long nowNanos) {
         AlarmsSnapshot now = alarms.newest();
-        badge.show(now.standing());
+        int count = now.standing();
+        badge.setText(count == 0 ? "" : texts.text(count == 1 ? "badge.one" : "badge.many", Formats.count(count)));
         List<Alarm> due = notices.due(now, nowNanos);
         if (!due.isEmpty() && !isQuiet.getAsBoolean()) {
             tell.accept(words.notice(due));

@@ -1,18 +1,22 @@
 package io.ticketing.app.ui.alarms;
 
 import io.ticketing.app.export.Exportable;
+import io.ticketing.app.export.Instants;
 import io.ticketing.app.export.Rows;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.threshold.Alarm;
 import io.ticketing.app.ui.kit.EmptyView;
+import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.LiveRow;
 import io.ticketing.app.ui.kit.LiveTable;
+import io.ticketing.app.ui.kit.Panes;
+import io.ticketing.app.ui.kit.View;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import javafx.geometry.Pos;
+import java.util.function.Supplier;
 import javafx.scene.control.Label;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.FlowPane;
@@ -21,14 +25,14 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignB;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
 /** What is wrong, and since when? The alarms, and what they start at. */
-public final class AlarmsView extends BorderPane {
+public final class AlarmsView extends BorderPane implements View {
     private final Texts texts = Texts.beside(AlarmsView.class);
     private final AlarmsViewModel model;
     private final ThresholdsForm form;
     private final ThresholdsStrip strip;
     private final AlarmColumns columns = new AlarmColumns();
     private final LiveTable<LiveRow<Alarm>> table;
-    private final Label leftOut = new Label();
+    private final Label leftOut = Labels.of("", "warning-text");
     private final EmptyView empty;
 
     /**
@@ -43,14 +47,10 @@ public final class AlarmsView extends BorderPane {
         this.form = form;
         this.strip = new ThresholdsStrip(form);
         this.table = new LiveTable<>("alarms-table", columns, model.shown(), LiveRow::value, nanoTime);
-        this.empty = new EmptyView(MaterialDesignB.BELL_OUTLINE, texts.text("empty.button"), connect);
+        this.empty = new EmptyView(MaterialDesignB.BELL_OUTLINE, texts, "empty.none");
+        empty.offer(texts.text("empty.button"), connect);
         getStyleClass().add("alarms-view");
-        Label title = new Label(texts.text("title"));
-        title.getStyleClass().add("strip-title");
-        leftOut.getStyleClass().add("warning-text");
-        FlowPane bar = new FlowPane(12, 6, title, leftOut);
-        bar.getStyleClass().add("filter-bar");
-        bar.setAlignment(Pos.CENTER_LEFT);
+        FlowPane bar = Panes.flowingBar(Labels.title(texts.text("title")), leftOut);
         table.fillWidth(0.58);
         table.onOpen(row -> open.accept(row.value()));
         table.decorate("STATE", (cell, row) -> {
@@ -65,11 +65,12 @@ public final class AlarmsView extends BorderPane {
     }
 
     /** The alarms as they are shown, to be exported. */
-    public List<Exportable> exports() {
+    @Override
+    public List<Exportable> exports(Supplier<Instants> now) {
         return List.of(new Exportable.Table("alarms", () -> columns.sheet(Rows.of(LiveRow.values(model.shown())))));
     }
 
-    /** Shows what happened since the last frame. */
+    @Override
     public void accept(Frame frame) {
         form.accept(frame);
         strip.show(form.target());
@@ -77,11 +78,11 @@ public final class AlarmsView extends BorderPane {
     }
 
     private void explain(boolean isConnected) {
-        String why = isConnected ? "calm" : "none";
-        empty.say(texts.text("empty." + why + ".title"), texts.text("empty." + why + ".text"));
+        empty.say(isConnected ? "empty.calm" : "empty.none");
     }
 
     /** Lets alarms come, go and last. */
+    @Override
     public void tick(long nowNanos) {
         form.follow();
         LiveRow<Alarm> chosen = table.getSelectionModel().getSelectedItem();

@@ -6,6 +6,8 @@ import io.ticketing.app.threshold.ThresholdReader;
 import io.ticketing.app.threshold.ThresholdReader.Reading;
 import io.ticketing.app.ui.kit.Choice;
 import io.ticketing.app.ui.kit.Icons;
+import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.words.Texts;
 import java.util.List;
@@ -37,23 +39,21 @@ final class ThresholdsStrip extends VBox {
     private final TextField field = new TextField();
     private final Button add = new Button(texts.text("add"));
     private final CheckBox tell = new CheckBox(texts.text("tell"));
-    private final Label said = new Label();
+    private final Label said = Labels.wrapped("");
     private List<Node> chips = List.of();
 
     ThresholdsStrip(ThresholdsForm form) {
         super(4);
         this.form = form;
-        this.scopes = new Choice<>("alarms", List.of(ThresholdsForm.Scope.values()), this::scope, form.scopeProperty());
+        this.scopes = new Choice<>("alarms", this::scope, form.scopeProperty());
         getStyleClass().add("filter-bar");
         line.setAlignment(Pos.CENTER_LEFT);
-        said.setWrapText(true);
         said.setId("threshold-said");
         prepareField();
         tell.setId("alarms-tell");
         tell.setSelected(!form.isQuiet());
         tell.selectedProperty().addListener((_, _, told) -> form.keepQuiet(!told));
-        HBox another = new HBox(4, field, add);
-        another.setAlignment(Pos.CENTER_LEFT);
+        HBox another = Panes.row(4, field, add);
         line.getChildren().addAll(scopes, another, tell);
         getChildren().addAll(line, said);
         form.written().addListener((ListChangeListener<String>) _ -> lay());

@@ -1,33 +1,33 @@
 package io.ticketing.app.ui.audit;
 
 import io.ticketing.app.export.Exportable;
+import io.ticketing.app.export.Instants;
+import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.EmptyView;
-import io.ticketing.app.ui.kit.Icons;
-import io.ticketing.app.ui.kit.Languages;
+import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.LiveTable;
+import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.Retranslation;
+import io.ticketing.app.ui.kit.View;
 import io.ticketing.app.words.Texts;
 import java.util.List;
-import javafx.beans.binding.Bindings;
-import javafx.geometry.Pos;
+import java.util.function.Supplier;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TableView;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
-import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignE;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignR;
 
 /** Who did what, when, and what came of it; to be exported. */
-public final class AuditView extends BorderPane {
+public final class AuditView extends BorderPane implements View {
     private final Texts texts = Texts.beside(AuditView.class);
     private final AuditViewModel model;
     private final Runnable export;
-    private final Label note = new Label();
+    private final Label note = Labels.note("audit-note");
 
     /**
      * A view of this; it is read when the view comes up.
@@ -40,9 +40,6 @@ public final class AuditView extends BorderPane {
         getStyleClass().add("audit-view");
         setTop(head());
         setCenter(table());
-        note.setId("audit-note");
-        note.setWrapText(true);
-        note.managedProperty().bind(note.textProperty().isNotEmpty());
         model.noteProperty().addListener((_, _, said) -> note.setText(words(said)));
         Retranslation.whenDone(
                 this, () -> note.setText(words(model.noteProperty().get())));
@@ -53,41 +50,25 @@ public final class AuditView extends BorderPane {
         });
     }
 
-    /** What can be exported. */
-    public List<Exportable> exports() {
+    @Override
+    public List<Exportable> exports(Supplier<Instants> now) {
         return List.of(new Exportable.Table("audit", model::captured));
     }
 
     private Region head() {
-        Label title = new Label(texts.text("title"));
-        title.getStyleClass().add("view-title");
-        Label where = new Label();
-        where.textProperty()
-                .bind(Bindings.createStringBinding(() -> texts.text("where", model.path()), Languages.spoken()));
-        where.getStyleClass().add("hint");
+        Label where = Labels.of("", "hint");
+        Retranslation.bind(where.textProperty(), () -> texts.text("where", model.path()));
         where.setMinWidth(0);
-        Region space = new Region();
-        HBox.setHgrow(space, Priority.ALWAYS);
-        Button refresh = new Button(texts.text("refresh"), Icons.of(MaterialDesignR.REFRESH));
-        refresh.setId("audit-refresh");
-        refresh.setMinWidth(Region.USE_PREF_SIZE);
-        refresh.setOnAction(_ -> model.refresh());
-        Button exporting = new Button(texts.text("export"), Icons.of(MaterialDesignE.EXPORT));
-        exporting.setMinWidth(Region.USE_PREF_SIZE);
-        exporting.setOnAction(_ -> export.run());
-        HBox bar = new HBox(8, where, space, refresh, exporting);
-        bar.setAlignment(Pos.CENTER_LEFT);
-        VBox head = new VBox(6, title, bar, note);
-        head.getStyleClass().add("form-pane");
-        return head;
+        Button refresh = Buttons.of("audit-refresh", texts.text("refresh"), MaterialDesignR.REFRESH, model::refresh);
+        Button exporting = Buttons.of("audit-exporting", texts.text("export"), MaterialDesignE.EXPORT, export);
+        HBox bar = Panes.row(8, where, Panes.spacer(), refresh, exporting);
+        return Panes.column("form-pane", 6, Labels.of(texts.text("title"), "view-title"), bar, note);
     }
 
     private TableView<AuditRow> table() {
         LiveTable<AuditRow> table = new LiveTable<>("audit-table", new AuditColumns(), model.rows());
         table.sortInPlace();
-        EmptyView empty = new EmptyView(MaterialDesignC.CLIPBOARD_TEXT_CLOCK_OUTLINE, "", () -> {});
-        empty.say(texts.text("none.title"), texts.text("none.text"));
-        table.setPlaceholder(empty);
+        table.setPlaceholder(new EmptyView(MaterialDesignC.CLIPBOARD_TEXT_CLOCK_OUTLINE, texts, "none"));
         table.setAccessibleText(texts.text("title"));
         return table;
     }

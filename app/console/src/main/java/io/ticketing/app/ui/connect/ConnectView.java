@@ -9,6 +9,9 @@ import io.ticketing.app.state.Tokens;
 import io.ticketing.app.ui.connect.ConnectViewModel.Standing;
 import io.ticketing.app.ui.kit.Ems;
 import io.ticketing.app.ui.kit.Icons;
+import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.Panes;
+import io.ticketing.app.ui.kit.View;
 import io.ticketing.app.ui.status.LinkWords;
 import io.ticketing.app.words.Texts;
 import java.util.concurrent.Executor;
@@ -24,7 +27,7 @@ import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 
 /** Which server to look at: a saved one, another address, or the sandbox; and how the link stands. */
-public final class ConnectView extends ScrollPane {
+public final class ConnectView extends ScrollPane implements View {
     private final Texts texts = Texts.beside(ConnectView.class);
     private final LinkWords words = new LinkWords();
     private final ConnectViewModel model;
@@ -33,8 +36,8 @@ public final class ConnectView extends ScrollPane {
     private final TryOut tryOut;
     private final Button disconnect = new Button(texts.text("disconnect"));
     private final Button tryNow = new Button(texts.text("try.now"));
-    private final Label link = new Label();
-    private final Label client = new Label();
+    private final Label link = Labels.wrapped("");
+    private final Label client = Labels.paragraph("", "hint");
     private ConsoleState state = ConsoleState.EMPTY;
 
     /**
@@ -50,25 +53,22 @@ public final class ConnectView extends ScrollPane {
         this.tryOut = new TryOut(texts, this::wish);
         getStyleClass().add("connect-view");
         setFitToWidth(true);
-        Label title = new Label(texts.text("title"));
-        title.getStyleClass().add("view-title");
+        Label title = Labels.of(texts.text("title"), "view-title");
         SavedServers saved = new SavedServers(texts, model, this::show, this::open);
         VBox left = new VBox(12, saved, new ProfileFilesPane(texts, model, worker, fx), tryOut);
         Ems.prefWidth(left, 330);
         Ems.minWidth(left, 240);
         VBox right = new VBox(12, new StandingPane(texts, model), form(), linkCard());
         HBox.setHgrow(right, Priority.ALWAYS);
-        VBox content = new VBox(12, title, new HBox(12, left, right));
-        content.getStyleClass().add("form-pane");
+        VBox content = Panes.column("form-pane", 12, title, new HBox(12, left, right));
         setContent(content);
-        client.managedProperty().bind(client.textProperty().isNotEmpty());
         disconnect.setDisable(true);
         tryNow.setDisable(true);
         model.standingProperty().addListener((_, _, now) -> {
-            switch (now) {
-                case Standing.TokensWanted wanted -> askForTokensOf(wanted.server());
-                case Standing.NotFound notFound -> askForTokensOf(notFound.server());
-                default -> {}
+            if (now instanceof Standing.TokensWanted wanted) {
+                askForTokensOf(wanted.server());
+            } else if (now instanceof Standing.NotFound notFound) {
+                askForTokensOf(notFound.server());
             }
         });
     }
@@ -97,9 +97,7 @@ public final class ConnectView extends ScrollPane {
         connect.disableProperty().bind(fields.completeProperty().not());
         save.disableProperty().bind(fields.completeProperty().not());
         disconnect.setOnAction(_ -> wish(new Intent.Disconnect()));
-        VBox card = new VBox(fields, new FlowPane(8, 6, connect, save, disconnect));
-        card.getStyleClass().add("card");
-        return card;
+        return Panes.column("card", 0, fields, new FlowPane(8, 6, connect, save, disconnect));
     }
 
     private void show(Profile saved) {
@@ -113,16 +111,9 @@ public final class ConnectView extends ScrollPane {
     }
 
     private Node linkCard() {
-        Label title = new Label(texts.text("link.title"));
-        title.getStyleClass().add("strip-title");
         link.setId("link-words");
-        link.setWrapText(true);
-        client.setWrapText(true);
-        client.getStyleClass().add("hint");
         tryNow.setOnAction(_ -> state.target().ifPresent(target -> wish(new Intent.Connect(target))));
-        VBox card = new VBox(title, link, client, tryNow);
-        card.getStyleClass().add("card");
-        return card;
+        return Panes.column("card", 0, Labels.title(texts.text("link.title")), link, client, tryNow);
     }
 
     /** What the button of the guided tour does. */
@@ -131,6 +122,7 @@ public final class ConnectView extends ScrollPane {
     }
 
     /** Shows how the link stands. */
+    @Override
     public void accept(Frame frame) {
         state = frame.state();
         boolean connected = state.target().isPresent();
@@ -140,6 +132,7 @@ public final class ConnectView extends ScrollPane {
     }
 
     /** Counts down to the next attempt. */
+    @Override
     public void tick(long nowNanos) {
         link.setText(words.link(state.link(), nowNanos));
     }

@@ -1,5 +1,6 @@
 package io.ticketing.app.ui.connect;
 
+import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.words.Texts;
 import java.io.File;
 import java.util.concurrent.Executor;
@@ -14,7 +15,7 @@ final class ProfileFilesPane extends VBox {
     private final Texts texts;
     private final ConnectViewModel model;
     private final ProfileFiles files;
-    private final Label note = new Label();
+    private final Label note = Labels.paragraph("");
 
     ProfileFilesPane(Texts texts, ConnectViewModel model, Executor worker, Executor fx) {
         super(6);
@@ -25,8 +26,6 @@ final class ProfileFilesPane extends VBox {
         take.setOnAction(_ -> take());
         Button give = new Button(texts.text("saved.export"));
         give.setOnAction(_ -> give());
-        note.setWrapText(true);
-        note.managedProperty().bind(note.textProperty().isNotEmpty());
         getChildren().addAll(new FlowPane(8, 6, take, give), note);
     }
 

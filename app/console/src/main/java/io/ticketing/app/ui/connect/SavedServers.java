@@ -4,13 +4,14 @@ import io.ticketing.app.settings.Marks;
 import io.ticketing.app.settings.Profile;
 import io.ticketing.app.ui.kit.Ems;
 import io.ticketing.app.ui.kit.Icons;
+import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.words.Texts;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
@@ -38,7 +39,7 @@ final class SavedServers extends VBox {
     private final Consumer<Profile> connect;
     private final TreeView<ServerListItem> tree = new TreeView<>(new TreeItem<>());
     private final TextField search = TextFields.createClearableTextField();
-    private final Label none = new Label();
+    private final Label none = Labels.wrapped("", "hint");
     private final Set<String> closed = new HashSet<>();
     private boolean refreshing;
 
@@ -59,8 +60,6 @@ final class SavedServers extends VBox {
         search.setAccessibleText(texts.text("saved.search"));
         search.textProperty().addListener(_ -> refresh());
         none.setText(texts.text("saved.none"));
-        none.setWrapText(true);
-        none.getStyleClass().add("hint");
         none.managedProperty().bind(none.visibleProperty());
         prepareTree(show);
         getChildren().addAll(title, search, none, tree, buttons());
@@ -168,15 +167,13 @@ final class SavedServers extends VBox {
     private final class ListedCell extends TreeCell<ServerListItem> {
         private final Region stripe = new Region();
         private final Label name = new Label();
-        private final Label address = new Label();
-        private final HBox server = new HBox(6, stripe, name, address);
+        private final Label address = Labels.of("", "muted");
+        private final HBox server = Panes.row(6, stripe, name, address);
 
         ListedCell() {
             stripe.getStyleClass().add("profile-stripe");
-            address.getStyleClass().add("muted");
             address.setMinWidth(0);
             HBox.setHgrow(address, Priority.ALWAYS);
-            server.setAlignment(Pos.CENTER_LEFT);
             setOnMouseClicked(event -> {
                 if (event.getClickCount() == 2 && getItem() instanceof ServerListItem.Server(Profile profile)) {
                     connect.accept(profile);

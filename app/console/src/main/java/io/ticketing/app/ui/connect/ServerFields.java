@@ -9,6 +9,7 @@ import io.ticketing.app.settings.TokenPlace;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.ui.kit.Ems;
 import io.ticketing.app.ui.kit.FieldChecks;
+import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.ui.kit.WordBox;
 import io.ticketing.app.words.Texts;
@@ -101,11 +102,7 @@ final class ServerFields extends GridPane {
     }
 
     private static Label problemLabel() {
-        Label label = new Label();
-        label.getStyleClass().add("problem");
-        label.setWrapText(true);
-        label.managedProperty().bind(label.textProperty().isNotEmpty());
-        return label;
+        return Labels.paragraph("", "problem");
     }
 
     private void nameFields() {

@@ -1,6 +1,7 @@
 package io.ticketing.app.ui.connect;
 
 import io.ticketing.app.ui.connect.ConnectViewModel.Standing;
+import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.words.Texts;
 import javafx.scene.control.Button;
@@ -14,7 +15,7 @@ final class StandingPane extends VBox {
     private final Texts texts;
     private final ConnectViewModel model;
     private final StandingWords sentences = new StandingWords();
-    private final Label words = new Label();
+    private final Label words = Labels.wrapped("");
     private final PasswordField passphrase = new PasswordField();
     private final PasswordField again = new PasswordField();
     private final Button open;
@@ -32,7 +33,6 @@ final class StandingPane extends VBox {
         getStyleClass().addAll("card", "standing");
         managedProperty().bind(visibleProperty());
         words.setId("connect-standing-words");
-        words.setWrapText(true);
         prepare(passphrase, "connect-passphrase", "passphrase");
         prepare(again, "connect-passphrase-again", "passphrase.again");
         open.setId("connect-unseal");

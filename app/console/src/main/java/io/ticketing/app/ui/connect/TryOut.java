@@ -2,6 +2,7 @@ package io.ticketing.app.ui.connect;
 
 import io.ticketing.app.intent.Intent;
 import io.ticketing.app.ui.kit.Icons;
+import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.words.Texts;
 import java.util.function.Consumer;
 import javafx.scene.control.Button;
@@ -36,10 +37,7 @@ final class TryOut extends VBox {
     }
 
     private Label hint(String name) {
-        Label hint = new Label(texts.text(name));
-        hint.setWrapText(true);
-        hint.getStyleClass().add("hint");
-        return hint;
+        return Labels.wrapped(texts.text(name), "hint");
     }
 
     private Button button(String id, String name, Intent wish) {

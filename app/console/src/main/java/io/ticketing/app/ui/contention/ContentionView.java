@@ -11,31 +11,32 @@ import io.ticketing.app.insight.Window;
 import io.ticketing.app.ui.kit.Charts;
 import io.ticketing.app.ui.kit.Choice;
 import io.ticketing.app.ui.kit.EmptyView;
+import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.LiveRow;
 import io.ticketing.app.ui.kit.LiveTable;
+import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.ThemeColours;
+import io.ticketing.app.ui.kit.View;
 import io.ticketing.app.ui.kit.WindowClocks;
 import io.ticketing.app.words.Texts;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import javafx.geometry.Pos;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.FlowPane;
-import javafx.scene.layout.Region;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
 /** Which keys hurt, and whom? */
-public final class ContentionView extends BorderPane {
+public final class ContentionView extends BorderPane implements View {
 
     private final Texts texts = Texts.beside(ContentionView.class);
     private final ContentionWords words = new ContentionWords(texts);
     private final ContentionViewModel model;
     private final LiveTable<LiveRow<Figures>> table;
-    private final ThemeColours inks = new ThemeColours();
-    private final Label leftOut = new Label();
+    private final ThemeColours colours = new ThemeColours();
+    private final Label leftOut = Labels.of("", "warning-text");
     private final EmptyView empty;
     private final WindowClocks clocks;
     private final Runnable connect;
@@ -52,7 +53,7 @@ public final class ContentionView extends BorderPane {
         this.connect = connect;
         this.table =
                 new LiveTable<>("contention-table", model.columns(), model.shown(), LiveRow::value, clocks.shown());
-        this.empty = new EmptyView(MaterialDesignC.CHART_BAR, texts.text("empty.button"), connect);
+        this.empty = new EmptyView(MaterialDesignC.CHART_BAR, texts, "empty.none");
         getStyleClass().add("contention-view");
         table.setPlaceholder(empty);
         table.setAccessibleText(texts.text("title"));
@@ -68,7 +69,7 @@ public final class ContentionView extends BorderPane {
         table.onOpen(row -> open.accept(row.value().subject()));
         table.onTouch(() -> model.touch(clocks.paceNanos()));
         table.draw("TREND", cell -> {
-            Sparkline sparkline = new Sparkline(inks);
+            Sparkline sparkline = new Sparkline(colours);
             return (row, _) -> {
                 cell.setGraphic(sparkline);
                 sparkline.show(row.value().trend());
@@ -83,31 +84,21 @@ public final class ContentionView extends BorderPane {
     }
 
     private FlowPane bar() {
-        Label title = new Label(texts.text("title"));
-        title.getStyleClass().add("strip-title");
-        title.setMinWidth(Region.USE_PREF_SIZE);
-        leftOut.getStyleClass().add("warning-text");
-        // In lines below each other where one has no room for all.
-        FlowPane bar = new FlowPane(12, 6, title, groupings(), windows(), leftOut, inks.node());
-        bar.getStyleClass().add("filter-bar");
-        bar.setAlignment(Pos.CENTER_LEFT);
-        return bar;
+        Label title = Labels.uncut(texts.text("title"), "strip-title");
+        return Panes.flowingBar(title, groupings(), windows(), leftOut, colours.node());
     }
 
     private Choice<Grouping> groupings() {
-        return new Choice<>(
-                "contention", List.of(Grouping.values()), by -> texts.text("by." + by), model.groupingProperty());
+        return new Choice<>("contention", by -> texts.text("by." + by), model.groupingProperty());
     }
 
     private Choice<Window> windows() {
         return new Choice<>(
-                "contention",
-                List.of(Window.values()),
-                window -> texts.text("window", window.seconds() / 60),
-                model.windowProperty());
+                "contention", window -> texts.text("window", window.seconds() / 60), model.windowProperty());
     }
 
     /** What can be exported: the rows in their order. */
+    @Override
     public List<Exportable> exports(Supplier<Instants> now) {
         return List.of(
                 new Exportable.Table(
@@ -120,19 +111,18 @@ public final class ContentionView extends BorderPane {
         return Charts.at(texts.text("title"), now.nowWallMillis(), Charts.WIDTH, chart.height(Charts.EM), chart::draw);
     }
 
-    /** Shows what happened since the last frame. */
+    @Override
     public void accept(Frame frame) {
         table.setStale(!frame.state().link().isLive() && !model.shown().isEmpty());
         explain(frame.state().target().isPresent());
     }
 
     private void explain(boolean isConnected) {
-        String why = isConnected ? "calm" : "none";
-        empty.say(texts.text("empty." + why + ".title"), texts.text("empty." + why + ".text"));
+        empty.say(isConnected ? "empty.calm" : "empty.none");
         empty.offer(isConnected ? "" : texts.text("empty.button"), connect);
     }
 
-    /** Lets figures move. */
+    @Override
     public void tick(long nowNanos) {
         model.tick(clocks.paceNanos());
         table.render(nowNanos);

@@ -12,15 +12,15 @@ import org.jspecify.annotations.Nullable;
 final class Sparkline extends StackPane {
     private static final double HEIGHT = 16;
 
-    private final ThemeColours inks;
+    private final ThemeColours colours;
     private final DrawingPane drawing;
     private List<Integer> values = List.of();
     private @Nullable Paint drawnWith;
 
-    /** @param inks of the table */
-    Sparkline(ThemeColours inks) {
-        this.inks = inks;
-        this.drawing = new DrawingPane(inks, sketch -> Trend.draw(values, sketch));
+    /** @param colours of the table */
+    Sparkline(ThemeColours colours) {
+        this.colours = colours;
+        this.drawing = new DrawingPane(colours, sketch -> Trend.draw(values, sketch));
         getStyleClass().add("sparkline");
         getChildren().add(drawing);
         setMinSize(24, HEIGHT);
@@ -30,7 +30,7 @@ final class Sparkline extends StackPane {
 
     /** Draws only what is new, in new colours or in another height. */
     void show(List<Integer> next) {
-        Paint colour = inks.of(Ink.WAITING);
+        Paint colour = colours.of(Ink.WAITING);
         if (!next.equals(values) || !colour.equals(drawnWith)) {
             values = next;
             drawnWith = colour;

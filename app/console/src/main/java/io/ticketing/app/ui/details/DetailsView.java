@@ -2,6 +2,8 @@ package io.ticketing.app.ui.details;
 
 import io.ticketing.app.ui.kit.CopyLabel;
 import io.ticketing.app.ui.kit.EmptyView;
+import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.words.Texts;
 import io.ticketing.observer.ObservedHolder;
@@ -11,7 +13,6 @@ import java.util.List;
 import java.util.Optional;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
-import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.StackPane;
@@ -23,10 +24,10 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 public final class DetailsView extends StackPane {
     private final Texts texts = Texts.beside(DetailsView.class);
     private final DetailsViewModel model;
-    private final EmptyView nothing = new EmptyView(MaterialDesignC.CURSOR_DEFAULT_CLICK_OUTLINE, "", () -> {});
+    private final EmptyView nothing = new EmptyView(MaterialDesignC.CURSOR_DEFAULT_CLICK_OUTLINE, texts, "none");
     private final BorderPane pane = new BorderPane();
     private final CopyLabel key = new CopyLabel(texts.text("copy"), "details-key");
-    private final Label withoutHolder = new Label();
+    private final Label withoutHolder = Labels.wrapped("", "notice");
     private final HolderFacts facts = new HolderFacts(texts);
     private final QueueList queue = new QueueList(texts);
     private final LastEvents events = new LastEvents(texts);
@@ -37,9 +38,6 @@ public final class DetailsView extends StackPane {
     public DetailsView(DetailsViewModel model) {
         this.model = model;
         getStyleClass().add("details-view");
-        nothing.say(texts.text("none.title"), texts.text("none.text"));
-        withoutHolder.setWrapText(true);
-        withoutHolder.getStyleClass().add("notice");
         withoutHolder.managedProperty().bind(withoutHolder.visibleProperty());
         actions.getStyleClass().add("details-actions");
         pane.setCenter(content());
@@ -50,18 +48,13 @@ public final class DetailsView extends StackPane {
     }
 
     private Node content() {
-        VBox content = new VBox(8, key, withoutHolder, facts, heading("queue"), queue, heading("events"), events);
-        content.getStyleClass().add("details-content");
-        ScrollPane scroll = new ScrollPane(content);
-        scroll.setFitToWidth(true);
-        scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
-        return scroll;
+        VBox content = Panes.column(
+                "details-content", 8, key, withoutHolder, facts, heading("queue"), queue, heading("events"), events);
+        return Panes.scrolling(content);
     }
 
     private Label heading(String name) {
-        Label heading = new Label(texts.text(name));
-        heading.getStyleClass().add("details-heading");
-        return heading;
+        return Labels.of(texts.text(name), "details-heading");
     }
 
     /** Offers these actions for the selected key, at the bottom. */

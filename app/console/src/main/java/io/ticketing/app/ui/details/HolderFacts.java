@@ -2,6 +2,7 @@ package io.ticketing.app.ui.details;
 
 import io.ticketing.app.ui.keys.KeyStatus;
 import io.ticketing.app.ui.kit.CopyLabel;
+import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.LeaseBar;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
@@ -20,13 +21,13 @@ import javafx.scene.layout.Region;
 final class HolderFacts extends GridPane {
     private final Texts texts;
     private final CopyLabel owner;
-    private final Label address = wrapped();
-    private final Label connection = wrapped();
+    private final Label address = Labels.wrapped("");
+    private final Label connection = Labels.wrapped("");
     private final CopyLabel token;
     private final Label lease = new Label();
     private final LeaseBar leaseBar = new LeaseBar();
     private final Label held = new Label();
-    private final Label set = wrapped();
+    private final Label set = Labels.wrapped("");
 
     HolderFacts(Texts texts) {
         this.texts = texts;
@@ -47,12 +48,6 @@ final class HolderFacts extends GridPane {
         add("set", set);
     }
 
-    private static Label wrapped() {
-        Label label = new Label();
-        label.setWrapText(true);
-        return label;
-    }
-
     private void addColumns() {
         ColumnConstraints names = new ColumnConstraints();
         names.setMinWidth(Region.USE_PREF_SIZE);
@@ -62,9 +57,7 @@ final class HolderFacts extends GridPane {
     }
 
     private void add(String name, Node value) {
-        Label label = new Label(texts.text(name));
-        label.getStyleClass().add("fact-name");
-        addRow(getRowCount(), label, value);
+        addRow(getRowCount(), Labels.of(texts.text(name), "fact-name"), value);
     }
 
     void show(ObservedKey state, ObservedHolder holder) {

@@ -1,6 +1,7 @@
 package io.ticketing.app.ui.details;
 
 import io.ticketing.app.archive.EventWords;
+import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import io.ticketing.observer.ObservedEvent;
@@ -25,21 +26,18 @@ final class LastEvents extends VBox {
 
     void show(List<ObservedEvent> events) {
         if (events.isEmpty()) {
-            getChildren().setAll(QueueList.muted(texts.text("events.none")));
+            getChildren().setAll(Labels.wrapped(texts.text("events.none"), "muted"));
         } else {
             getChildren().setAll(events.stream().map(this::row).toList());
         }
     }
 
     private Node row(ObservedEvent event) {
-        Label time = new Label(Formats.timeOfDay(event.wallMillis()));
-        time.getStyleClass().add("event-time");
-        Label row = new Label(words.row(event));
-        row.getStyleClass().add("row-badge");
+        Label time = Labels.of(Formats.timeOfDay(event.wallMillis()), "event-time");
         Label what = new Label(words.what(event));
         what.setMinWidth(0);
         what.setTooltip(new Tooltip(words.line(event)));
-        HBox happened = new HBox(6, time, row, what);
+        HBox happened = new HBox(6, time, Labels.of(words.row(event), "row-badge"), what);
         happened.maxWidthProperty().bind(widthProperty());
         // A token that does not fit goes to the next line in one piece.
         FlowPane line = new FlowPane(6, 0, happened);

@@ -1,5 +1,7 @@
 package io.ticketing.app.ui.details;
 
+import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
@@ -15,8 +17,8 @@ final class QueueList extends VBox {
     private static final int SHOWN = 50;
 
     private final Texts texts;
-    private final VBox list = new VBox();
-    private final Label rest = muted("");
+    private final VBox list = Panes.column("queue", 0);
+    private final Label rest = Labels.wrapped("", "muted");
     private final List<WaiterRow> rows = new ArrayList<>();
     private List<ObservedWaiter> waiters = List.of();
     private int inAll = -1;
@@ -24,7 +26,6 @@ final class QueueList extends VBox {
     QueueList(Texts texts) {
         this.texts = texts;
         getStyleClass().add("queue");
-        list.getStyleClass().add("queue");
         rest.managedProperty().bind(rest.visibleProperty());
         getChildren().addAll(list, rest);
         Retranslation.whenDone(this, () -> {
@@ -73,12 +74,5 @@ final class QueueList extends VBox {
         int hidden = inAll - rows.size();
         rest.setText(inAll == 0 ? texts.text("queue.none") : texts.text("queue.more", Formats.count(hidden)));
         rest.setVisible(inAll == 0 || hidden > 0);
-    }
-
-    static Label muted(String text) {
-        Label label = new Label(text);
-        label.setWrapText(true);
-        label.getStyleClass().add("muted");
-        return label;
     }
 }

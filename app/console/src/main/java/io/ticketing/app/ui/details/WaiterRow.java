@@ -1,22 +1,22 @@
 package io.ticketing.app.ui.details;
 
+import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import io.ticketing.observer.ObservedWaiter;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
-import javafx.scene.layout.Region;
 
 /** One place in the queue, whose times move. */
 final class WaiterRow extends HBox {
     private static final long LONGER_THAN_ANY_WAIT_NANOS = 70_000 * 1_000_000_000L;
 
     private final Texts texts;
-    private final Label place = new Label();
-    private final Label waited = new Label();
-    private final Label left = new Label();
+    private final Label place = Labels.of("", "place");
+    private final Label waited = Labels.uncut("", "figure");
+    private final Label left = Labels.uncut("", "muted");
     private ObservedWaiter waiter;
 
     WaiterRow(Texts texts, ObservedWaiter waiter) {
@@ -24,15 +24,8 @@ final class WaiterRow extends HBox {
         this.texts = texts;
         this.waiter = waiter;
         getStyleClass().add("waiter-row");
-        place.getStyleClass().add("place");
-        Region space = new Region();
-        HBox.setHgrow(space, Priority.ALWAYS);
-        waited.getStyleClass().add("figure");
-        waited.setMinWidth(Region.USE_PREF_SIZE);
-        left.getStyleClass().add("muted");
-        left.setMinWidth(Region.USE_PREF_SIZE);
         left.setTooltip(new Tooltip(texts.text("queue.lease", Formats.leaseSeconds(waiter.leaseMillis()))));
-        getChildren().addAll(place, who(), space, waited, left);
+        getChildren().addAll(place, who(), Panes.spacer(), waited, left);
     }
 
     /** Whether this is the same one, whose place and times may be others by now. */

@@ -8,17 +8,17 @@ import io.ticketing.app.drill.Fault;
 import io.ticketing.app.drill.NodePart;
 import io.ticketing.app.state.NodeState;
 import io.ticketing.app.ui.kit.Icons;
+import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import io.ticketing.observer.proto.Role;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.javafx.FontIcon;
@@ -32,9 +32,9 @@ final class CoursePane extends VBox {
     private static final long SILENT_MILLIS = 400;
 
     private final Texts texts;
-    private final Label phase = new Label();
-    private final Label grants = new Label();
-    private final Label question = new Label();
+    private final Label phase = Labels.wrapped("", "strip-title");
+    private final Label grants = Labels.uncut("", "muted");
+    private final Label question = Labels.wrapped("", "warning-text");
     private final Button sign = new Button();
     private final HBox asking;
     private final FlowPane nodes = new FlowPane(14, 4);
@@ -45,24 +45,15 @@ final class CoursePane extends VBox {
         super(6);
         this.texts = texts;
         this.strip = new StripPane(texts);
-        this.asking = new HBox(10, question, sign);
+        this.asking = Panes.row(10, question, sign);
         getStyleClass().add("drill-course");
         phase.setId("drill-phase");
-        phase.getStyleClass().add("strip-title");
-        phase.setWrapText(true);
         phase.setMinWidth(0);
-        grants.getStyleClass().add("muted");
-        grants.setMinWidth(Region.USE_PREF_SIZE);
-        Region space = new Region();
-        HBox.setHgrow(space, Priority.ALWAYS);
-        question.getStyleClass().add("warning-text");
-        question.setWrapText(true);
         sign.setId("drill-sign");
         sign.setMinWidth(Region.USE_PREF_SIZE);
         sign.setOnAction(_ -> signs.run());
-        asking.setAlignment(Pos.CENTER_LEFT);
         asking.managedProperty().bind(asking.visibleProperty());
-        getChildren().addAll(new HBox(8, phase, space, grants), asking, nodes, strip);
+        getChildren().addAll(new HBox(8, phase, Panes.spacer(), grants), asking, nodes, strip);
     }
 
     /** The strip as it is exported. */

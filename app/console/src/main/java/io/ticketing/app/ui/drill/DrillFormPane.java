@@ -1,9 +1,12 @@
 package io.ticketing.app.ui.drill;
 
 import io.ticketing.app.drill.Fault;
+import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.Ems;
 import io.ticketing.app.ui.kit.FieldChecks;
-import io.ticketing.app.ui.kit.ListWords;
+import io.ticketing.app.ui.kit.Inputs;
+import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.words.Texts;
 import java.util.List;
@@ -11,7 +14,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
@@ -31,25 +33,26 @@ final class DrillFormPane extends VBox {
     private final Texts texts;
     private final DrillViewModel model;
     private final FieldChecks checks = new FieldChecks();
-    private final ComboBox<DrillForm.Place> place = new ComboBox<>();
-    private final ComboBox<Fault> fault = new ComboBox<>();
+    private final ComboBox<DrillForm.Place> place;
+    private final ComboBox<Fault> fault;
     private final TextField workers = number("drill-workers", DrillForm.FIRST.workers());
     private final TextField keys = number("drill-keys", DrillForm.FIRST.keys());
     private final TextField seconds = number("drill-seconds", DrillForm.FIRST.seconds());
     private final Button start;
     private final Button stop;
-    private final Label sentence = new Label();
+    private final Label sentence = Labels.wrapped("");
 
     DrillFormPane(DrillViewModel model, Texts texts) {
         super(6);
         this.model = model;
         this.texts = texts;
-        this.start = button("drill-start", "start", model::start);
-        this.stop = button("drill-stop", "stop", model::stop);
+        this.start = Buttons.of("drill-start", texts.text("start"), model::start);
+        this.stop = Buttons.of("drill-stop", texts.text("stop"), model::stop);
         start.setDefaultButton(true);
         getStyleClass().add("drill-form");
-        choice(place, "drill-place", List.of(DrillForm.Place.values()), DrillForm.FIRST.place(), this::words);
-        choice(fault, "drill-fault", List.of(Fault.values()), DrillForm.FIRST.fault(), this::words);
+        this.place =
+                Inputs.list("drill-place", List.of(DrillForm.Place.values()), DrillForm.FIRST.place(), this::words);
+        this.fault = Inputs.list("drill-fault", List.of(Fault.values()), DrillForm.FIRST.fault(), this::words);
         FlowPane fields = new FlowPane(
                 14,
                 6,
@@ -60,7 +63,6 @@ final class DrillFormPane extends VBox {
                 named("seconds", seconds),
                 new HBox(6, start, stop));
         sentence.setId("drill-sentence");
-        sentence.setWrapText(true);
         sentence.setMinHeight(Region.USE_PREF_SIZE);
         getChildren().addAll(fields, sentence);
         check(workers, form -> form.workerCount(), "problem.workers");
@@ -83,21 +85,6 @@ final class DrillFormPane extends VBox {
         return field;
     }
 
-    private Button button(String id, String name, Runnable action) {
-        Button button = new Button(texts.text(name));
-        button.setId(id);
-        button.setMinWidth(Region.USE_PREF_SIZE);
-        button.setOnAction(_ -> action.run());
-        return button;
-    }
-
-    private static <T> void choice(ComboBox<T> box, String id, List<T> values, T first, Function<T, String> words) {
-        box.setId(id);
-        box.getItems().setAll(values);
-        box.setValue(first);
-        box.setConverter(new ListWords<>(words));
-    }
-
     private String words(DrillForm.Place value) {
         return texts.text("place." + value.name().toLowerCase(Locale.ROOT));
     }
@@ -107,13 +94,7 @@ final class DrillFormPane extends VBox {
     }
 
     private Node named(String name, Control field) {
-        Label label = new Label(texts.text(name));
-        label.setLabelFor(field);
-        label.setMinWidth(Region.USE_PREF_SIZE);
-        label.getStyleClass().add("muted");
-        HBox box = new HBox(6, label, field);
-        box.setAlignment(Pos.CENTER_LEFT);
-        return box;
+        return Panes.row(6, Labels.naming(texts.text(name), field, "muted"), field);
     }
 
     private void check(TextField field, Function<DrillForm, OptionalInt> value, String problem) {

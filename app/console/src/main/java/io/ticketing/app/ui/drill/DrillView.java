@@ -4,13 +4,15 @@ import io.ticketing.app.export.Exportable;
 import io.ticketing.app.export.Instants;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.ui.kit.EmptyView;
+import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.Retranslation;
+import io.ticketing.app.ui.kit.View;
 import io.ticketing.app.words.Texts;
 import java.io.File;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Supplier;
-import javafx.scene.control.Label;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -21,7 +23,7 @@ import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 
 /** What do clients see when the leader goes? A drill's order, how it goes, and what it came to. */
-public final class DrillView extends BorderPane {
+public final class DrillView extends BorderPane implements View {
     /** What stands for drills. */
     public static final Ikon ICON = MaterialDesignP.PULSE;
 
@@ -37,14 +39,10 @@ public final class DrillView extends BorderPane {
         this.model = model;
         this.course = new CoursePane(texts, model::sign);
         this.content = new VBox(course, result);
-        this.nothing = new EmptyView(ICON, "", () -> {});
+        this.nothing = new EmptyView(ICON, texts, "empty");
         VBox.setVgrow(result, Priority.ALWAYS);
-        nothing.say(texts.text("empty.title"), texts.text("empty.text"));
         getStyleClass().add("drill-view");
-        Label title = new Label(texts.text("title"));
-        title.getStyleClass().add("strip-title");
-        HBox bar = new HBox(8, title);
-        bar.getStyleClass().add("filter-bar");
+        HBox bar = Panes.bar(Labels.title(texts.text("title")));
         setTop(new VBox(bar, new DrillFormPane(model, texts)));
         setCenter(new StackPane(nothing, content));
         model.shownProperty().addListener(_ -> show());
@@ -60,13 +58,13 @@ public final class DrillView extends BorderPane {
         result.show(shown.result(), shown.note());
     }
 
-    /** What can be exported. */
+    @Override
     public List<Exportable> exports(Supplier<Instants> now) {
         return List.of(new Exportable.Chart(
                 "drill-strip", () -> course.drawing(now.get().nowWallMillis())));
     }
 
-    /** Shows what happened since the last frame. */
+    @Override
     public void accept(Frame frame) {
         model.accept(frame);
     }

@@ -3,7 +3,10 @@ package io.ticketing.app.ui.drill;
 import io.ticketing.app.drill.DrillResult;
 import io.ticketing.app.drill.ReportText;
 import io.ticketing.app.drill.Soundness;
+import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.Icons;
+import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.words.Texts;
 import io.ticketing.history.OperationText;
@@ -17,7 +20,6 @@ import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
-import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
@@ -25,23 +27,15 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 /** What a drill came to: whether all was right, the figures, what was wrong, and how it was measured. */
 final class ResultPage extends ScrollPane {
     private final Texts texts;
-    private final VBox page = new VBox(10);
-    private final Label note = new Label();
+    private final VBox page = Panes.column("drill-page", 10);
+    private final Label note = Labels.note("drill-note", "hint");
     private final Button save;
     private Optional<DrillResult> shown = Optional.empty();
 
     /** @param saving asks where to, and saves */
     ResultPage(Texts texts, Runnable saving) {
         this.texts = texts;
-        save = new Button(texts.text("save"));
-        save.setId("drill-save");
-        save.setMinWidth(Region.USE_PREF_SIZE);
-        save.setOnAction(_ -> saving.run());
-        note.setId("drill-note");
-        note.getStyleClass().add("hint");
-        note.setWrapText(true);
-        note.managedProperty().bind(note.textProperty().isNotEmpty());
-        page.getStyleClass().add("drill-page");
+        save = Buttons.of("drill-save", texts.text("save"), saving);
         setContent(page);
         setFitToWidth(true);
         getStyleClass().add("drill-result");
@@ -62,7 +56,10 @@ final class ResultPage extends ScrollPane {
         page.getChildren().setAll(head(result));
         result.violations().forEach(violation -> page.getChildren().add(violation(violation)));
         page.getChildren()
-                .addAll(figures(result), heading("result.method"), wrapped(ReportText.SPOKEN.method(), "hint"));
+                .addAll(
+                        figures(result),
+                        heading("result.method"),
+                        Labels.paragraph(ReportText.SPOKEN.method(), "hint"));
     }
 
     private Node head(DrillResult result) {
@@ -70,9 +67,7 @@ final class ResultPage extends ScrollPane {
         verdict.setId("drill-verdict");
         verdict.setWrapText(true);
         verdict.setMinWidth(0);
-        Region space = new Region();
-        HBox.setHgrow(space, Priority.ALWAYS);
-        return new VBox(4, new HBox(8, verdict, space, save), note);
+        return new VBox(4, new HBox(8, verdict, Panes.spacer(), save), note);
     }
 
     private Label verdict(Soundness soundness) {
@@ -95,14 +90,12 @@ final class ResultPage extends ScrollPane {
         grid.getStyleClass().add("facts");
         int row = 0;
         for (ReportText.Line line : ReportText.SPOKEN.lines(result)) {
-            Label name = new Label(
-                    Character.toUpperCase(line.name().charAt(0)) + line.name().substring(1));
-            name.getStyleClass().add("fact-name");
-            name.setMinWidth(Region.USE_PREF_SIZE);
-            Label value = wrapped(line.value(), line.isBad() ? "drill-wrong" : "plain");
+            String name =
+                    Character.toUpperCase(line.name().charAt(0)) + line.name().substring(1);
+            Label value = Labels.paragraph(line.value(), line.isBad() ? "drill-wrong" : "plain");
             value.setId("drill-figure-" + line.id());
             GridPane.setHgrow(value, Priority.ALWAYS);
-            grid.addRow(row, name, value);
+            grid.addRow(row, Labels.uncut(name, "fact-name"), value);
             row++;
         }
         return grid;
@@ -110,26 +103,16 @@ final class ResultPage extends ScrollPane {
 
     private Node violation(Violation violation) {
         long origin = violation.evidence().getFirst().callNanos();
-        Label title = wrapped(Texts.said(violation.rule().problem()), "drill-wrong");
-        Label evidence = wrapped(
+        Label title = Labels.paragraph(Texts.said(violation.rule().problem()), "drill-wrong");
+        Label evidence = Labels.paragraph(
                 violation.evidence().stream()
                         .map(operation -> OperationText.line(operation, origin))
                         .collect(Collectors.joining("\n")),
                 "hex");
-        return new VBox(2, title, wrapped(Texts.said(violation.problem()), "plain"), evidence);
+        return new VBox(2, title, Labels.paragraph(Texts.said(violation.problem()), "plain"), evidence);
     }
 
     private Label heading(String name) {
-        Label heading = new Label(texts.text(name));
-        heading.getStyleClass().add("details-heading");
-        return heading;
-    }
-
-    private static Label wrapped(String text, String styleClass) {
-        Label label = new Label(text);
-        label.setWrapText(true);
-        label.setMinHeight(Region.USE_PREF_SIZE);
-        label.getStyleClass().add(styleClass);
-        return label;
+        return Labels.of(texts.text(name), "details-heading");
     }
 }

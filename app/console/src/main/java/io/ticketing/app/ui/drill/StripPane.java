@@ -3,6 +3,7 @@ package io.ticketing.app.ui.drill;
 import io.ticketing.app.drawing.Drawing;
 import io.ticketing.app.ui.kit.Charts;
 import io.ticketing.app.ui.kit.DrawingPane;
+import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
@@ -19,7 +20,7 @@ final class StripPane extends VBox {
 
     private final Texts texts;
     private final DrawingPane chart = new DrawingPane(sketch -> artist().draw(sketch));
-    private final Label reading = new Label();
+    private final Label reading = Labels.of("", "hint");
     private GrantStrip strip = GrantStrip.EMPTY;
     private int readAt;
 
@@ -37,7 +38,6 @@ final class StripPane extends VBox {
         chart.setAccessibleRole(AccessibleRole.IMAGE_VIEW);
         chart.accessibleTextProperty().bind(reading.textProperty());
         chart.setOnKeyPressed(this::keyPressed);
-        reading.getStyleClass().add("hint");
         reading.setId("drill-reading");
         getChildren().addAll(chart, reading);
         Retranslation.whenDone(this, () -> {

@@ -2,18 +2,18 @@ package io.ticketing.app.ui.events;
 
 import io.ticketing.app.archive.Archive;
 import io.ticketing.app.table.EventColumns;
+import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.EmptyView;
-import io.ticketing.app.ui.kit.Icons;
+import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import java.util.stream.Collectors;
-import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
@@ -25,37 +25,30 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignR;
 final class ArchivePane extends BorderPane {
     private static final double BYTES_PER_MEBIBYTE = 1024.0 * 1024;
 
-    private final Texts texts;
+    private final Texts texts = Texts.beside(ArchivePane.class);
     private final ArchiveViewModel model;
     private final EventTable table;
-    private final Label note = new Label();
-    private final Label problems = new Label();
+    private final Label note = Labels.of("", "hint");
+    private final Label problems = Labels.paragraph("", "problem");
     private final Button older;
     private int shownBefore;
-    private final EmptyView empty = new EmptyView(MaterialDesignH.HARDDISK, "", () -> {});
+    private final EmptyView empty = new EmptyView(MaterialDesignH.HARDDISK, texts, "disk.none");
 
-    ArchivePane(Texts texts, ArchiveViewModel model, EventsViewModel events) {
-        this.texts = texts;
+    ArchivePane(ArchiveViewModel model, EventsViewModel events) {
+
         this.model = model;
         this.table = new EventTable(EventColumns.ARCHIVED, model.shown());
         table.setId("archive-table");
         table.setPlaceholder(empty);
         this.older = button("older", MaterialDesignA.ARROW_UP, this::showOlder);
         note.setId("archive-note");
-        note.getStyleClass().add("hint");
         note.setMinWidth(0);
-        problems.getStyleClass().add("problem");
-        problems.setWrapText(true);
-        problems.managedProperty().bind(problems.textProperty().isNotEmpty());
-        HBox bar = new HBox(
-                8,
+        HBox bar = Panes.bar(
                 EventsView.textFilter(texts, events.filterProperty()),
                 note,
                 older,
                 button("again", MaterialDesignR.REFRESH, model::search),
                 button("copy", MaterialDesignC.CONTENT_COPY, table::copySelected));
-        bar.getStyleClass().add("filter-bar");
-        bar.setAlignment(Pos.CENTER_LEFT);
         setTop(new VBox(bar, problems));
         setCenter(table);
         model.foundProperty().addListener(_ -> tell());
@@ -64,11 +57,7 @@ final class ArchivePane extends BorderPane {
     }
 
     private Button button(String name, Ikon icon, Runnable action) {
-        Button button = new Button(texts.text(name), Icons.of(icon, "button-icon"));
-        button.setId("archive-" + name);
-        button.setMinWidth(Region.USE_PREF_SIZE);
-        button.setOnAction(_ -> action.run());
-        return button;
+        return Buttons.of("archive-" + name, texts.text(name), icon, action);
     }
 
     private void showOlder() {

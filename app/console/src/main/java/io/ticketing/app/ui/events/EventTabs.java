@@ -2,13 +2,16 @@ package io.ticketing.app.ui.events;
 
 import io.ticketing.app.archive.Archive;
 import io.ticketing.app.export.Exportable;
+import io.ticketing.app.export.Instants;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.settings.Settings.EventLimits;
 import io.ticketing.app.ui.kit.Choice;
+import io.ticketing.app.ui.kit.View;
 import io.ticketing.app.words.Texts;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.geometry.Pos;
@@ -17,7 +20,7 @@ import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.StackPane;
 
 /** What happened, and when? All events that are kept, in memory and on disk, looked for by whatever is known of them. */
-public final class EventTabs extends BorderPane {
+public final class EventTabs extends BorderPane implements View {
     private final Texts texts = Texts.beside(EventTabs.class);
     private final EventsViewModel events;
     private final ArchiveViewModel disk;
@@ -48,12 +51,11 @@ public final class EventTabs extends BorderPane {
             keep(next);
             changes.accept(next);
         });
-        getStyleClass().add("history-view");
+        getStyleClass().add("event-search");
         Node live = new EventsView(events);
-        Node archived = new ArchivePane(texts, disk, events);
+        Node archived = new ArchivePane(disk, events);
         SearchPane search = new SearchPane(texts, events.form());
-        Choice<Place> places =
-                new Choice<>("events", List.of(Place.values()), one -> texts.text("place." + one), place);
+        Choice<Place> places = new Choice<>("events", one -> texts.text("place." + one), place);
         places.setAlignment(Pos.CENTER_LEFT);
         search.getChildren().addFirst(places);
         setTop(search);
@@ -72,20 +74,22 @@ public final class EventTabs extends BorderPane {
     }
 
     /** What can be exported: all events that pass the filter, first those of the place where one looks. */
-    public List<Exportable> exports() {
+    @Override
+    public List<Exportable> exports(Supplier<Instants> now) {
         Exportable inMemory = new Exportable.Table("events", () -> events.captured());
         Exportable onDisk = new Exportable.Table("events-on-disk", disk::captured);
         return place.get() == Place.DISK ? List.of(onDisk, inMemory) : List.of(inMemory, onDisk);
     }
 
-    /** Shows what happened since the last frame. */
+    @Override
     public void accept(Frame frame) {
         events.accept(frame);
         disk.accept(frame);
     }
 
     /** Counts what there is. */
-    public void tick() {
-        kept.show(events.ring());
+    @Override
+    public void tick(long nowNanos) {
+        kept.show(events.recent());
     }
 }

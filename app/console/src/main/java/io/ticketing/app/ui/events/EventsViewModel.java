@@ -35,7 +35,7 @@ public final class EventsViewModel {
     private final Executor worker;
     private final Executor fx;
     private final EventFilterForm form;
-    private final RecentEvents ring = new RecentEvents(EventLimits.FIRST.events());
+    private final RecentEvents recent = new RecentEvents(EventLimits.FIRST.events());
     private final LastOfKey last = new LastOfKey();
     private final AtomicInteger newestSearch = new AtomicInteger();
     private final ObservableList<EventLine> shown = FXCollections.observableArrayList();
@@ -64,7 +64,7 @@ public final class EventsViewModel {
 
     /** Keeps at most so many lines from now on. */
     public void keep(int events) {
-        ring.limit(events);
+        recent.limit(events);
     }
 
     /** The newest lines that pass the filter. */
@@ -98,13 +98,13 @@ public final class EventsViewModel {
     }
 
     /** What is in memory. */
-    RecentEvents ring() {
-        return ring;
+    RecentEvents recent() {
+        return recent;
     }
 
     /** All lines in memory that pass the filter, oldest first, to be exported. */
     TableSnapshot captured() {
-        List<EventLine> lines = ring.all();
+        List<EventLine> lines = recent.all();
         EventFilter wanted = form.filterProperty().get();
         return () -> EventColumns.LIVE.sheet(Rows.of(RecentEvents.newest(lines, wanted, Long.MAX_VALUE)));
     }
@@ -114,7 +114,7 @@ public final class EventsViewModel {
         if (frame.newServer()) {
             clear();
         }
-        List<EventLine> fresh = ring.add(frame);
+        List<EventLine> fresh = recent.add(frame);
         last.add(fresh);
         if (!fresh.isEmpty() && !isSearching) {
             take(fresh);
@@ -147,8 +147,8 @@ public final class EventsViewModel {
         heldBack.set(0);
         isSearching = true;
         int mine = newestSearch.incrementAndGet();
-        long asOf = ring.added();
-        List<EventLine> lines = ring.all();
+        long asOf = recent.added();
+        List<EventLine> lines = recent.all();
         EventFilter wanted = form.filterProperty().get();
         worker.execute(() -> {
             if (mine == newestSearch.get()) {
@@ -162,19 +162,19 @@ public final class EventsViewModel {
         if (mine == newestSearch.get()) {
             isSearching = false;
             shown.setAll(found);
-            take(ring.newest(ring.added() - asOf));
+            take(recent.newest(recent.added() - asOf));
         }
     }
 
     /** Empties the list. */
     public void clear() {
-        ring.clear();
+        recent.clear();
         last.clear();
         search();
     }
 
     /** The newest events of a key, newest first; of one key at a time. */
     public List<ObservedEvent> lastOf(Key key) {
-        return last.of(key, ring);
+        return last.of(key, recent);
     }
 }

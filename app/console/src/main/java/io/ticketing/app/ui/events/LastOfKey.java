@@ -14,10 +14,10 @@ final class LastOfKey {
     private @Nullable Key key;
     private List<ObservedEvent> newestFirst = List.of();
 
-    List<ObservedEvent> of(Key wanted, RecentEvents ring) {
+    List<ObservedEvent> of(Key wanted, RecentEvents recent) {
         if (!wanted.equals(key)) {
             key = wanted;
-            newestFirst = eventsOf(wanted, ring.all());
+            newestFirst = eventsOf(wanted, recent.all());
         }
         return newestFirst;
     }

@@ -2,9 +2,12 @@ package io.ticketing.app.ui.events;
 
 import io.ticketing.app.archive.EventWords;
 import io.ticketing.app.ui.events.EventFilterForm.Field;
+import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.Ems;
 import io.ticketing.app.ui.kit.FieldChecks;
+import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.ListWords;
+import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.WholeNumbers;
 import io.ticketing.app.words.Texts;
 import io.ticketing.observer.ObservedEvent;
@@ -16,15 +19,12 @@ import java.util.Locale;
 import java.util.function.Function;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.ObjectProperty;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
-import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.FlowPane;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
 
@@ -70,12 +70,7 @@ final class SearchPane extends FlowPane {
     }
 
     private Node labelled(String name, Region control) {
-        Label label = new Label(texts.text(name));
-        label.setLabelFor(control);
-        label.setMinWidth(USE_PREF_SIZE);
-        HBox pair = new HBox(4, label, control);
-        pair.setAlignment(Pos.CENTER_LEFT);
-        return pair;
+        return Panes.row(4, Labels.naming(texts.text(name), control), control);
     }
 
     private <E> Node choice(String name, ObjectProperty<@Nullable E> chosen, E[] values, Function<E, String> words) {
@@ -90,10 +85,8 @@ final class SearchPane extends FlowPane {
     }
 
     private Button clear() {
-        Button clear = new Button(texts.text("search.clear"));
-        clear.setId("event-search-clear");
+        Button clear = Buttons.of("event-search-clear", texts.text("search.clear"), form::clear);
         clear.setTooltip(new Tooltip(texts.text("search.clear.hint")));
-        clear.setOnAction(_ -> form.clear());
         clear.disableProperty().bind(Bindings.createBooleanBinding(form::isEmpty, form.filterProperty()));
         return clear;
     }

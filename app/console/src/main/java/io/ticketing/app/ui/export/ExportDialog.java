@@ -3,13 +3,14 @@ package io.ticketing.app.ui.export;
 import io.ticketing.app.drawing.Drawing;
 import io.ticketing.app.export.ExportOutcome;
 import io.ticketing.app.export.Exportable;
-import io.ticketing.app.export.Format;
 import io.ticketing.app.export.Picture;
 import io.ticketing.app.export.PictureFormat;
+import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.Choice;
 import io.ticketing.app.ui.kit.Dialogs;
 import io.ticketing.app.ui.kit.Ems;
-import io.ticketing.app.ui.kit.ListWords;
+import io.ticketing.app.ui.kit.Inputs;
+import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Painter;
 import io.ticketing.app.ui.kit.ThemeColours;
 import io.ticketing.app.words.Formats;
@@ -52,7 +53,7 @@ public final class ExportDialog {
     private static final int MOST_NAMED = 3;
 
     private final Texts texts = Texts.beside(ExportDialog.class);
-    private final ThemeColours inks = new ThemeColours();
+    private final ThemeColours colours = new ThemeColours();
     private final Dialog<ButtonType> dialog = new Dialog<>();
     private final ButtonType exportType = new ButtonType(texts.text("export"), ButtonBar.ButtonData.OK_DONE);
     private final ButtonType stopType = new ButtonType(texts.text("stop"), ButtonBar.ButtonData.LEFT);
@@ -85,8 +86,8 @@ public final class ExportDialog {
 
     private Picture picture(Drawing drawing, PictureFormat format) {
         return switch (format) {
-            case SVG -> new Picture.Marks(drawing, inks.asText());
-            case PNG -> Painter.pixels(drawing, inks);
+            case SVG -> new Picture.Marks(drawing, colours.asText());
+            case PNG -> Painter.pixels(drawing, colours);
         };
     }
 
@@ -100,14 +101,13 @@ public final class ExportDialog {
         add(grid, "what", what());
         add(grid, "format", formats());
         add(grid, "file", file());
-        Label zone = new Label(texts.text("zone", ZoneId.systemDefault().getId()));
-        zone.getStyleClass().add("hint");
+        Label zone = Labels.of(texts.text("zone", ZoneId.systemDefault().getId()), "hint");
         note.setId("export-note");
         Dialogs.wrap(zone, TEXT_WIDTH);
         Dialogs.wrap(note, TEXT_WIDTH);
         grid.add(zone, 1, grid.getRowCount());
         grid.add(note, 1, grid.getRowCount());
-        grid.getChildren().add(inks.node());
+        grid.getChildren().add(colours.node());
         dialog.getDialogPane().setId("export-dialog");
         dialog.getDialogPane().setContent(grid);
         dialog.getDialogPane()
@@ -137,30 +137,20 @@ public final class ExportDialog {
     }
 
     private void add(GridPane grid, String name, Node control) {
-        Label label = new Label(texts.text(name));
-        label.setLabelFor(control);
-        label.setMinWidth(Label.USE_PREF_SIZE);
         control.disableProperty().bind(running);
-        grid.addRow(grid.getRowCount(), label, control);
+        grid.addRow(grid.getRowCount(), Labels.naming(texts.text(name), control), control);
     }
 
     private Node what() {
-        ComboBox<Exportable> box = new ComboBox<>();
-        box.setId("export-what");
-        box.getItems().setAll(model.offers());
-        box.setConverter(new ListWords<>(offer -> texts.text("what." + offer.id())));
+        ComboBox<Exportable> box = Inputs.list(
+                "export-what", model.offers(), model.offers().getFirst(), offer -> texts.text("what." + offer.id()));
         box.valueProperty().bindBidirectional(model.chosenProperty());
         return box;
     }
 
     private Node formats() {
-        Node tables = new Choice<>(
-                "export", List.of(Format.values()), one -> texts.text("format." + one), model.tableFormatProperty());
-        Node pictures = new Choice<>(
-                "export",
-                List.of(PictureFormat.values()),
-                one -> texts.text("format." + one),
-                model.pictureFormatProperty());
+        Node tables = new Choice<>("export", one -> texts.text("format." + one), model.tableFormatProperty());
+        Node pictures = new Choice<>("export", one -> texts.text("format." + one), model.pictureFormatProperty());
         Runnable choose = () -> {
             tables.setVisible(model.isTable());
             pictures.setVisible(!model.isTable());
@@ -177,9 +167,7 @@ public final class ExportDialog {
         typed.setAccessibleText(texts.text("file"));
         Ems.prefWidth(typed, TEXT_WIDTH);
         HBox.setHgrow(typed, Priority.ALWAYS);
-        Button choose = new Button(texts.text("choose"));
-        choose.setMinWidth(Button.USE_PREF_SIZE);
-        choose.setOnAction(_ -> choose());
+        Button choose = Buttons.of("export-choose", texts.text("choose"), this::choose);
         return new HBox(6, typed, choose);
     }
 
@@ -211,7 +199,10 @@ public final class ExportDialog {
             case ExportNote.Ended(ExportOutcome.Failed _) -> true;
             case ExportNote.Ended(ExportOutcome.Written written) ->
                 !written.leftOut().isEmpty();
-            default -> false;
+            case ExportNote.Nothing _,
+                    ExportNote.Running _,
+                    ExportNote.IsThere _,
+                    ExportNote.Ended(ExportOutcome.Stopped _) -> false;
         };
     }
 

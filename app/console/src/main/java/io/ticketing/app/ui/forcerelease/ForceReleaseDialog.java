@@ -4,6 +4,7 @@ import io.ticketing.app.intent.Intent;
 import io.ticketing.app.ui.kit.Dialogs;
 import io.ticketing.app.ui.kit.Ems;
 import io.ticketing.app.ui.kit.Icons;
+import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import io.ticketing.observer.ObservedHolder;
@@ -40,9 +41,9 @@ public final class ForceReleaseDialog {
     private final Dialog<ButtonType> dialog = new Dialog<>();
     private final ButtonType releaseType = new ButtonType(texts.text("release"), ButtonBar.ButtonData.OTHER);
     private final ButtonType cancelType = new ButtonType(texts.text("cancel"), ButtonBar.ButtonData.CANCEL_CLOSE);
-    private final Label sentence = new Label();
+    private final Label sentence = Labels.of("", "force-sentence");
     private final Label set = new Label();
-    private final Label standing = new Label();
+    private final Label standing = Labels.of("", "problem");
     private final TextField reason = new TextField();
     private final TextField typedKey = new TextField();
     private final boolean production;
@@ -80,17 +81,14 @@ public final class ForceReleaseDialog {
         release.getStyleClass().addAll("danger-button", "armed");
         Label warning = new Label(texts.text("warning"), Icons.of(MaterialDesignA.ALERT, "waiting-icon"));
         warning.getStyleClass().add("warning-line");
-        sentence.getStyleClass().add("force-sentence");
         sentence.setId("force-sentence");
         standing.setId("force-standing");
-        standing.getStyleClass().add("problem");
         for (Label label : new Label[] {sentence, set, standing, warning}) {
             Dialogs.wrap(label, TEXT_WIDTH);
         }
         reason.setId("force-reason");
         reason.setPromptText(texts.text("reason.prompt"));
-        Label reasonLabel = new Label(texts.text("reason"));
-        reasonLabel.setLabelFor(reason);
+        Label reasonLabel = Labels.naming(texts.text("reason"), reason);
         VBox content = new VBox(10, sentence, set, warning, standing, reasonLabel, reason);
         if (production) {
             askForName(content);

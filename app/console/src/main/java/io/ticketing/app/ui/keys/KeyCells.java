@@ -2,9 +2,11 @@ package io.ticketing.app.ui.keys;
 
 import io.ticketing.app.ui.kit.Clipboards;
 import io.ticketing.app.ui.kit.Ems;
+import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.LeaseBar;
 import io.ticketing.app.ui.kit.LiveCell;
 import io.ticketing.app.ui.kit.LiveTable;
+import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import io.ticketing.observer.ObservedHolder;
@@ -69,14 +71,11 @@ final class KeyCells {
         LeaseBar bar = new LeaseBar();
         HBox.setHgrow(bar, Priority.ALWAYS);
         bar.setMaxWidth(Double.MAX_VALUE);
-        Label left = new Label();
-        left.getStyleClass().add("lease-left");
+        Label left = Labels.of("", "lease-left");
         Ems.minWidth(left, 64);
         left.setAlignment(Pos.CENTER_RIGHT);
-        HBox counting = new HBox(6, bar, left);
-        counting.setAlignment(Pos.CENTER_LEFT);
-        Label expired = new Label(texts.text("expired.waiting"));
-        expired.getStyleClass().add("expired-text");
+        HBox counting = Panes.row(6, bar, left);
+        Label expired = Labels.of(texts.text("expired.waiting"), "expired-text");
         return (row, nowNanos) -> {
             ObservedHolder holder = row.holder();
             KeyStatus status = row.status(nowNanos);

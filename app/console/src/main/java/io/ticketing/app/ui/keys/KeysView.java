@@ -8,9 +8,10 @@ import io.ticketing.app.state.Link;
 import io.ticketing.app.table.KeyColumns;
 import io.ticketing.app.ui.kit.Clipboards;
 import io.ticketing.app.ui.kit.EmptyView;
-import io.ticketing.app.ui.kit.Ems;
-import io.ticketing.app.ui.kit.Icons;
-import io.ticketing.app.ui.kit.Languages;
+import io.ticketing.app.ui.kit.Inputs;
+import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.Panes;
+import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import io.ticketing.observer.ObservedHolder;
@@ -21,21 +22,17 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import javafx.beans.binding.Bindings;
 import javafx.css.PseudoClass;
-import javafx.geometry.Pos;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
+import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
-import org.controlsfx.control.textfield.CustomTextField;
-import org.controlsfx.control.textfield.TextFields;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
-import org.kordamp.ikonli.materialdesign2.MaterialDesignM;
 
 /** The home of the console: the filter, and the live table of keys. */
 public final class KeysView extends BorderPane {
@@ -44,7 +41,7 @@ public final class KeysView extends BorderPane {
     private final Texts texts = Texts.beside(KeysView.class);
     private final KeysViewModel model;
     private final KeysTable table;
-    private final CustomTextField filterField = (CustomTextField) TextFields.createClearableTextField();
+    private final TextField filterField = Inputs.filter("key-filter", texts.text("filter.prompt"));
     private final ToggleButton contended = new ToggleButton(texts.text("filter.contended"));
     private final ToggleButton expired = new ToggleButton(texts.text("filter.expired"));
     private final ToggleButton ours = new ToggleButton(texts.text("filter.ours"));
@@ -61,45 +58,37 @@ public final class KeysView extends BorderPane {
         this.model = model;
         this.table = new KeysTable(model, nanoTime, columns);
         this.connect = connect;
-        this.empty = new EmptyView(MaterialDesignL.LOCK_OUTLINE, texts.text("empty.none.button"), connect);
+        this.empty = new EmptyView(MaterialDesignL.LOCK_OUTLINE, texts, "empty.none");
+        empty.offer(texts.text("empty.none.button"), connect);
         getStyleClass().add("keys-view");
         setTop(bar());
         table.setMinHeight(0);
         setCenter(table);
         table.setPlaceholder(empty);
         table.setAccessibleText(texts.text("title"));
-        filterField.setAccessibleText(texts.text("filter.prompt"));
+
         table.setContextMenu(menu(List.of()));
         bindFilter();
     }
 
     private HBox bar() {
-        Label count = new Label();
-        count.getStyleClass().add("count");
-        count.textProperty()
-                .bind(Bindings.createStringBinding(
-                        () -> texts.text(
-                                "count",
-                                Formats.count(model.shown().size()),
-                                Formats.count(model.totalProperty().get())),
-                        model.shown(),
-                        model.totalProperty(),
-                        Languages.spoken()));
-        filterField.setId("key-filter");
-        filterField.setPromptText(texts.text("filter.prompt"));
-        filterField.setLeft(Icons.of(MaterialDesignM.MAGNIFY, "filter-icon"));
-        HBox.setHgrow(filterField, Priority.ALWAYS);
+        Label count = Labels.of("", "count");
+        Retranslation.bind(
+                count.textProperty(),
+                () -> texts.text(
+                        "count",
+                        Formats.count(model.shown().size()),
+                        Formats.count(model.totalProperty().get())),
+                model.shown(),
+                model.totalProperty());
+
         HBox chips = new HBox(contended, expired, ours);
         chips.getStyleClass().add("chips");
         chips.setMinWidth(Region.USE_PREF_SIZE);
-        Ems.minWidth(filterField, 90);
-        Label title = new Label(texts.text("title"));
-        title.getStyleClass().add("strip-title");
+
+        Label title = Labels.title(texts.text("title"));
         title.setMinWidth(0);
-        HBox bar = new HBox(8, title, filterField, chips, count);
-        bar.getStyleClass().add("filter-bar");
-        bar.setAlignment(Pos.CENTER_LEFT);
-        return bar;
+        return Panes.bar(title, filterField, chips, count);
     }
 
     private void bindFilter() {
@@ -190,10 +179,10 @@ public final class KeysView extends BorderPane {
 
     private void explainEmptiness(ConsoleState state) {
         if (state.target().isEmpty()) {
-            say("none");
+            empty.say("empty.none");
             empty.offer(texts.text("empty.none.button"), connect);
         } else if (model.totalProperty().get() > 0) {
-            say("filtered");
+            empty.say("empty.filtered");
             empty.offer(texts.text("empty.filtered.button"), this::clearFilter);
         } else {
             empty.offer("", connect);
@@ -209,19 +198,15 @@ public final class KeysView extends BorderPane {
     /** Only a live link can tell that no key is held, and not before those that came stand in order. */
     private void explainNoKeys(Link link) {
         switch (link) {
-            case Link.Live _ when !model.isEmpty() -> say("wait");
-            case Link.Live _ -> say("calm");
+            case Link.Live _ when !model.isEmpty() -> empty.say("empty.wait");
+            case Link.Live _ -> empty.say("empty.calm");
             case Link.Refused refused ->
                 empty.say(texts.text("empty.blind.title"), texts.text("empty.blind.text", refused.problem()));
             case Link.Lost lost ->
                 empty.say(texts.text("empty.unseen.title"), texts.text("empty.unseen.text", lost.reason()));
-            case Link.NoLeader _ -> say("leaderless");
-            case Link.None _, Link.Connecting _, Link.Silent _, Link.Reading _ -> say("wait");
+            case Link.NoLeader _ -> empty.say("empty.leaderless");
+            case Link.None _, Link.Connecting _, Link.Silent _, Link.Reading _ -> empty.say("empty.wait");
         }
-    }
-
-    private void say(String what) {
-        empty.say(texts.text("empty." + what + ".title"), texts.text("empty." + what + ".text"));
     }
 
     /** Lets countdowns move. */

@@ -1,9 +1,7 @@
 package io.ticketing.app.ui.kit;
 
-import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
-import javafx.beans.binding.Bindings;
 import javafx.beans.property.ObjectProperty;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.ToggleGroup;
@@ -15,15 +13,15 @@ public final class Choice<E extends Enum<E>> extends HBox {
     private final ToggleGroup group = new ToggleGroup();
 
     /**
-     * Buttons for these.
+     * A button for each value of the enum.
      *
      * @param id the buttons are called {@code id-name}
      * @param chosen follows the buttons, and they follow it
      */
-    public Choice(String id, List<E> values, Function<E, String> words, ObjectProperty<E> chosen) {
+    public Choice(String id, Function<E, String> words, ObjectProperty<E> chosen) {
         getStyleClass().add("chips");
         setMinWidth(Region.USE_PREF_SIZE);
-        for (E value : values) {
+        for (E value : chosen.get().getDeclaringClass().getEnumConstants()) {
             getChildren().add(button(id, value, words, chosen));
         }
         select(chosen.get());
@@ -37,7 +35,7 @@ public final class Choice<E extends Enum<E>> extends HBox {
 
     private ToggleButton button(String id, E value, Function<E, String> words, ObjectProperty<E> chosen) {
         ToggleButton button = new ToggleButton();
-        button.textProperty().bind(Bindings.createStringBinding(() -> words.apply(value), Languages.spoken()));
+        Retranslation.bind(button.textProperty(), () -> words.apply(value));
         button.setId(id + "-" + value.name().toLowerCase(Locale.ROOT));
         button.setUserData(value);
         button.setToggleGroup(group);

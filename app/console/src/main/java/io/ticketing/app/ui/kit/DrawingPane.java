@@ -9,7 +9,7 @@ import javafx.scene.layout.Region;
 
 /** A place that is drawn anew whenever its size changes, and when it is told to. On the JavaFX thread. */
 public final class DrawingPane extends Region {
-    private final ThemeColours inks;
+    private final ThemeColours colours;
     private final Canvas canvas = new Canvas();
     private final Painter painter;
     private final Consumer<Sketch> artist;
@@ -18,13 +18,13 @@ public final class DrawingPane extends Region {
     /** @param artist fills an empty sketch of the size there is */
     public DrawingPane(Consumer<Sketch> artist) {
         this(new ThemeColours(), artist);
-        getChildren().addFirst(inks.node());
+        getChildren().addFirst(colours.node());
     }
 
     /** One of many, with the inks of them all, which are in the scene already. */
-    public DrawingPane(ThemeColours inks, Consumer<Sketch> artist) {
-        this.inks = inks;
-        this.painter = new Painter(canvas.getGraphicsContext2D(), inks);
+    public DrawingPane(ThemeColours colours, Consumer<Sketch> artist) {
+        this.colours = colours;
+        this.painter = new Painter(canvas.getGraphicsContext2D(), colours);
         this.artist = artist;
         canvas.setManaged(false);
         getChildren().add(canvas);
@@ -45,7 +45,7 @@ public final class DrawingPane extends Region {
 
     /** Draws what there is now. */
     public void draw() {
-        sketch = new Sketch(canvas.getWidth(), canvas.getHeight(), inks.em());
+        sketch = new Sketch(canvas.getWidth(), canvas.getHeight(), colours.em());
         artist.accept(sketch);
         painter.paint(sketch.done());
     }

@@ -1,5 +1,6 @@
 package io.ticketing.app.ui.kit;
 
+import io.ticketing.app.words.Texts;
 import javafx.beans.binding.Bindings;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
@@ -17,8 +18,11 @@ public final class EmptyView extends VBox {
     private final Label explanation = new Label();
     private final Button button = new Button();
 
-    /** With an icon and, unless its text is empty, a button. */
-    public EmptyView(Ikon ikon, String buttonText, Runnable action) {
+    private final Texts texts;
+
+    /** With an icon and what {@link #say(String)} says for this name; without a button yet. */
+    public EmptyView(Ikon ikon, Texts texts, String name) {
+        this.texts = texts;
         getStyleClass().add("empty-view");
         setAlignment(Pos.CENTER);
         title.getStyleClass().add("empty-title");
@@ -28,7 +32,7 @@ public final class EmptyView extends VBox {
         getChildren().addAll(icon(ikon), title, explanation, button);
         button.visibleProperty().bind(button.textProperty().isNotEmpty());
         button.managedProperty().bind(button.visibleProperty());
-        offer(buttonText, action);
+        say(name);
     }
 
     /** Where there is little room the words need it. */
@@ -47,6 +51,11 @@ public final class EmptyView extends VBox {
     public void offer(String buttonText, Runnable action) {
         button.setText(buttonText);
         button.setOnAction(_ -> action.run());
+    }
+
+    /** Says the strings {@code NAME.title} and {@code NAME.text}. */
+    public void say(String name) {
+        say(texts.text(name + ".title"), texts.text(name + ".text"));
     }
 
     /** Says this. */

@@ -18,18 +18,18 @@ public final class Painter {
     private static final double SHARPNESS = 2;
 
     private final GraphicsContext canvas;
-    private final ThemeColours inks;
+    private final ThemeColours colours;
 
     /** On this canvas. */
-    public Painter(GraphicsContext canvas, ThemeColours inks) {
+    public Painter(GraphicsContext canvas, ThemeColours colours) {
         this.canvas = canvas;
-        this.inks = inks;
+        this.colours = colours;
     }
 
     /** The drawing as pixels, twice as many each way as it has, so that it is sharp on every screen. */
-    public static Picture.Pixels pixels(Drawing drawing, ThemeColours inks) {
+    public static Picture.Pixels pixels(Drawing drawing, ThemeColours colours) {
         Canvas canvas = new Canvas(drawing.width(), drawing.height());
-        new Painter(canvas.getGraphicsContext2D(), inks).paint(drawing);
+        new Painter(canvas.getGraphicsContext2D(), colours).paint(drawing);
         SnapshotParameters parameters = new SnapshotParameters();
         parameters.setTransform(Transform.scale(SHARPNESS, SHARPNESS));
         WritableImage image = canvas.snapshot(parameters, null);
@@ -75,12 +75,12 @@ public final class Painter {
 
     private void fill(Ink ink, double opacity) {
         canvas.setGlobalAlpha(opacity);
-        canvas.setFill(inks.of(ink));
+        canvas.setFill(colours.of(ink));
     }
 
     private void stroke(Ink ink, double width, double opacity) {
         canvas.setGlobalAlpha(opacity);
-        canvas.setStroke(inks.of(ink));
+        canvas.setStroke(colours.of(ink));
         canvas.setLineWidth(width);
     }
 }

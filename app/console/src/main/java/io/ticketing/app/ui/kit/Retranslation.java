@@ -2,6 +2,10 @@ package io.ticketing.app.ui.kit;
 
 import io.ticketing.app.words.Strings;
 import java.util.Collection;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javafx.beans.Observable;
+import javafx.beans.binding.Bindings;
 import javafx.beans.property.Property;
 import javafx.collections.ObservableList;
 import javafx.scene.Node;
@@ -42,6 +46,13 @@ public final class Retranslation {
                 }
                 : again;
         node.getProperties().put(AGAIN, both);
+    }
+
+    /** Keeps a text with values in it up to date: whenever one of them changes, or the language. */
+    public static void bind(Property<String> text, Supplier<String> words, Observable... values) {
+        Observable[] all =
+                Stream.concat(Stream.of(values), Stream.of(Languages.spoken())).toArray(Observable[]::new);
+        text.bind(Bindings.createStringBinding(words::get, all));
     }
 
     /** Everything from this node down, whether it is shown or not. */

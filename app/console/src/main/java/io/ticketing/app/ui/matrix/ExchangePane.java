@@ -1,7 +1,8 @@
 package io.ticketing.app.ui.matrix;
 
 import io.ticketing.app.state.RequestEntry.Frame;
-import io.ticketing.app.ui.kit.Dialogs;
+import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.ui.requests.FrameLine;
 import io.ticketing.app.words.Texts;
@@ -17,12 +18,11 @@ import javafx.scene.layout.VBox;
 final class ExchangePane extends ScrollPane {
     private final Texts texts = Texts.beside(ExchangePane.class);
     private final MatrixWords words = new MatrixWords();
-    private final VBox content = new VBox(6);
+    private final VBox content = Panes.column("exchange", 6);
     private List<Exchange> shown = List.of();
 
     ExchangePane() {
         getStyleClass().add("exchange-pane");
-        content.getStyleClass().add("exchange");
         setContent(content);
         setFitToWidth(true);
         setHbarPolicy(ScrollBarPolicy.NEVER);
@@ -33,7 +33,7 @@ final class ExchangePane extends ScrollPane {
     /** Shows a sentence instead. */
     void say(String sentence) {
         shown = List.of();
-        content.getChildren().setAll(wrapped(sentence, "hint"));
+        content.getChildren().setAll(Labels.paragraph(sentence, "hint"));
     }
 
     void show(List<Exchange> exchanges) {
@@ -49,13 +49,13 @@ final class ExchangePane extends ScrollPane {
     private void add(Exchange exchange) {
         content.getChildren()
                 .addAll(
-                        wrapped(
+                        Labels.paragraph(
                                 String.join(
                                         "  ",
                                         texts.text("row." + exchange.row() + ".id"),
                                         words.rowTitle(exchange.row())),
                                 "exchange-title"),
-                        wrapped(exchange.title(), "hint"));
+                        Labels.paragraph(exchange.title(), "hint"));
         content.getChildren()
                 .add(new PartsGrid(
                         getWidth(),
@@ -70,9 +70,8 @@ final class ExchangePane extends ScrollPane {
     }
 
     private VBox part(String name, String text) {
-        Label heading = new Label(texts.text("part." + name));
-        heading.getStyleClass().add("exchange-part");
-        return new VBox(2, heading, wrapped(text, "exchange-text"));
+        Label heading = Labels.of(texts.text("part." + name), "exchange-part");
+        return new VBox(2, heading, Labels.paragraph(text, "exchange-text"));
     }
 
     private void bytes(Exchange exchange, WireVersion wire) {
@@ -80,15 +79,13 @@ final class ExchangePane extends ScrollPane {
                 exchange.frames().stream().collect(Collectors.partitioningBy(frame -> frame.wire() == wire));
         List<Frame> frames = byWire.getOrDefault(true, List.of());
         if (frames.size() < byWire.getOrDefault(false, List.of()).size()) {
-            content.getChildren().add(wrapped(texts.text("unsaid." + wire), "hint"));
+            content.getChildren().add(Labels.paragraph(texts.text("unsaid." + wire), "hint"));
             return;
         }
         if (frames.isEmpty()) {
             return;
         }
-        Label heading = new Label(texts.text("part.bytes", wire.label()));
-        heading.getStyleClass().add("exchange-part");
-        content.getChildren().add(heading);
+        content.getChildren().add(Labels.of(texts.text("part.bytes", wire.label()), "exchange-part"));
         for (Frame frame : frames) {
             content.getChildren()
                     .add(
@@ -96,12 +93,5 @@ final class ExchangePane extends ScrollPane {
                                     ? new FrameLine(frame, widthProperty())
                                     : FrameLine.withoutRequestId(frame, widthProperty()));
         }
-    }
-
-    private static Label wrapped(String text, String style) {
-        Label label = new Label(text);
-        label.getStyleClass().add(style);
-        Dialogs.wrap(label, Double.MAX_VALUE);
-        return label;
     }
 }

@@ -1,7 +1,8 @@
 package io.ticketing.app.ui.matrix;
 
 import io.ticketing.app.ui.kit.Ems;
-import io.ticketing.app.ui.kit.Languages;
+import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.MatrixRow;
@@ -13,7 +14,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
-import javafx.beans.binding.Bindings;
 import javafx.css.PseudoClass;
 import javafx.scene.control.Button;
 import javafx.scene.control.ContentDisplay;
@@ -42,9 +42,7 @@ final class MatrixGrid extends VBox {
     }
 
     private void add(String table, Set<MatrixRow> ofTable, Consumer<MatrixRow> clicked) {
-        Label heading = new Label(texts.text("table." + table));
-        heading.getStyleClass().add("matrix-heading");
-        getChildren().add(heading);
+        getChildren().add(Labels.of(texts.text("table." + table), "matrix-heading"));
         ofTable.forEach(row -> getChildren().add(button(row, clicked)));
     }
 
@@ -67,14 +65,13 @@ final class MatrixGrid extends VBox {
         button.setContentDisplay(ContentDisplay.GRAPHIC_ONLY);
         button.getStyleClass().add("matrix-row");
         button.setMaxWidth(Double.MAX_VALUE);
-        button.accessibleTextProperty()
-                .bind(Bindings.createStringBinding(
-                        () -> String.join(
-                                ", ",
-                                texts.text("row." + row + ".id"),
-                                texts.text("row." + row + ".state"),
-                                texts.text("row." + row + ".does")),
-                        Languages.spoken()));
+        Retranslation.bind(
+                button.accessibleTextProperty(),
+                () -> String.join(
+                        ", ",
+                        texts.text("row." + row + ".id"),
+                        texts.text("row." + row + ".state"),
+                        texts.text("row." + row + ".does")));
         Tooltip whole = new Tooltip();
         whole.textProperty().bind(button.accessibleTextProperty());
         button.setTooltip(whole);
@@ -87,8 +84,7 @@ final class MatrixGrid extends VBox {
     }
 
     private static Label cell(String text, String style, double width) {
-        Label label = new Label(text);
-        label.getStyleClass().add(style);
+        Label label = Labels.of(text, style);
         Ems.prefWidth(label, width);
         Ems.minWidth(label, style.equals("matrix-does") || style.equals("matrix-state") ? 60 : width);
         return label;

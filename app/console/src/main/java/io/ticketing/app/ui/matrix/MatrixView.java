@@ -5,7 +5,10 @@ import io.ticketing.app.scenario.Scenario;
 import io.ticketing.app.ui.events.EventsView;
 import io.ticketing.app.ui.events.EventsViewModel;
 import io.ticketing.app.ui.kit.Choice;
+import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.Retranslation;
+import io.ticketing.app.ui.kit.View;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.MatrixRow;
@@ -18,18 +21,14 @@ import java.util.Set;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.geometry.Orientation;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.SplitPane;
 import javafx.scene.layout.BorderPane;
-import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
-import javafx.scene.layout.Region;
 
 /** Which row fired? The tables lit by what the server does, or by a scenario on a table of its own. */
-public final class MatrixView extends BorderPane {
+public final class MatrixView extends BorderPane implements View {
     private static final long LIT_NANOS = 700_000_000L;
     // As often as an explanation can be read at all; under load every frame would bring another one.
     private static final long SHOW_EVERY_NANOS = 250_000_000L;
@@ -42,7 +41,7 @@ public final class MatrixView extends BorderPane {
     private final EventsView eventList;
     private final ScenarioPane scenarios;
     private final OwnStepsPane ownSteps;
-    private final Label missed = new Label();
+    private final Label missed = Labels.of("", "hint");
     private final ObjectProperty<Mode> mode = new SimpleObjectProperty<>(Mode.LIVE);
     private final SplitPane center = new SplitPane();
     private final Map<MatrixRow, Long> litUntilNanos = new EnumMap<>(MatrixRow.class);
@@ -82,17 +81,9 @@ public final class MatrixView extends BorderPane {
     }
 
     private Node bar() {
-        Label title = new Label(texts.text("title"));
-        title.getStyleClass().add("strip-title");
-        Choice<Mode> modes = new Choice<>("matrix", List.of(Mode.values()), one -> texts.text("mode." + one), mode);
-        Region space = new Region();
-        HBox.setHgrow(space, Priority.ALWAYS);
-        missed.getStyleClass().add("hint");
+        Choice<Mode> modes = new Choice<>("matrix", one -> texts.text("mode." + one), mode);
         missed.visibleProperty().bind(mode.isEqualTo(Mode.LIVE));
-        HBox bar = new HBox(8, title, modes, space, missed);
-        bar.getStyleClass().add("filter-bar");
-        bar.setAlignment(Pos.CENTER_LEFT);
-        return bar;
+        return Panes.bar(Labels.title(texts.text("title")), modes, Panes.spacer(), missed);
     }
 
     private boolean isLive() {
@@ -104,13 +95,9 @@ public final class MatrixView extends BorderPane {
     }
 
     private void showMode() {
-        ScrollPane table = new ScrollPane(grid);
-        table.setFitToWidth(true);
-        table.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
+        ScrollPane table = Panes.scrolling(grid);
         table.getStyleClass().add("matrix-scroll");
-        SplitPane left = new SplitPane(table, isLive() ? eventList : exchange);
-        left.setOrientation(Orientation.VERTICAL);
-        left.setDividerPositions(0.62);
+        SplitPane left = Panes.split(0.62, table, isLive() ? eventList : exchange);
         center.getItems().setAll(left, isLive() ? exchange : story());
         center.setDividerPositions(0.64);
         grid.light(List.of());
@@ -183,6 +170,7 @@ public final class MatrixView extends BorderPane {
     }
 
     /** Takes what happened since the last frame; {@link #tick} shows it. */
+    @Override
     public void accept(Frame frame) {
         live.accept(frame);
         firedSinceTick.addAll(live.fired());
@@ -191,6 +179,7 @@ public final class MatrixView extends BorderPane {
     }
 
     /** Shows what changed, lets lit rows go dark, and scenarios play on. Called while the view is shown. */
+    @Override
     public void tick(long nowNanos) {
         firedSinceTick.forEach(row -> litUntilNanos.put(row, nowNanos + LIT_NANOS));
         firedSinceTick.clear();

@@ -1,9 +1,11 @@
 package io.ticketing.app.ui.matrix;
 
 import io.ticketing.app.scenario.Step;
+import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.Choice;
-import io.ticketing.app.ui.kit.Dialogs;
 import io.ticketing.app.ui.kit.FieldChecks;
+import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.matrix.OwnStepForm.Request;
 import java.util.List;
 import java.util.Optional;
@@ -11,14 +13,12 @@ import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.FlowPane;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
 /** Lets somebody ask for whatever they want to know of, on a lock table that nobody else uses. */
@@ -44,17 +44,14 @@ final class OwnStepsPane extends StoryPane {
         ask.setOnAction(_ -> typed().step().ifPresent(this::take));
         disconnect.setId("own-disconnect");
         disconnect.setOnAction(_ -> take(typed().disconnect()));
-        Label hint = new Label(texts.text("own.explain"));
-        hint.getStyleClass().add("hint");
-        Dialogs.wrap(hint, Double.MAX_VALUE);
+        Label hint = Labels.paragraph(texts.text("own.explain"), "hint");
         request.addListener(_ -> allow());
         head("own", new VBox(6, hint, whoAndWhat(), details(), timeGoesBy(), again()));
         refresh();
     }
 
     private FlowPane whoAndWhat() {
-        Choice<Request> requests =
-                new Choice<>("own", List.of(Request.values()), one -> texts.text("own." + one), request);
+        Choice<Request> requests = new Choice<>("own", one -> texts.text("own." + one), request);
         return new FlowPane(6, 6, actor, requests, field("own.key", key, 9, OwnStepForm::isKeyRight));
     }
 
@@ -74,25 +71,22 @@ final class OwnStepsPane extends StoryPane {
     }
 
     private Node field(String name, TextField field, int columns, Predicate<OwnStepForm> isRight) {
-        Label label = new Label(texts.text(name));
-        label.setLabelFor(field);
         field.setId(name.replace('.', '-'));
         field.setPrefColumnCount(columns);
         field.setOnAction(_ -> ask.fire());
         field.textProperty().addListener(_ -> allow());
         checks.check(
                 field, () -> isRight.test(typed()) ? Optional.empty() : Optional.of(texts.text(name + ".problem")));
-        HBox box = new HBox(4, label, field);
-        box.setAlignment(Pos.CENTER_LEFT);
-        return box;
+        return Panes.row(4, Labels.naming(texts.text(name), field), field);
     }
 
     private Node timeGoesBy() {
         times.getChildren().add(new Label(texts.text("own.time")));
         LongStream.of(1, 5, 30).forEach(seconds -> {
-            Button pass = new Button(texts.text("own.pass", Long.toString(seconds)));
-            pass.setId("own-pass-" + seconds);
-            pass.setOnAction(_ -> take(OwnStepForm.pass(seconds)));
+            Button pass = Buttons.of(
+                    "own-pass-" + seconds,
+                    texts.text("own.pass", Long.toString(seconds)),
+                    () -> take(OwnStepForm.pass(seconds)));
             times.getChildren().add(pass);
         });
         times.getChildren().add(disconnect);

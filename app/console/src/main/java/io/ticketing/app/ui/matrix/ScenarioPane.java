@@ -1,19 +1,16 @@
 package io.ticketing.app.ui.matrix;
 
-import io.ticketing.app.ui.kit.Dialogs;
+import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.Icons;
+import io.ticketing.app.ui.kit.Inputs;
+import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.MatrixRow;
 import java.io.File;
-import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Collectors;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ToggleButton;
-import javafx.scene.control.Tooltip;
-import javafx.scene.input.DragEvent;
-import javafx.scene.input.TransferMode;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -30,8 +27,8 @@ final class ScenarioPane extends StoryPane {
     private final ScenarioShelf shelf;
     private final Button step = new Button(texts.text("scenario.step"), Icons.of(MaterialDesignS.SKIP_NEXT));
     private final ToggleButton play = new ToggleButton("", Icons.of(MaterialDesignP.PLAY));
-    private final Label explanation = new Label();
-    private final Label problems = new Label();
+    private final Label explanation = Labels.paragraph("", "hint");
+    private final Label problems = Labels.note("scenario-problems", "problem");
 
     ScenarioPane(ScenarioViewModel model, ScenarioShelf shelf, Runnable changed) {
         super(model, changed);
@@ -39,57 +36,33 @@ final class ScenarioPane extends StoryPane {
         ScenarioBox choice = new ScenarioBox(shelf);
         step.setId("scenario-step");
         play.setId("scenario-play");
-        problems.setId("scenario-problems");
-        explanation.getStyleClass().add("hint");
-        problems.getStyleClass().add("problem");
-        Dialogs.wrap(explanation, Double.MAX_VALUE);
-        Dialogs.wrap(problems, Double.MAX_VALUE);
         step.setOnAction(_ -> act(model::step));
         play.setOnAction(_ -> act(() -> model.play(play.isSelected())));
         FlowPane buttons = new FlowPane(6, 6, step, play, restart("scenario"), predict("scenario"));
+        Button open = Buttons.icon(
+                "scenario-open", texts.text("scenario.open"), MaterialDesignF.FOLDER_OPEN_OUTLINE, this::chooseFile);
         HBox.setHgrow(choice, Priority.ALWAYS);
-        head("scenario", new VBox(6, new HBox(6, choice, open()), problems, explanation, buttons));
+        head("scenario", new VBox(6, new HBox(6, choice, open), problems, explanation, buttons));
         shelf.chosenProperty().addListener((_, _, chosen) -> act(() -> model.choose(chosen)));
         shelf.problemsProperty().addListener(_ -> refresh());
-        setOnDragOver(this::offered);
-        setOnDragDropped(this::dropped);
+        Inputs.acceptFiles(this, files -> files.forEach(shelf::open));
         refresh();
     }
 
-    private Button open() {
-        Button open = new Button("", Icons.of(MaterialDesignF.FOLDER_OPEN_OUTLINE));
-        open.setId("scenario-open");
-        open.setTooltip(new Tooltip(texts.text("scenario.open")));
-        open.setAccessibleText(texts.text("scenario.open"));
-        open.setOnAction(_ -> {
-            FileChooser chooser = new FileChooser();
-            chooser.getExtensionFilters()
-                    .add(new FileChooser.ExtensionFilter(texts.text("scenario.files"), "*.yaml", "*.yml"));
-            File chosen = chooser.showOpenDialog(getScene().getWindow());
-            if (chosen != null) {
-                shelf.open(chosen.toPath());
-            }
-        });
-        return open;
-    }
-
-    private void offered(DragEvent event) {
-        if (event.getDragboard().hasFiles()) {
-            event.acceptTransferModes(TransferMode.COPY);
+    private void chooseFile() {
+        FileChooser chooser = new FileChooser();
+        chooser.getExtensionFilters()
+                .add(new FileChooser.ExtensionFilter(texts.text("scenario.files"), "*.yaml", "*.yml"));
+        File chosen = chooser.showOpenDialog(getScene().getWindow());
+        if (chosen != null) {
+            shelf.open(chosen.toPath());
         }
-    }
-
-    private void dropped(DragEvent event) {
-        List<Path> files =
-                event.getDragboard().getFiles().stream().map(File::toPath).toList();
-        files.forEach(shelf::open);
-        event.setDropCompleted(!files.isEmpty());
     }
 
     /** Where nothing has begun, a row of the tables leads to a scenario that shows it. */
     @Override
     void clicked(MatrixRow row) {
-        if (model.isPredicting() || !model.reports().isEmpty() && !model.isOver()) {
+        if (model.isPredicting() || (!model.reports().isEmpty() && !model.isOver())) {
             super.clicked(row);
         } else {
             shelf.chooseFor(row);

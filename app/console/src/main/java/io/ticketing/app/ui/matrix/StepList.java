@@ -2,10 +2,10 @@ package io.ticketing.app.ui.matrix;
 
 import io.ticketing.app.scenario.Step;
 import io.ticketing.app.scenario.StepReport;
-import io.ticketing.app.ui.kit.Dialogs;
+import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
-import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.VBox;
 
@@ -13,11 +13,10 @@ import javafx.scene.layout.VBox;
 final class StepList extends ScrollPane {
     private final Texts texts = Texts.beside(StepList.class);
     private final MatrixWords words = new MatrixWords();
-    private final VBox lines = new VBox(3);
+    private final VBox lines = Panes.column("scenario-steps", 3);
 
     StepList() {
         super();
-        lines.getStyleClass().add("scenario-steps");
         setContent(lines);
         setFitToWidth(true);
         setHbarPolicy(ScrollBarPolicy.NEVER);
@@ -49,9 +48,6 @@ final class StepList extends ScrollPane {
     }
 
     private void add(String text, String style) {
-        Label label = new Label(text);
-        label.getStyleClass().add(style);
-        Dialogs.wrap(label, Double.MAX_VALUE);
-        lines.getChildren().add(label);
+        lines.getChildren().add(Labels.paragraph(text, style));
     }
 }

@@ -1,7 +1,8 @@
 package io.ticketing.app.ui.matrix;
 
-import io.ticketing.app.ui.kit.Dialogs;
-import io.ticketing.app.ui.kit.Icons;
+import io.ticketing.app.ui.kit.Buttons;
+import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.MatrixRow;
 import javafx.scene.control.Button;
@@ -18,8 +19,8 @@ abstract class StoryPane extends BorderPane {
 
     private final Runnable changed;
     private final CheckBox predict = new CheckBox(texts.text("scenario.predict"));
-    private final Label question = new Label();
-    private final Label score = new Label();
+    private final Label question = Labels.paragraph("", "scenario-question");
+    private final Label score = Labels.paragraph("");
     private final StepList steps = new StepList();
 
     /** @param changed called whenever there is another moment to explain */
@@ -34,19 +35,12 @@ abstract class StoryPane extends BorderPane {
     final void head(String id, VBox special) {
         question.setId(id + "-question");
         score.setId(id + "-score");
-        question.getStyleClass().add("scenario-question");
-        Dialogs.wrap(question, Double.MAX_VALUE);
-        Dialogs.wrap(score, Double.MAX_VALUE);
-        VBox head = new VBox(6, special, question, score);
-        head.getStyleClass().add("scenario-head");
-        setTop(head);
+        setTop(Panes.column("scenario-head", 6, special, question, score));
     }
 
     final Button restart(String id) {
-        Button restart = new Button(texts.text("scenario.restart"), Icons.of(MaterialDesignR.RESTART));
-        restart.setId(id + "-restart");
-        restart.setOnAction(_ -> act(model::restart));
-        return restart;
+        return Buttons.of(
+                id + "-restart", texts.text("scenario.restart"), MaterialDesignR.RESTART, () -> act(model::restart));
     }
 
     final CheckBox predict(String id) {

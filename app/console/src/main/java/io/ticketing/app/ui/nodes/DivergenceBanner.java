@@ -3,24 +3,24 @@ package io.ticketing.app.ui.nodes;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Divergence;
 import io.ticketing.app.state.NodeState;
+import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.Icons;
+import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import java.util.HexFormat;
 import java.util.Optional;
 import javafx.geometry.Pos;
-import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
-import javafx.scene.layout.Region;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 
 /** A red strip across the window: nodes that must be equal are not. It stays until somebody says that they have seen it. */
 public final class DivergenceBanner extends HBox {
     private final Texts texts = Texts.beside(DivergenceBanner.class);
-    private final Label words = new Label();
+    private final Label words = Labels.wrapped("");
     private Optional<Divergence> shown = Optional.empty();
 
     /**
@@ -34,7 +34,6 @@ public final class DivergenceBanner extends HBox {
         setId("divergence-banner");
         getStyleClass().add("alarm-banner");
         setAlignment(Pos.CENTER_LEFT);
-        words.setWrapText(true);
         words.setMinWidth(0);
         HBox.setHgrow(words, Priority.ALWAYS);
         words.setMaxWidth(Double.MAX_VALUE);
@@ -42,19 +41,11 @@ public final class DivergenceBanner extends HBox {
                 .addAll(
                         Icons.of(MaterialDesignA.ALERT_OCTAGON, "banner-icon"),
                         words,
-                        button("banner-look", "banner.look", look),
-                        button("banner-acknowledge", "banner.acknowledge", acknowledge));
+                        Buttons.of("banner-look", texts.text("banner.look"), look),
+                        Buttons.of("banner-acknowledge", texts.text("banner.acknowledge"), acknowledge));
         managedProperty().bind(visibleProperty());
         setVisible(false);
         Retranslation.whenDone(this, () -> shown.ifPresent(found -> words.setText(sentence(found))));
-    }
-
-    private Button button(String id, String text, Runnable action) {
-        Button button = new Button(texts.text(text));
-        button.setId(id);
-        button.setMinWidth(Region.USE_PREF_SIZE);
-        button.setOnAction(_ -> action.run());
-        return button;
     }
 
     /** Shows what nobody has seen yet. */

@@ -3,6 +3,8 @@ package io.ticketing.app.ui.nodes;
 import io.ticketing.app.state.LeaderChange;
 import io.ticketing.app.state.NodeState;
 import io.ticketing.app.ui.kit.Icons;
+import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import javafx.geometry.Pos;
@@ -29,18 +31,12 @@ final class LeaderChangesList extends BorderPane {
         list.setId("leader-changes");
         list.getStyleClass().add("leader-changes");
         list.setCellFactory(_ -> new ChangeCell());
-        Label none = new Label(texts.text("changes.none"));
-        none.getStyleClass().add("muted");
         list.setAccessibleText(texts.text("changes"));
-        list.setPlaceholder(none);
-        Label title = new Label(texts.text("changes"));
-        title.getStyleClass().add("strip-title");
+        list.setPlaceholder(Labels.of(texts.text("changes.none"), "muted"));
         without.setId("leaderless");
         without.getStyleClass().add("warning-text");
         without.managedProperty().bind(without.visibleProperty());
-        VBox head = new VBox(4, title, without);
-        head.getStyleClass().add("filter-bar");
-        setTop(head);
+        setTop(Panes.column("filter-bar", 4, Labels.title(texts.text("changes")), without));
         setCenter(list);
     }
 
@@ -75,8 +71,7 @@ final class LeaderChangesList extends BorderPane {
         }
 
         private static Label label(String styleClass, double minWidth) {
-            Label label = new Label();
-            label.getStyleClass().add(styleClass);
+            Label label = Labels.of("", styleClass);
             label.setMinWidth(minWidth);
             return label;
         }

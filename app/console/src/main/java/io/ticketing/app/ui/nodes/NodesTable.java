@@ -1,6 +1,7 @@
 package io.ticketing.app.ui.nodes;
 
 import io.ticketing.app.ui.kit.Icons;
+import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.LiveCell;
 import io.ticketing.app.ui.kit.LiveRow;
 import io.ticketing.app.ui.kit.LiveTable;
@@ -37,10 +38,8 @@ final class NodesTable extends LiveTable<LiveRow<NodeRow>> {
 
     private static LiveCell.Renderer<LiveRow<NodeRow>> twoLines(
             LiveCell<LiveRow<NodeRow>> cell, NodeColumns columns, String id) {
-        Label top = new Label();
-        top.getStyleClass().add("node-top");
-        Label bottom = new Label();
-        bottom.getStyleClass().add("node-bottom");
+        Label top = Labels.of("", "node-top");
+        Label bottom = Labels.of("", "node-bottom");
         VBox box = new VBox(top, bottom);
         box.setAlignment(Pos.CENTER_LEFT);
         cell.measure(bottom);

@@ -5,12 +5,14 @@ import io.ticketing.app.export.Instants;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.state.ReplicaState;
 import io.ticketing.app.ui.kit.EmptyView;
+import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.LiveRow;
+import io.ticketing.app.ui.kit.Panes;
+import io.ticketing.app.ui.kit.View;
 import io.ticketing.app.words.Texts;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import javafx.scene.control.Label;
 import javafx.scene.control.SplitPane;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
@@ -19,7 +21,7 @@ import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 
 /** Which node leads, and how far are the others? The nodes, the changes of leader, and a follower's replica. */
-public final class NodesView extends StackPane {
+public final class NodesView extends StackPane implements View {
     private final Texts texts = Texts.beside(NodesView.class);
     private final NodesViewModel model;
     private final NodeColumns columns = new NodeColumns();
@@ -38,13 +40,11 @@ public final class NodesView extends StackPane {
         this.model = model;
         this.table = new NodesTable(model, columns, nanoTime);
         this.changes = new LeaderChangesList(model, texts);
-        this.replica = new ReplicaPane(model, texts);
-        this.nothing = new EmptyView(MaterialDesignS.SERVER_NETWORK, texts.text("empty.button"), connect);
+        this.replica = new ReplicaPane(model);
+        this.nothing = new EmptyView(MaterialDesignS.SERVER_NETWORK, texts, "empty.none");
+        nothing.offer(texts.text("empty.button"), connect);
         getStyleClass().add("nodes-view");
-        Label title = new Label(texts.text("title"));
-        title.getStyleClass().add("strip-title");
-        HBox bar = new HBox(8, title);
-        bar.getStyleClass().add("filter-bar");
+        HBox bar = Panes.bar(Labels.title(texts.text("title")));
         SplitPane below = new SplitPane(changes, replica);
         below.setDividerPositions(0.42);
         content.setTop(new VBox(bar, table));
@@ -55,11 +55,10 @@ public final class NodesView extends StackPane {
     }
 
     private void explainEmptiness() {
-        String why = model.isConnected() ? "single" : "none";
-        nothing.say(texts.text("empty." + why + ".title"), texts.text("empty." + why + ".text"));
+        nothing.say(model.isConnected() ? "empty.single" : "empty.none");
     }
 
-    /** What can be exported. */
+    @Override
     public List<Exportable> exports(Supplier<Instants> now) {
         return List.of(
                 new Exportable.Table("nodes", () -> columns.sheet(LiveRow.values(model.lines()), now.get())),
@@ -69,7 +68,7 @@ public final class NodesView extends StackPane {
                         .sheet(model.replica().map(ReplicaState::rows).orElse(List.of()), now.get())));
     }
 
-    /** Shows what happened since the last frame. */
+    @Override
     public void accept(Frame frame) {
         model.accept(frame);
         content.setVisible(model.isCluster());
@@ -77,7 +76,7 @@ public final class NodesView extends StackPane {
         explainEmptiness();
     }
 
-    /** Lets ages grow. */
+    @Override
     public void tick(long nowNanos) {
         table.render(nowNanos);
         changes.tick(nowNanos);

@@ -2,10 +2,12 @@ package io.ticketing.app.ui.nodes;
 
 import io.ticketing.app.state.ReplicaRow;
 import io.ticketing.app.state.ReplicaState;
+import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.EmptyView;
-import io.ticketing.app.ui.kit.Icons;
+import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.LiveRow;
 import io.ticketing.app.ui.kit.LiveTable;
+import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.ShownLists;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
@@ -13,7 +15,6 @@ import java.util.List;
 import java.util.Optional;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -21,72 +22,56 @@ import javafx.scene.control.TableView;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
-import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 
 /** The selected node: its link in full, and of a follower its keys beside the leader's. */
 final class ReplicaPane extends StackPane {
-    private final Texts texts;
+    private final Texts texts = Texts.beside(ReplicaPane.class);
     private final ReplicaWords words;
     private final NodeWords nodeWords;
     private final NodesViewModel model;
-    private final EmptyView nothing = new EmptyView(MaterialDesignC.CURSOR_DEFAULT_CLICK_OUTLINE, "", () -> {});
+    private final EmptyView nothing =
+            new EmptyView(MaterialDesignC.CURSOR_DEFAULT_CLICK_OUTLINE, texts, "replica.none");
     private final BorderPane pane = new BorderPane();
-    private final Label title = new Label();
-    private final Label problem = new Label();
-    private final Label summary = new Label();
-    private final Label ages = new Label();
-    private final Label leftOut = new Label();
+    private final Label title = Labels.title("");
+    private final Label problem = Labels.paragraph("", "problem");
+    private final Label summary = Labels.note("replica-summary");
+    private final Label ages = Labels.paragraph("", "hint");
+    private final Label leftOut = Labels.of("", "hint", "left-out");
     private final ToggleButton differencesOnly;
     private final ObservableList<ReplicaRow> rows = FXCollections.observableArrayList();
     private final LiveTable<ReplicaRow> table = new LiveTable<>("replica-keys", new ReplicaColumns(), rows);
     private List<ReplicaRow> told = List.of();
     private boolean toldDifferencesOnly;
 
-    ReplicaPane(NodesViewModel model, Texts texts) {
+    ReplicaPane(NodesViewModel model) {
         this.model = model;
-        this.texts = texts;
+
         this.words = new ReplicaWords(texts, model.isRecorded());
         this.nodeWords = new NodeWords(texts);
         this.differencesOnly = new ToggleButton(texts.text("differences.only"));
-        nothing.say(texts.text("replica.none.title"), texts.text("replica.none.text"));
         pane.setTop(head());
         pane.setCenter(table());
         pane.setBottom(leftOut);
         pane.setVisible(false);
-        leftOut.getStyleClass().addAll("hint", "left-out");
         leftOut.managedProperty().bind(leftOut.textProperty().isNotEmpty());
         getChildren().addAll(nothing, pane);
     }
 
     private Node head() {
-        title.getStyleClass().add("strip-title");
         title.setId("replica-title");
-        summary.setId("replica-summary");
-        for (Label label : List.of(problem, summary, ages)) {
-            label.setWrapText(true);
-            label.setMinHeight(Region.USE_PREF_SIZE);
-            label.managedProperty().bind(label.textProperty().isNotEmpty());
-        }
-        problem.getStyleClass().add("problem");
-        ages.getStyleClass().add("hint");
+
         differencesOnly.setId("differences-only");
         differencesOnly.setMinWidth(Region.USE_PREF_SIZE);
-        Button close = new Button("", Icons.of(MaterialDesignC.CLOSE, "button-icon"));
-        close.setAccessibleText(texts.text("close"));
-        close.setOnAction(_ -> model.selectedProperty().set(null));
-        Region space = new Region();
-        HBox.setHgrow(space, Priority.ALWAYS);
-        HBox bar = new HBox(8, title, space, differencesOnly, close);
-        bar.setAlignment(Pos.CENTER_LEFT);
-        VBox head = new VBox(4, bar, problem, summary, ages);
-        head.getStyleClass().add("filter-bar");
-        return head;
+        Button close =
+                Buttons.icon("replica-close", texts.text("close"), MaterialDesignC.CLOSE, () -> model.selectedProperty()
+                        .set(null));
+        HBox bar = Panes.row(8, title, Panes.spacer(), differencesOnly, close);
+        return Panes.column("filter-bar", 4, bar, problem, summary, ages);
     }
 
     private TableView<ReplicaRow> table() {
@@ -98,9 +83,7 @@ final class ReplicaPane extends StackPane {
                 case REAL -> cell.icon(MaterialDesignA.ALERT_OCTAGON, "mark-alarm");
             }
         });
-        EmptyView empty = new EmptyView(MaterialDesignT.TABLE_LARGE, "", () -> {});
-        empty.say(texts.text("replica.empty.title"), texts.text("replica.empty.text"));
-        table.setPlaceholder(empty);
+        table.setPlaceholder(new EmptyView(MaterialDesignT.TABLE_LARGE, texts, "replica.empty"));
         table.accessibleTextProperty().bind(title.textProperty());
         return table;
     }

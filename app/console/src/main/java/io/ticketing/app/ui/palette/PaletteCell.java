@@ -1,28 +1,23 @@
 package io.ticketing.app.ui.palette;
 
+import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.Panes;
 import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListCell;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
-import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
 
 /** A command with its shortcut, or with why it is off. */
 final class PaletteCell extends ListCell<PaletteCommand> {
-    private final Label title = new Label();
-    private final Label off = new Label();
-    private final Label shortcut = new Label();
+    private final Label title = Labels.uncut("");
+    private final Label off = Labels.of("", "muted");
+    private final Label shortcut = Labels.of("", "shortcut-keys");
     private final HBox line;
 
     PaletteCell() {
-        Region space = new Region();
-        HBox.setHgrow(space, Priority.ALWAYS);
-        off.getStyleClass().add("muted");
-        shortcut.getStyleClass().add("shortcut-keys");
         shortcut.visibleProperty().bind(shortcut.textProperty().isNotEmpty());
-        title.setMinWidth(Region.USE_PREF_SIZE);
-        line = new HBox(title, off, space, shortcut);
+        line = new HBox(title, off, Panes.spacer(), shortcut);
         line.getStyleClass().add("palette-line");
         setContentDisplay(ContentDisplay.GRAPHIC_ONLY);
     }

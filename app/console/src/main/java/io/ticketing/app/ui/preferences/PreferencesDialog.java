@@ -2,19 +2,15 @@ package io.ticketing.app.ui.preferences;
 
 import io.ticketing.app.settings.Settings;
 import io.ticketing.app.settings.Settings.Comfort;
-import io.ticketing.app.settings.Settings.Language;
-import io.ticketing.app.settings.Settings.Motion;
-import io.ticketing.app.settings.Settings.Theme;
 import io.ticketing.app.ui.kit.Choice;
 import io.ticketing.app.ui.kit.Dialogs;
-import io.ticketing.app.ui.kit.Languages;
-import io.ticketing.app.ui.kit.ListWords;
+import io.ticketing.app.ui.kit.Inputs;
+import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.words.Texts;
-import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import javafx.beans.binding.Bindings;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.scene.Node;
@@ -22,7 +18,6 @@ import javafx.scene.control.ButtonBar;
 import javafx.scene.control.ButtonType;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Dialog;
-import javafx.scene.control.Label;
 import javafx.scene.layout.GridPane;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
@@ -50,18 +45,14 @@ public final class PreferencesDialog {
     private void open(@Nullable Window owner, Settings now) {
         Dialog<ButtonType> dialog = new Dialog<>();
         Dialogs.adopt(dialog, owner);
-        dialog.titleProperty().bind(Bindings.createStringBinding(() -> texts.text("title"), Languages.spoken()));
+        Retranslation.bind(dialog.titleProperty(), () -> texts.text("title"));
         grid.getStyleClass().add("form-grid");
         Comfort comfort = now.comfort();
-        add(
-                "language",
-                choice("language.", Language.values(), comfort.language(), next -> comfort(was -> was.with(next))));
-        add("theme", choice("theme.", Theme.values(), now.theme(), next -> changes.accept(was -> was.withTheme(next))));
+        add("language", choice("language.", comfort.language(), next -> comfort(was -> was.with(next))));
+        add("theme", choice("theme.", now.theme(), next -> changes.accept(was -> was.withTheme(next))));
         add("size", size(comfort.percent()));
-        add("motion", choice("motion.", Motion.values(), comfort.motion(), next -> comfort(was -> was.with(next))));
-        Label hint = new Label(texts.text("hint"));
-        hint.getStyleClass().add("hint");
-        grid.add(hint, 0, grid.getRowCount(), 2, 1);
+        add("motion", choice("motion.", comfort.motion(), next -> comfort(was -> was.with(next))));
+        grid.add(Labels.of(texts.text("hint"), "hint"), 0, grid.getRowCount(), 2, 1);
         dialog.getDialogPane().setId("preferences");
         dialog.getDialogPane().setContent(grid);
         dialog.getDialogPane()
@@ -75,25 +66,20 @@ public final class PreferencesDialog {
     }
 
     private void add(String name, Node control) {
-        Label label = new Label(texts.text(name));
-        label.setLabelFor(control);
-        grid.addRow(grid.getRowCount(), label, control);
+        grid.addRow(grid.getRowCount(), Labels.naming(texts.text(name), control), control);
     }
 
-    private <E extends Enum<E>> Node choice(String stem, E[] values, E first, Consumer<E> chosen) {
+    private <E extends Enum<E>> Node choice(String stem, E first, Consumer<E> chosen) {
         ObjectProperty<E> property = new SimpleObjectProperty<>(first);
         Function<E, String> words = value -> texts.text(stem + value);
-        Choice<E> choice = new Choice<>("preferences-" + stem.replace(".", ""), List.of(values), words, property);
+        Choice<E> choice = new Choice<>("preferences-" + stem.replace(".", ""), words, property);
         property.addListener((_, _, next) -> chosen.accept(next));
         return choice;
     }
 
     private Node size(int first) {
-        ComboBox<Integer> box = new ComboBox<>();
-        box.setId("preferences-size");
-        box.getItems().setAll(Comfort.PERCENTS);
-        box.setValue(first);
-        box.setConverter(new ListWords<>(percent -> texts.text("size.percent", percent)));
+        ComboBox<Integer> box = Inputs.list(
+                "preferences-size", Comfort.PERCENTS, first, percent -> texts.text("size.percent", percent));
         box.valueProperty().addListener((_, _, next) -> comfort(was -> was.with(next.intValue())));
         return box;
     }

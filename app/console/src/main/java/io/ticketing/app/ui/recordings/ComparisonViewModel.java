@@ -55,7 +55,7 @@ public final class ComparisonViewModel implements AutoCloseable {
     }
 
     /** Both over the whole, once they were read: the one that is shown, and the other. */
-    Optional<List<RecordingTotals>> wholes() {
+    Optional<List<RecordingTotals>> totals() {
         return comparison.map(both -> List.of(both.first(), both.second()));
     }
 

@@ -1,5 +1,7 @@
 package io.ticketing.app.ui.recordings;
 
+import io.ticketing.app.ui.kit.Buttons;
+import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.words.Texts;
 import io.ticketing.file.PathText;
 import java.io.File;
@@ -9,11 +11,9 @@ import javafx.beans.binding.Bindings;
 import javafx.beans.binding.BooleanBinding;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
-import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
-import javafx.scene.layout.Region;
 import javafx.stage.FileChooser;
 
 /** The name of a recording, typed or chosen; what is done with it comes behind. */
@@ -33,18 +33,12 @@ final class FileRow extends HBox {
         this.texts = texts;
         this.isNew = isNew;
         setAlignment(Pos.CENTER_LEFT);
-        Label label = new Label(texts.text("file"));
-        label.setLabelFor(field);
-        label.setMinWidth(Region.USE_PREF_SIZE);
         field.setId(id);
         field.setMinWidth(0);
         HBox.setHgrow(field, Priority.ALWAYS);
-        Button choose = new Button(texts.text("choose"));
-        choose.setId(id + "-choose");
-        choose.setMinWidth(Region.USE_PREF_SIZE);
-        choose.setOnAction(_ -> choose());
+        Button choose = Buttons.of(id + "-choose", texts.text("choose"), this::choose);
         choose.disableProperty().bind(field.disabledProperty());
-        getChildren().addAll(label, field, choose);
+        getChildren().addAll(Labels.naming(texts.text("file"), field), field, choose);
     }
 
     private void choose() {

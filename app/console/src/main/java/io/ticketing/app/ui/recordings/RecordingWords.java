@@ -52,7 +52,12 @@ record RecordingWords(Texts texts) {
             case RecordingStatus.Ended ended
             when ended.trouble().isPresent() ->
                 texts.text("trouble.ended", ended.trouble().get());
-            default -> "";
+            case RecordingStatus.Off _,
+                    RecordingStatus.Running _,
+                    RecordingStatus.Ended _,
+                    RecordingStatus.Taken _,
+                    RecordingStatus.Blind _,
+                    RecordingStatus.Failed _ -> "";
         };
     }
 

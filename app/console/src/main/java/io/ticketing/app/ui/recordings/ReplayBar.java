@@ -2,9 +2,12 @@ package io.ticketing.app.ui.recordings;
 
 import io.ticketing.app.replay.RecordingFacts;
 import io.ticketing.app.replay.ReplayStatus;
+import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.Ems;
 import io.ticketing.app.ui.kit.Icons;
-import io.ticketing.app.ui.kit.ListWords;
+import io.ticketing.app.ui.kit.Inputs;
+import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import java.util.stream.Collectors;
@@ -33,12 +36,12 @@ public final class ReplayBar extends VBox {
     private final RecordingWords words = new RecordingWords(texts);
     private final ReplayViewModel model;
     private final Label banner = new Label("", Icons.of(MaterialDesignH.HISTORY));
-    private final Label trouble = new Label();
+    private final Label problem = Labels.note("replay-problem", "replay-problem");
     private final Label place = new Label();
     /** Not seen: it keeps the room that the place needs in the end. */
     private final Label longest = new Label();
 
-    private final Button play = button("play", MaterialDesignP.PLAY);
+    private final Button play = button("play", MaterialDesignP.PLAY, this::playOrPause);
     private final Slider slider;
     private int ticksReading;
     private int ticksPartly;
@@ -50,11 +53,7 @@ public final class ReplayBar extends VBox {
         getStyleClass().add("replay-bar");
         banner.setId("replay-banner");
         banner.setWrapText(true);
-        trouble.setId("replay-trouble");
-        trouble.getStyleClass().add("replay-trouble");
-        trouble.setWrapText(true);
-        trouble.managedProperty().bind(trouble.textProperty().isNotEmpty());
-        getChildren().addAll(banner, trouble, controls());
+        getChildren().addAll(banner, problem, controls());
         tick();
     }
 
@@ -64,15 +63,10 @@ public final class ReplayBar extends VBox {
     }
 
     private HBox controls() {
-        Button previous = button("previous", MaterialDesignS.SKIP_PREVIOUS);
-        previous.setOnAction(_ -> model.toPreviousEvent());
-        Button next = button("next", MaterialDesignS.SKIP_NEXT);
-        next.setOnAction(_ -> model.toNextEvent());
-        play.setOnAction(_ -> model.playOrPause());
+        Button previous = button("previous", MaterialDesignS.SKIP_PREVIOUS, model::toPreviousEvent);
+        Button next = button("next", MaterialDesignS.SKIP_NEXT, model::toNextEvent);
         place.setId("replay-place");
-        HBox controls = new HBox(6, previous, play, next, slider, placeWithRoom(), speeds());
-        controls.setAlignment(Pos.CENTER_LEFT);
-        return controls;
+        return Panes.row(6, previous, play, next, slider, placeWithRoom(), speeds());
     }
 
     /** For the longest text that it will have: the slider must not move under the mouse. */
@@ -91,11 +85,8 @@ public final class ReplayBar extends VBox {
                 Formats.seconds(model.recorded().lengthNanos()));
     }
 
-    private Button button(String name, Ikon icon) {
-        Button button = new Button("", Icons.of(icon, "button-icon"));
-        button.setId("replay-" + name);
-        name(button, name);
-        return button;
+    private Button button(String name, Ikon icon, Runnable action) {
+        return Buttons.icon("replay-" + name, texts.text(name), icon, action);
     }
 
     private void name(Button button, String name) {
@@ -115,12 +106,10 @@ public final class ReplayBar extends VBox {
     }
 
     private ComboBox<Double> speeds() {
-        ComboBox<Double> speeds = new ComboBox<>();
-        speeds.setId("replay-speed");
+        ComboBox<Double> speeds = Inputs.list("replay-speed", ReplayViewModel.SPEEDS, 1.0, ReplayBar::speedText);
         speeds.setAccessibleText(texts.text("speed"));
         speeds.setTooltip(new Tooltip(texts.text("speed")));
-        speeds.getItems().setAll(ReplayViewModel.SPEEDS);
-        speeds.setConverter(new ListWords<>(ReplayBar::speedText));
+
         speeds.valueProperty().bindBidirectional(model.speedProperty());
         Ems.minWidth(speeds, 86);
         return speeds;
@@ -139,7 +128,7 @@ public final class ReplayBar extends VBox {
                 Formats.timeOfDay(recorded.wallMillis(now.partlySinceNanos().orElse(now.shownNanos())))));
         longest.setText(placeText(recorded.lengthNanos()));
         place.setText(placeText(now.shownNanos() - recorded.startNanos()));
-        trouble.setText(
+        problem.setText(
                 now.problem().isEmpty()
                         ? words.flaws(recorded.flaws())
                         : texts.text("unreadable", now.problem().get()));
@@ -159,7 +148,7 @@ public final class ReplayBar extends VBox {
     private void showPlaying(boolean isPlaying) {
         String name = isPlaying ? "pause" : "play";
         if (!texts.text(name).equals(play.getAccessibleText())) {
-            play.setGraphic(Icons.of(isPlaying ? MaterialDesignP.PAUSE : MaterialDesignP.PLAY, "button-icon"));
+            play.setGraphic(Icons.of(isPlaying ? MaterialDesignP.PAUSE : MaterialDesignP.PLAY));
             name(play, name);
         }
     }

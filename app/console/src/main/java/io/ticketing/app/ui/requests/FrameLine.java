@@ -2,6 +2,7 @@ package io.ticketing.app.ui.requests;
 
 import io.ticketing.app.state.RequestEntry.Frame;
 import io.ticketing.app.ui.kit.Ems;
+import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.Field;
 import java.util.Set;
@@ -35,8 +36,7 @@ public final class FrameLine extends HBox {
     private FrameLine(Frame frame, ObservableDoubleValue width, Set<Field> untold) {
         super(8);
         this.untold = untold;
-        Label direction = new Label(texts.text(frame.sent() ? "bytes.sent" : "bytes.received"));
-        direction.getStyleClass().add("hint");
+        Label direction = Labels.of(texts.text(frame.sent() ? "bytes.sent" : "bytes.received"), "hint");
         Ems.minWidth(direction, 76);
         FlowPane fields = new FlowPane(12, 4);
         // By itself it is at least as wide as its widest field would like to be.
@@ -58,8 +58,7 @@ public final class FrameLine extends HBox {
 
     private Node cell(FrameField field, FlowPane place) {
         boolean told = !untold.contains(field.name());
-        Label hex = new Label();
-        hex.getStyleClass().add("hex");
+        Label hex = Labels.of("", "hex");
         // A place that flows gives no label the height for a second line unless its text has one.
         hex.textProperty()
                 .bind(Bindings.createStringBinding(
@@ -67,9 +66,10 @@ public final class FrameLine extends HBox {
                                 (place.getPrefWrapLength() / (hex.getFont().getSize() * BYTE_EMS))),
                         place.prefWrapLengthProperty(),
                         hex.fontProperty()));
-        Label meaning = new Label(String.join(
-                " ", texts.text("field." + field.name()), told ? field.value() : texts.text("field.untold")));
-        meaning.getStyleClass().add("hex-meaning");
+        Label meaning = Labels.of(
+                String.join(
+                        " ", texts.text("field." + field.name()), told ? field.value() : texts.text("field.untold")),
+                "hex-meaning");
         VBox cell = new VBox(hex, meaning);
         cell.maxWidthProperty().bind(place.prefWrapLengthProperty());
         return cell;

@@ -3,18 +3,17 @@ package io.ticketing.app.ui.requests;
 import io.ticketing.app.intent.Intent;
 import io.ticketing.app.state.RequestEntry;
 import io.ticketing.app.state.RequestStatus;
+import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.KeyText;
 import java.util.List;
 import java.util.function.Consumer;
-import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
-import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /** One request: what was asked, where it stands, its outcome in words, and its bytes by field. */
@@ -23,10 +22,10 @@ final class RequestCard extends VBox {
 
     private final Texts texts = Texts.beside(RequestCard.class);
     private final RequestStatusWords words = new RequestStatusWords();
-    private final Label what = new Label();
+    private final Label what = Labels.title("");
     private final Label asked = new Label();
-    private final Label elapsed = new Label();
-    private final Label fate = new Label();
+    private final Label elapsed = Labels.uncut("", "muted");
+    private final Label status = Labels.wrapped("");
     private final Label lease = new Label();
     private final VBox bytes = new VBox(6);
     private final Button giveBack = new Button(texts.text("hold.release"));
@@ -36,10 +35,7 @@ final class RequestCard extends VBox {
     RequestCard(RequestEntry first, Consumer<Intent> intents) {
         entry = first;
         getStyleClass().add("card");
-        what.getStyleClass().add("strip-title");
         what.setMinWidth(0);
-        elapsed.getStyleClass().add("muted");
-        elapsed.setMinWidth(USE_PREF_SIZE);
         giveBack.setMinWidth(USE_PREF_SIZE);
         giveBack.managedProperty().bind(giveBack.visibleProperty());
         for (Label label : List.of(asked, lease)) {
@@ -47,12 +43,8 @@ final class RequestCard extends VBox {
             label.setWrapText(true);
         }
         lease.managedProperty().bind(lease.textProperty().isNotEmpty());
-        fate.setWrapText(true);
-        Region space = new Region();
-        HBox.setHgrow(space, Priority.ALWAYS);
-        HBox top = new HBox(8, what, space, elapsed, giveBack);
-        top.setAlignment(Pos.CENTER_LEFT);
-        getChildren().addAll(top, asked, fate, lease, bytes);
+        HBox top = Panes.row(8, what, Panes.spacer(), elapsed, giveBack);
+        getChildren().addAll(top, asked, status, lease, bytes);
         giveBack.setOnAction(_ -> intents.accept(new Intent.Release(entry.key(), entry.fencingToken())));
         bytes.getChildren().setAll(noBytes());
         Retranslation.whenDone(this, this::showAgain);
@@ -69,10 +61,10 @@ final class RequestCard extends VBox {
         entry = next;
         what.setText(String.join("  ", texts.text("kind." + entry.kind()), KeyText.escaped(entry.key())));
         asked.setText(askedOf(entry));
-        fate.setText(words.of(entry.fate()));
-        fate.getStyleClass().setAll("label", words.styleOf(entry.fate()));
+        status.setText(words.of(entry.fate()));
+        status.getStyleClass().setAll("label", words.styleOf(entry.fate()));
         giveBack.setVisible(isHeld());
-        if (entry.frames() != shownFrames) {
+        if (!entry.frames().equals(shownFrames)) {
             shownFrames = entry.frames();
             bytes.getChildren()
                     .setAll(shownFrames.stream()
@@ -102,16 +94,13 @@ final class RequestCard extends VBox {
     }
 
     private Label noBytes() {
-        Label none = new Label(texts.text("bytes.none"));
-        none.getStyleClass().add("hint");
-        return none;
+        return Labels.of(texts.text("bytes.none"), "hint");
     }
 
     /** Lets times move. */
     void tick(long nowNanos) {
         long end = entry.isRunning() ? nowNanos : entry.endedNanos();
-        long took = Math.max(0, end - entry.startedNanos());
-        elapsed.setText(took < NANOS_PER_SECOND ? Formats.millis(took) : Formats.seconds(took));
+        elapsed.setText(Formats.duration(end - entry.startedNanos()));
         lease.setText(isHeld() ? leaseWords(nowNanos) : "");
     }
 

@@ -25,8 +25,8 @@ final class RequestColumns extends Columns<RequestEntry> {
         return request.isAcquire() ? new Cell.Whole(seconds) : Cell.NOTHING;
     }
 
-    private static String outcome(RequestStatus fate) {
-        return switch (fate) {
+    private static String outcome(RequestStatus status) {
+        return switch (status) {
             case RequestStatus.Running _ -> "RUNNING";
             case RequestStatus.Granted _ -> "GRANTED";
             case RequestStatus.TimedOut _ -> "TIMED_OUT";

@@ -2,6 +2,7 @@ package io.ticketing.app.ui.requests;
 
 import io.ticketing.app.ui.kit.Ems;
 import io.ticketing.app.ui.kit.FieldChecks;
+import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.KeyProblem;
@@ -24,17 +25,14 @@ abstract class RequestPane extends VBox {
     final Texts texts = Texts.beside(RequestPane.class);
     private final FieldChecks checks = new FieldChecks();
     private final GridPane grid = new GridPane();
-    private final Label reason = new Label();
+    private final Label reason = Labels.wrapped("");
     private final List<TextField> fields = new ArrayList<>();
     private final List<Supplier<Optional<String>>> problems = new ArrayList<>();
 
     RequestPane(String heading) {
-        Label title = new Label(texts.text(heading));
-        title.getStyleClass().add("strip-title");
         grid.getStyleClass().add("form-grid");
-        reason.setWrapText(true);
         getStyleClass().add("card");
-        getChildren().addAll(title, grid, reason);
+        getChildren().addAll(Labels.title(texts.text(heading)), grid, reason);
     }
 
     final void field(String name, TextField field, Supplier<Optional<String>> problem) {

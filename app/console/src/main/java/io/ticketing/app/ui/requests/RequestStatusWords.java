@@ -10,23 +10,23 @@ public final class RequestStatusWords {
     private final Texts texts = Texts.beside(RequestStatusWords.class);
 
     /** A sentence without its full stop. */
-    public String of(RequestStatus fate) {
-        return switch (fate) {
-            case RequestStatus.Running _ -> texts.text("fate.running");
+    public String of(RequestStatus status) {
+        return switch (status) {
+            case RequestStatus.Running _ -> texts.text("status.running");
             case RequestStatus.Granted granted ->
                 texts.text(
-                        granted.held() ? "fate.granted" : "fate.granted.gone",
+                        granted.held() ? "status.granted" : "status.granted.gone",
                         Formats.unsigned(granted.fencingToken()));
-            case RequestStatus.TimedOut _ -> texts.text("fate.timedout");
-            case RequestStatus.Busy _ -> texts.text("fate.busy");
-            case RequestStatus.Released released -> after("fate.released", released.after());
-            case RequestStatus.NotCurrent notCurrent -> after("fate.notcurrent", notCurrent.now());
-            case RequestStatus.NoLongerHeld gone -> after("fate.nolonger", gone.now());
-            case RequestStatus.NotHeld _ -> texts.text("fate.notheld");
-            case RequestStatus.StillHeld _ -> texts.text("fate.stillheld");
-            case RequestStatus.Left _ -> texts.text("fate.left");
-            case RequestStatus.Refused refused -> texts.text("fate.refused", refused.problem());
-            case RequestStatus.Unknown unknown -> texts.text("fate.unknown", unknown.problem());
+            case RequestStatus.TimedOut _ -> texts.text("status.timedout");
+            case RequestStatus.Busy _ -> texts.text("status.busy");
+            case RequestStatus.Released released -> after("status.released", released.after());
+            case RequestStatus.NotCurrent notCurrent -> after("status.notcurrent", notCurrent.now());
+            case RequestStatus.NoLongerHeld gone -> after("status.nolonger", gone.now());
+            case RequestStatus.NotHeld _ -> texts.text("status.notheld");
+            case RequestStatus.StillHeld _ -> texts.text("status.stillheld");
+            case RequestStatus.Left _ -> texts.text("status.left");
+            case RequestStatus.Refused refused -> texts.text("status.refused", refused.problem());
+            case RequestStatus.Unknown unknown -> texts.text("status.unknown", unknown.problem());
         };
     }
 
@@ -44,17 +44,17 @@ public final class RequestStatusWords {
     }
 
     /** The style class of how it ended. */
-    public String styleOf(RequestStatus fate) {
-        return switch (fate) {
-            case RequestStatus.Granted _, RequestStatus.Released _ -> "fate-good";
-            case RequestStatus.Unknown _, RequestStatus.NoLongerHeld _, RequestStatus.Left _ -> "fate-unknown";
+    public String styleOf(RequestStatus status) {
+        return switch (status) {
+            case RequestStatus.Granted _, RequestStatus.Released _ -> "status-good";
+            case RequestStatus.Unknown _, RequestStatus.NoLongerHeld _, RequestStatus.Left _ -> "status-unknown";
             case RequestStatus.Running _ -> "muted";
             case RequestStatus.TimedOut _,
                     RequestStatus.Busy _,
                     RequestStatus.NotCurrent _,
                     RequestStatus.Refused _,
                     RequestStatus.NotHeld _,
-                    RequestStatus.StillHeld _ -> "fate-bad";
+                    RequestStatus.StillHeld _ -> "status-bad";
         };
     }
 }

@@ -7,6 +7,9 @@ import io.ticketing.app.intent.Intent;
 import io.ticketing.app.state.RequestEntry;
 import io.ticketing.app.ui.kit.EmptyView;
 import io.ticketing.app.ui.kit.Ems;
+import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.Panes;
+import io.ticketing.app.ui.kit.View;
 import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.Key;
 import java.util.HashMap;
@@ -16,26 +19,23 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
-import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 
 /** Acquire and release by hand: the forms, and each request with its state, its reply in words and its bytes. */
-public final class RequestsView extends BorderPane {
+public final class RequestsView extends BorderPane implements View {
     private final Texts texts = Texts.beside(RequestsView.class);
     private final Consumer<Intent> intents;
     private final AcquirePane acquire;
-    private final VBox list = new VBox();
-    private final EmptyView nothing = new EmptyView(MaterialDesignS.SWAP_HORIZONTAL, "", () -> {});
+    private final VBox list = Panes.column("request-cards", 0);
+    private final EmptyView nothing = new EmptyView(MaterialDesignS.SWAP_HORIZONTAL, texts, "list.none");
     private final Button clear = new Button(texts.text("clear"));
     private final Map<Long, RequestCard> cards = new HashMap<>();
     private List<RequestEntry> shown = List.of();
@@ -49,35 +49,22 @@ public final class RequestsView extends BorderPane {
         this.intents = intents;
         this.acquire = new AcquirePane(intents, owners);
         getStyleClass().add("requests-view");
-        nothing.say(texts.text("list.none.title"), texts.text("list.none.text"));
         setLeft(forms());
         setCenter(requests());
     }
 
     private Node forms() {
-        Label title = new Label(texts.text("title"));
-        title.getStyleClass().add("view-title");
-        VBox forms = new VBox(12, title, acquire, new ReleasePane(intents));
-        forms.getStyleClass().add("form-pane");
+        Label title = Labels.of(texts.text("title"), "view-title");
+        VBox forms = Panes.column("form-pane", 12, title, acquire, new ReleasePane(intents));
         Ems.prefWidth(forms, 320);
-        ScrollPane scroll = new ScrollPane(forms);
-        scroll.setFitToWidth(true);
-        scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
-        return scroll;
+        return Panes.scrolling(forms);
     }
 
     private Node requests() {
-        Label heading = new Label(texts.text("list"));
-        heading.getStyleClass().add("strip-title");
-        Region space = new Region();
-        HBox.setHgrow(space, Priority.ALWAYS);
         clear.setDisable(true);
         clear.setOnAction(_ -> intents.accept(new Intent.ClearRequests()));
-        HBox bar = new HBox(8, heading, space, clear);
-        bar.getStyleClass().add("filter-bar");
-        bar.setAlignment(Pos.CENTER_LEFT);
+        HBox bar = Panes.bar(Labels.title(texts.text("list")), Panes.spacer(), clear);
         list.setSpacing(8);
-        list.getStyleClass().add("request-cards");
         ScrollPane scroll = new ScrollPane(list);
         scroll.setFitToWidth(true);
         scroll.setId("request-list");
@@ -93,13 +80,13 @@ public final class RequestsView extends BorderPane {
         acquire.prepare(key);
     }
 
-    /** What can be exported. */
+    @Override
     public List<Exportable> exports(Supplier<Instants> now) {
         return List.of(new Exportable.Table("requests", () -> new RequestColumns().sheet(shown, now.get())));
     }
 
-    /** Shows what happened since the last frame. */
     @SuppressWarnings("ReferenceEquality") // An unchanged value is the same object, and a large one.
+    @Override
     public void accept(Frame frame) {
         if (frame.state().requests() == shown) {
             return;
@@ -117,7 +104,7 @@ public final class RequestsView extends BorderPane {
         return card;
     }
 
-    /** Lets times move. */
+    @Override
     public void tick(long nowNanos) {
         cards.values().forEach(card -> card.tick(nowNanos));
     }

@@ -1,4 +1,4 @@
-/** Acquire and release by hand, each request with its fate. */
+/** Acquire and release by hand, each request with its status. */
 @NullMarked
 package io.ticketing.app.ui.requests;
 

@@ -27,18 +27,18 @@ final class ConnectionLosses {
     private Optional<Target> target = Optional.empty();
 
     /** What is not as it should be. */
-    sealed interface Trouble {
+    sealed interface Loss {
         /** Nothing comes from the server, or from any node. */
-        record LinkLost(Problem reason) implements Trouble {}
+        record LinkLost(Problem reason) implements Loss {}
 
         /** Nodes are seen, and none of them leads. */
-        record NoLeader() implements Trouble {}
+        record NoLeader() implements Loss {}
 
         /** A node is not seen any more, while others are. */
-        record NodeLost(String name, Problem reason) implements Trouble {}
+        record NodeLost(String name, Problem reason) implements Loss {}
     }
 
-    private record Open(Trouble trouble, long sinceNanos, boolean isTold) {}
+    private record Open(Loss loss, long sinceNanos, boolean isTold) {}
 
     /** Takes the state as it is now. */
     void look(ConsoleState state, long nowNanos) {
@@ -55,20 +55,20 @@ final class ConnectionLosses {
     private void lookAtLink(ConsoleState state, long nowNanos) {
         switch (state.link()) {
             case Link.Live _ -> {
-                open.remove(Trouble.LinkLost.class);
-                open.remove(Trouble.NoLeader.class);
+                open.remove(Loss.LinkLost.class);
+                open.remove(Loss.NoLeader.class);
             }
             case Link.Lost lost -> {
-                open.remove(Trouble.NoLeader.class);
-                note(Trouble.LinkLost.class, new Trouble.LinkLost(lost.reason()), nowNanos);
+                open.remove(Loss.NoLeader.class);
+                note(Loss.LinkLost.class, new Loss.LinkLost(lost.reason()), nowNanos);
             }
             // While the first leader is looked for there is nothing to say.
             case Link.NoLeader _
             when state.nodes().leadership().slot() != NodeState.NO_SLOT -> {
-                open.remove(Trouble.LinkLost.class);
-                note(Trouble.NoLeader.class, new Trouble.NoLeader(), nowNanos);
+                open.remove(Loss.LinkLost.class);
+                note(Loss.NoLeader.class, new Loss.NoLeader(), nowNanos);
             }
-            default -> {}
+            case Link.None _, Link.Connecting _, Link.Silent _, Link.Refused _, Link.Reading _, Link.NoLeader _ -> {}
         }
     }
 
@@ -81,25 +81,24 @@ final class ConnectionLosses {
             if (node.isLive() || !anyLive) {
                 open.remove(node.id());
             } else if (node.isOfCluster() && seen.contains(node.id()) && node.link() instanceof Link.Lost lost) {
-                note(node.id(), new Trouble.NodeLost(node.name(), lost.reason()), nowNanos);
+                note(node.id(), new Loss.NodeLost(node.name(), lost.reason()), nowNanos);
             }
         }
     }
 
-    private void note(Object what, Trouble trouble, long nowNanos) {
+    private void note(Object what, Loss loss, long nowNanos) {
         open.merge(
                 what,
-                new Open(trouble, nowNanos, false),
-                (known, _) -> new Open(trouble, known.sinceNanos(), known.isTold()));
+                new Open(loss, nowNanos, false),
+                (known, _) -> new Open(loss, known.sinceNanos(), known.isTold()));
     }
 
     /** What has lasted by now and was not told yet. */
-    List<Trouble> due(long nowNanos) {
+    List<Loss> due(long nowNanos) {
         Predicate<Open> isDue = one -> !one.isTold() && nowNanos - one.sinceNanos() >= LASTING_NANOS;
-        List<Trouble> due =
-                open.values().stream().filter(isDue).map(Open::trouble).toList();
+        List<Loss> due = open.values().stream().filter(isDue).map(Open::loss).toList();
         if (!due.isEmpty()) {
-            open.replaceAll((_, one) -> isDue.test(one) ? new Open(one.trouble(), one.sinceNanos(), true) : one);
+            open.replaceAll((_, one) -> isDue.test(one) ? new Open(one.loss(), one.sinceNanos(), true) : one);
         }
         return due;
     }

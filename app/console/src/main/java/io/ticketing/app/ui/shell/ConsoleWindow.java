@@ -25,17 +25,17 @@ public final class ConsoleWindow extends BorderPane {
     private final Texts texts = Texts.beside(ConsoleWindow.class);
     private final ConsoleServices services;
     private final Views views = new Views();
-    private final Navigation ways;
+    private final Navigation navigation;
     private final Appearance appearance;
-    private final LanguageSwitch speech;
-    private final LayoutPerServer arrangement;
+    private final LanguageSwitch languages;
+    private final LayoutPerServer layouts;
     private final Notices notices;
     private final AlarmBell bell;
     private final CurrentServer server;
     private final KeyActions actions;
     private final Workbench workbench;
     private final WindowDialogs dialogs;
-    private final TopBar header;
+    private final TopBar topBar;
     private final Footer footer;
     private final TourPane tour;
     private final PaletteCommands commands;
@@ -44,22 +44,27 @@ public final class ConsoleWindow extends BorderPane {
     /** The window's content, which knows of no server until the first frame. */
     public ConsoleWindow(ConsoleServices given) {
         this.services = given.asking(() -> state.target());
-        this.ways = Navigation.between(views, services);
+        this.navigation = Navigation.between(views, services);
         this.appearance = new Appearance(services.settings(), views::resizeColumns);
-        this.speech = new LanguageSwitch(services.settings(), this);
-        this.arrangement = new LayoutPerServer(services.settings());
+        this.languages = new LanguageSwitch(services.settings(), this);
+        this.layouts = new LayoutPerServer(services.settings());
         this.notices = new Notices(services.clocks().pace(), appearance::isStill);
         this.bell = new AlarmBell(services.alarms(), this::isQuiet, notices::sayWhereSeen, () -> open("alarms"));
-        this.header = new TopBar(services, views, bell.badge());
-        this.server = new CurrentServer(arrangement, header, views, notices);
+        this.topBar = new TopBar(services, views, bell.badge());
+        this.server = new CurrentServer(layouts, topBar, views, notices);
         this.actions = new KeyActions(
-                ways.keys(), () -> state, services.intents(), ways::prepareAcquire, this::window, services.isPast());
-        this.workbench = new Workbench(services, ways, actions, arrangement);
+                navigation.keys(),
+                () -> state,
+                services.intents(),
+                navigation::prepareAcquire,
+                this::window,
+                services.isPast());
+        this.workbench = new Workbench(services, navigation, actions, layouts);
         this.dialogs = dialogs();
-        views.offer(new FeatureMaker(services, ways, workbench, dialogs).make(this::beginTour));
+        views.offer(new FeatureMaker(services, navigation, workbench, dialogs).make(this::beginTour));
         this.tour = new TourPane(services.isPast() ? List.of() : tourStops().all());
         this.footer = new Footer(tour, dialogs::openExport);
-        this.commands = new PaletteCommands(views, actions, ways.keys(), windowCommands()::all);
+        this.commands = new PaletteCommands(views, actions, navigation.keys(), windowCommands()::all);
         layOut();
         views.open(services.isPast() ? Views.KEYS : Views.CONNECT);
         if (!services.isPast()) {
@@ -80,7 +85,7 @@ public final class ConsoleWindow extends BorderPane {
                 this::window,
                 services.settings(),
                 appearance,
-                speech,
+                languages,
                 views,
                 services.clocks().shown(),
                 support,
@@ -92,7 +97,7 @@ public final class ConsoleWindow extends BorderPane {
     }
 
     private TourStops tourStops() {
-        return new TourStops(ways, workbench, header.bar(), () -> state, services.intents());
+        return new TourStops(navigation, workbench, topBar.bar(), () -> state, services.intents());
     }
 
     private WindowCommands windowCommands() {
@@ -103,7 +108,7 @@ public final class ConsoleWindow extends BorderPane {
         if (services.isPast()) {
             getStyleClass().add("past");
         }
-        setTop(header);
+        setTop(topBar);
         setLeft(new Rail(views, dialogs, this::openPalette));
         setCenter(new OpenView(views));
         setBottom(footer);
@@ -116,7 +121,7 @@ public final class ConsoleWindow extends BorderPane {
 
     /** On the scene, which also hears keys while nothing has the focus. */
     private void hearKeys() {
-        Keyboard keyboard = new Keyboard(ways, workbench, dialogs, this::openPalette, header.replay());
+        Keyboard keyboard = new Keyboard(navigation, workbench, dialogs, this::openPalette, topBar.replay());
         sceneProperty().addListener((_, _, scene) -> {
             if (scene != null) {
                 scene.addEventFilter(KeyEvent.KEY_PRESSED, keyboard::press);
@@ -135,7 +140,7 @@ public final class ConsoleWindow extends BorderPane {
         state = frame.state();
         boolean isChosenNow = server.moveTo(state.target());
         views.accept(frame);
-        header.accept(state);
+        topBar.accept(state);
         if (!services.isPast()) {
             notices.accept(frame);
         }
@@ -147,7 +152,7 @@ public final class ConsoleWindow extends BorderPane {
 
     /** Lets times move. */
     public void tick(long nowNanos) {
-        header.tick(state, nowNanos);
+        topBar.tick(state, nowNanos);
         footer.tick(state, nowNanos);
         notices.tick(nowNanos);
         bell.tick(nowNanos);
@@ -167,7 +172,7 @@ public final class ConsoleWindow extends BorderPane {
 
     /** Goes on in this language; whatever is selected, typed or filtered stays. On the JavaFX thread. */
     public void speak(Language language) {
-        speech.speak(language);
+        languages.speak(language);
     }
 
     /** Puts all into the language that was just chosen. */
@@ -184,8 +189,8 @@ public final class ConsoleWindow extends BorderPane {
 
     /** Gives the window its place; before it is shown. */
     public void placeIn(Stage stage) {
-        WindowPlace.show(stage, arrangement.now());
-        arrangement.add(new LayoutPerServer.Part(
+        WindowPlace.show(stage, layouts.now());
+        layouts.add(new LayoutPerServer.Part(
                 layout -> WindowPlace.note(stage, layout), layout -> WindowPlace.show(stage, layout)));
     }
 
@@ -200,8 +205,8 @@ public final class ConsoleWindow extends BorderPane {
     }
 
     /** Writes down how everything is arranged; while the window still is where it is. */
-    public void noteArrangement() {
-        arrangement.note();
+    public void saveLayout() {
+        layouts.note();
     }
 
     /** Closes what stands open over the window, so that it can end. */
@@ -219,6 +224,6 @@ public final class ConsoleWindow extends BorderPane {
 
     /** The model of the keys table. */
     public KeysViewModel keys() {
-        return ways.keys();
+        return navigation.keys();
     }
 }

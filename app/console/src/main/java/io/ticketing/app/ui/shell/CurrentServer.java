@@ -10,15 +10,15 @@ import java.util.Optional;
  * is wanted next. On the JavaFX thread.
  */
 final class CurrentServer {
-    private final LayoutPerServer arrangement;
-    private final TopBar header;
+    private final LayoutPerServer layouts;
+    private final TopBar topBar;
     private final Views views;
     private final Notices notices;
     private Optional<Target> target = Optional.empty();
 
-    CurrentServer(LayoutPerServer arrangement, TopBar header, Views views, Notices notices) {
-        this.arrangement = arrangement;
-        this.header = header;
+    CurrentServer(LayoutPerServer layouts, TopBar topBar, Views views, Notices notices) {
+        this.layouts = layouts;
+        this.topBar = topBar;
         this.views = views;
         this.notices = notices;
     }
@@ -38,7 +38,7 @@ final class CurrentServer {
     }
 
     private void paint() {
-        header.paint(arrangement.profile());
+        topBar.paint(layouts.profile());
     }
 
     /** Returns whether this one was chosen just now, also when it is the same server once more. */
@@ -47,7 +47,7 @@ final class CurrentServer {
         boolean isChosenNow = next.isPresent() && next.get() != target.orElse(null);
         target = next;
         if (isChosenNow) {
-            arrangement.moveTo(next);
+            layouts.moveTo(next);
             paint();
         }
         return isChosenNow;

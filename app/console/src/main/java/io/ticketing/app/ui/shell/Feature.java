@@ -28,10 +28,6 @@ public record Feature(
         Consumer<Frame> accept,
         LongConsumer tick,
         Supplier<List<Exportable>> exports) {
-    /** The same, of which these can be exported. */
-    Feature exporting(Supplier<List<Exportable>> offers) {
-        return new Feature(id, title, icon, view, accept, tick, offers);
-    }
 
     /** What can be exported; a hidden view takes what is new just before, since it does not by itself. */
     Stream<Exportable> exportsAt(LongSupplier nanoTime) {

@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.shell;
 
 import io.ticketing.app.state.ConsoleState;
-import io.ticketing.app.ui.kit.Icons;
+import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.status.ConsoleStatusBar;
 import io.ticketing.app.ui.tour.TourPane;
 import io.ticketing.app.words.Texts;
@@ -21,11 +21,8 @@ final class Footer extends VBox {
     }
 
     private Button exportButton(Runnable openExport) {
-        Button button = new Button(texts.text("export"), Icons.of(MaterialDesignE.EXPORT, "button-icon"));
-        button.setId("export");
-        button.setMinWidth(USE_PREF_SIZE);
+        Button button = Buttons.of("export", texts.text("export"), MaterialDesignE.EXPORT, openExport);
         button.setTooltip(new Tooltip(texts.text("palette.export")));
-        button.setOnAction(_ -> openExport.run());
         return button;
     }
 

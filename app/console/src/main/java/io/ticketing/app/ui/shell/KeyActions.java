@@ -82,10 +82,10 @@ final class KeyActions {
         if (isPast) {
             return Optional.of(texts.text("off.recorded"));
         }
-        return care().readOnly() ? Optional.of(texts.text("off.readonly")) : Optional.empty();
+        return safeguards().readOnly() ? Optional.of(texts.text("off.readonly")) : Optional.empty();
     }
 
-    private Safeguards care() {
+    private Safeguards safeguards() {
         return state.get().target().map(Target::care).orElse(Safeguards.USUAL);
     }
 
@@ -139,12 +139,12 @@ final class KeyActions {
     }
 
     void forceRelease() {
-        if (!forceOff.get().isEmpty() || dialog != null && dialog.isShowing()) {
+        if (!forceOff.get().isEmpty() || (dialog != null && dialog.isShowing())) {
             return;
         }
         selectedRow().flatMap(row -> ForceRelease.of(row.state())).ifPresent(model -> {
             dialogTarget = state.get().target();
-            dialog = new ForceReleaseDialog(model, care().production(), window.get(), intents);
+            dialog = new ForceReleaseDialog(model, safeguards().production(), window.get(), intents);
             dialog.show();
         });
     }

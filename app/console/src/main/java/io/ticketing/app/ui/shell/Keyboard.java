@@ -14,7 +14,11 @@ import javafx.scene.input.KeyEvent;
  * @param replay of the recording that is shown, if it is one
  */
 record Keyboard(
-        Navigation ways, Workbench workbench, WindowDialogs dialogs, Runnable openPalette, Optional<ReplayBar> replay) {
+        Navigation navigation,
+        Workbench workbench,
+        WindowDialogs dialogs,
+        Runnable openPalette,
+        Optional<ReplayBar> replay) {
     /** Letters are for whoever types, where something can be typed. */
     void press(KeyEvent event) {
         if (shortcut(event) || event.getTarget() instanceof TextInputControl) {
@@ -62,7 +66,7 @@ record Keyboard(
     }
 
     private boolean viewShortcut(KeyEvent event) {
-        Views views = ways.views();
+        Views views = navigation.views();
         for (int i = 0; i < views.all().size(); i++) {
             if (Shortcuts.isView(i, event)) {
                 views.open(views.all().get(i));
@@ -79,7 +83,7 @@ record Keyboard(
             return true;
         }
         if (event.getCode() == KeyCode.SLASH || "/".equals(event.getText())) {
-            ways.views().open(Views.KEYS);
+            navigation.views().open(Views.KEYS);
             workbench.keys().focusFilter();
             return true;
         }
@@ -91,7 +95,7 @@ record Keyboard(
             case A -> workbench.actions().acquire();
             case R -> workbench.actions().release();
             case F -> workbench.actions().forceRelease();
-            case T -> ways.showTimeLineOfSelectedKey();
+            case T -> navigation.showTimeLineOfSelectedKey();
             case SPACE -> replay.ifPresentOrElse(ReplayBar::playOrPause, workbench::pauseEvents);
             default -> {
                 return false;

@@ -14,7 +14,7 @@ import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import java.util.Optional;
 
-/** The ways from what one view shows to the view that has more of it. On the JavaFX thread. */
+/** Leads from what one view shows to the view that has more of it. On the JavaFX thread. */
 record Navigation(Views views, KeysViewModel keys, NodesViewModel nodes, TimeLineView timeLine, RequestsView requests) {
     /** Between these views, each with its model. */
     static Navigation between(Views views, ConsoleServices services) {

@@ -40,7 +40,7 @@ final class Notices {
     private final StillNotice still = new StillNotice();
     private final Map<String, Long> said = new HashMap<>();
     private final Map<Long, Long> heldBack = new HashMap<>();
-    private final ConnectionLosses troubles = new ConnectionLosses();
+    private final ConnectionLosses losses = new ConnectionLosses();
     private @Nullable Window owner;
     private DesktopNotices desktop = DesktopNotices.NONE;
     private ConsoleState before = ConsoleState.EMPTY;
@@ -65,13 +65,13 @@ final class Notices {
         clusterNotices(before.nodes(), now.nodes());
         now.requests().forEach(entry -> requestNotice(before.requests(), entry));
         before = now;
-        troubles.look(now, nanoTime.getAsLong());
+        losses.look(now, nanoTime.getAsLong());
         tick(nanoTime.getAsLong());
     }
 
     /** Says what was held back for the rest of its story, once that is known or does not come. */
     void tick(long nowNanos) {
-        troubles.due(nowNanos).forEach(trouble -> say(wordsOf(trouble)));
+        losses.due(nowNanos).forEach(loss -> say(wordsOf(loss)));
         if (heldBack.isEmpty()) {
             return;
         }
@@ -92,11 +92,11 @@ final class Notices {
         }
     }
 
-    private String wordsOf(ConnectionLosses.Trouble trouble) {
-        return switch (trouble) {
-            case ConnectionLosses.Trouble.LinkLost lost -> texts.text("notice.link.lost", lost.reason());
-            case ConnectionLosses.Trouble.NoLeader _ -> texts.text("notice.leaderless");
-            case ConnectionLosses.Trouble.NodeLost lost -> texts.text("notice.node.lost", lost.name(), lost.reason());
+    private String wordsOf(ConnectionLosses.Loss loss) {
+        return switch (loss) {
+            case ConnectionLosses.Loss.LinkLost lost -> texts.text("notice.link.lost", lost.reason());
+            case ConnectionLosses.Loss.NoLeader _ -> texts.text("notice.leaderless");
+            case ConnectionLosses.Loss.NodeLost lost -> texts.text("notice.node.lost", lost.name(), lost.reason());
         };
     }
 

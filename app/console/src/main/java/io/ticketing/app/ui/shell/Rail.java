@@ -1,13 +1,14 @@
 package io.ticketing.app.ui.shell;
 
+import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.Icons;
+import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.words.Texts;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.ToggleGroup;
-import javafx.scene.control.Tooltip;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.TilePane;
 import javafx.scene.layout.VBox;
@@ -24,11 +25,11 @@ final class Rail extends VBox {
 
     Rail(Views views, WindowDialogs dialogs, Runnable openPalette) {
         getStyleClass().add("rail");
-        VBox ways = new VBox();
-        ways.getStyleClass().add("rail-ways");
-        views.all().forEach(feature -> ways.getChildren().add(button(feature, views)));
-        ScrollPane scroll = scrolling(ways);
-        ways.getChildren().forEach(way -> way.focusVisibleProperty().addListener(_ -> bringIntoSight(scroll, way)));
+        VBox buttons = Panes.column("rail-buttons", 0);
+        views.all().forEach(feature -> buttons.getChildren().add(button(feature, views)));
+        ScrollPane scroll = scrolling(buttons);
+        buttons.getChildren()
+                .forEach(button -> button.focusVisibleProperty().addListener(_ -> bringIntoSight(scroll, button)));
         getChildren().addAll(scroll, tools(dialogs, openPalette));
         // One view is always open: a second click does not close it.
         group.selectedToggleProperty().addListener((_, before, now) -> {
@@ -54,21 +55,19 @@ final class Rail extends VBox {
     }
 
     /** In a low window not all have room. */
-    private static ScrollPane scrolling(VBox ways) {
-        ScrollPane pane = new ScrollPane(ways);
-        pane.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
+    private static ScrollPane scrolling(VBox buttons) {
+        ScrollPane pane = Panes.scrolling(buttons);
         pane.setVbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
-        pane.setFitToWidth(true);
         pane.setFocusTraversable(false);
         VBox.setVgrow(pane, Priority.ALWAYS);
         return pane;
     }
 
-    private static void bringIntoSight(ScrollPane pane, Node way) {
+    private static void bringIntoSight(ScrollPane pane, Node button) {
         double hidden = pane.getContent().getBoundsInLocal().getHeight()
                 - pane.getViewportBounds().getHeight();
-        if (way.isFocused() && hidden > 0) {
-            double middle = way.getBoundsInParent().getCenterY()
+        if (button.isFocused() && hidden > 0) {
+            double middle = button.getBoundsInParent().getCenterY()
                     - pane.getViewportBounds().getHeight() / 2;
             pane.setVvalue(Math.clamp(middle / hidden, 0, 1));
         }
@@ -88,18 +87,12 @@ final class Rail extends VBox {
     }
 
     private Button tool(String id, Ikon icon, Runnable action) {
-        String title = texts.text(id);
-        Button button = new Button("", Icons.of(icon));
-        button.setId("rail-" + id);
-        button.setAccessibleText(title);
-        button.setTooltip(new Tooltip(title));
-        button.setOnAction(_ -> action.run());
-        return button;
+        return Buttons.icon("rail-" + id, texts.text(id), icon, action);
     }
 
     private void select(Feature feature) {
         group.getToggles().stream()
-                .filter(toggle -> toggle.getUserData() == feature)
+                .filter(toggle -> feature.equals(toggle.getUserData()))
                 .findFirst()
                 .ifPresent(group::selectToggle);
     }

@@ -16,8 +16,8 @@ final class SafeguardsBanner extends VBox {
     private final Texts texts = Texts.beside(SafeguardsBanner.class);
     private final Label production = new Label("", Icons.of(MaterialDesignA.ALERT));
     private final Label readOnly = new Label("", Icons.of(MaterialDesignE.EYE_OUTLINE));
-    private final HBox productionLine = line("care-production", production);
-    private final HBox readOnlyLine = line("care-readonly", readOnly);
+    private final HBox productionLine = line("safeguards-production", production);
+    private final HBox readOnlyLine = line("safeguards-readonly", readOnly);
 
     SafeguardsBanner() {
         getChildren().addAll(productionLine, readOnlyLine);
@@ -27,17 +27,17 @@ final class SafeguardsBanner extends VBox {
     private static HBox line(String name, Label label) {
         HBox line = new HBox(label);
         line.setId(name);
-        line.getStyleClass().addAll("care-banner", name);
+        line.getStyleClass().addAll("safeguards-banner", name);
         line.managedProperty().bind(line.visibleProperty());
         return line;
     }
 
     void show(ConsoleState state) {
-        Safeguards care = state.target().map(Target::care).orElse(Safeguards.USUAL);
+        Safeguards safeguards = state.target().map(Target::care).orElse(Safeguards.USUAL);
         String name = state.target().map(Target::name).orElse("");
-        production.setText(texts.text("care.production", name));
-        readOnly.setText(texts.text("care.readonly", name));
-        productionLine.setVisible(care.production());
-        readOnlyLine.setVisible(care.readOnly());
+        production.setText(texts.text("safeguards.production", name));
+        readOnly.setText(texts.text("safeguards.readonly", name));
+        productionLine.setVisible(safeguards.production());
+        readOnlyLine.setVisible(safeguards.readOnly());
     }
 }

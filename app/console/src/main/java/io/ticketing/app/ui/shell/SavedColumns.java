@@ -9,30 +9,29 @@ import io.ticketing.app.ui.keys.ColumnChoice;
 /** The columns of the keys table as the settings have them, with widths as at the usual size. */
 final class SavedColumns implements ColumnChoice {
     private final SettingsKeeper settings;
-    private final LayoutPerServer arrangement;
+    private final LayoutPerServer layouts;
 
     /** As they are arranged for what the console shows. */
-    SavedColumns(SettingsKeeper settings, LayoutPerServer arrangement) {
+    SavedColumns(SettingsKeeper settings, LayoutPerServer layouts) {
         this.settings = settings;
-        this.arrangement = arrangement;
+        this.layouts = layouts;
     }
 
     @Override
     public Column of(String id) {
-        return arrangement
-                .now()
+        return layouts.now()
                 .columns()
                 .getOrDefault(id, new Column(true, KeyColumns.ALL.get(id).width()));
     }
 
     @Override
     public void setVisible(String id, boolean visible) {
-        arrangement.change(now -> now.withColumn(id, new Column(visible, of(id).width())));
+        layouts.change(now -> now.withColumn(id, new Column(visible, of(id).width())));
     }
 
     @Override
     public void setWidth(String id, double width) {
         double usual = width * Comfort.USUAL_PERCENT / settings.now().comfort().percent();
-        arrangement.change(now -> now.withColumn(id, new Column(of(id).visible(), usual)));
+        layouts.change(now -> now.withColumn(id, new Column(of(id).visible(), usual)));
     }
 }

@@ -1,13 +1,13 @@
 package io.ticketing.app.ui.shell;
 
 import io.ticketing.app.ui.kit.Dialogs;
+import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.words.Texts;
 import java.util.List;
 import javafx.scene.control.ButtonType;
 import javafx.scene.control.Dialog;
 import javafx.scene.control.Label;
 import javafx.scene.layout.GridPane;
-import javafx.scene.layout.Region;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 
@@ -39,9 +39,7 @@ final class ShortcutsPane {
         GridPane grid = new GridPane();
         grid.getStyleClass().add("form-grid");
         for (String name : ALL) {
-            Label keys = new Label(texts.text("keys." + name));
-            keys.setMinWidth(Region.USE_PREF_SIZE);
-            keys.getStyleClass().add("shortcut-keys");
+            Label keys = Labels.uncut(texts.text("keys." + name), "shortcut-keys");
             grid.addRow(grid.getRowCount(), keys, new Label(texts.text("shortcuts." + name)));
         }
         Dialog<ButtonType> dialog = new Dialog<>();

@@ -12,12 +12,12 @@ final class Splits {
     private Splits() {}
 
     /** Arranges them as they were left, and has them kept. */
-    static void keep(LayoutPerServer arrangement, SplitPane tables, MasterDetailPane details) {
-        arrangement.add(new LayoutPerServer.Part(
+    static void keep(LayoutPerServer layouts, SplitPane tables, MasterDetailPane details) {
+        layouts.add(new LayoutPerServer.Part(
                 layout -> layout.withSplit(EVENTS, tables.getDividerPositions()[0])
                         .withSplit(DETAILS, details.getDividerPosition()),
                 layout -> show(layout, tables, details)));
-        show(arrangement.now(), tables, details);
+        show(layouts.now(), tables, details);
     }
 
     private static void show(Layout layout, SplitPane tables, MasterDetailPane details) {

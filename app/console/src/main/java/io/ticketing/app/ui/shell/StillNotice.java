@@ -1,9 +1,9 @@
 package io.ticketing.app.ui.shell;
 
 import io.ticketing.app.ui.kit.Dialogs;
+import io.ticketing.app.ui.kit.Panes;
 import java.util.Optional;
 import javafx.animation.PauseTransition;
-import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
@@ -40,8 +40,7 @@ final class StillNotice {
     private static Region box(String text, Optional<Action> action) {
         Label label = new Label(text);
         Dialogs.wrap(label, WIDTH);
-        HBox box = new HBox(10, label);
-        box.setAlignment(Pos.CENTER_LEFT);
+        HBox box = Panes.row(10, label);
         box.getStyleClass().addAll("root", "still-notice");
         action.ifPresent(offered -> {
             Button button = new Button(offered.getText());

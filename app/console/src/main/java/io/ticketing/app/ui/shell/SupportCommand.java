@@ -4,7 +4,6 @@ import io.ticketing.app.support.SupportBundle;
 import io.ticketing.app.words.Texts;
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -53,8 +52,7 @@ final class SupportCommand {
 
     private String written(Path file) {
         try {
-            Files.deleteIfExists(file);
-            bundle.writeTo(file);
+            bundle.replace(file);
             return texts.text("support.written", file);
         } catch (IOException failed) {
             return texts.text("support.failed", file, failed);

@@ -18,7 +18,7 @@ final class TopBar extends VBox {
     private final Optional<ReplayBar> replay;
     private final WaitBadge waits;
     private final ConnectionBar bar;
-    private final SafeguardsBanner care = new SafeguardsBanner();
+    private final SafeguardsBanner safeguards = new SafeguardsBanner();
     private final DivergenceBanner banner;
 
     /** @param bell the way to the alarms */
@@ -27,12 +27,12 @@ final class TopBar extends VBox {
                 ? Optional.of(new ReplayBar(past.model()))
                 : Optional.empty();
         this.waits = new WaitBadge(services.insights(), () -> views.open("waitgraph"));
-        this.bar = new ConnectionBar(List.of(bell, waits));
+        this.bar = new ConnectionBar(List.of(bell, waits.button()));
         this.banner = new DivergenceBanner(
                 () -> views.open("nodes"), () -> services.intents().accept(new Intent.AcknowledgeDivergences()));
         bar.setPast(services.isPast());
         replay.ifPresent(getChildren()::add);
-        getChildren().addAll(bar, care, banner);
+        getChildren().addAll(bar, safeguards, banner);
     }
 
     /** There only for a recording. */
@@ -50,7 +50,7 @@ final class TopBar extends VBox {
     }
 
     void accept(ConsoleState state) {
-        care.show(state);
+        safeguards.show(state);
         banner.accept(state);
     }
 

@@ -16,16 +16,16 @@ import javafx.scene.Node;
  * @param state the one that is shown
  */
 record TourStops(
-        Navigation ways, Workbench workbench, Node bar, Supplier<ConsoleState> state, Consumer<Intent> intents) {
+        Navigation navigation, Workbench workbench, Node bar, Supplier<ConsoleState> state, Consumer<Intent> intents) {
     List<TourStep> all() {
         return List.of(
-                new TourStep("start", view(Views.CONNECT), ways.views()::openConnect),
+                new TourStep("start", view(Views.CONNECT), navigation.views()::openConnect),
                 new TourStep("bar", bar, this::showSandbox),
                 new TourStep("keys", workbench.keys(), this::showKeys),
                 new TourStep("details", workbench.details(), this::showFirstKey),
                 stopAt("contention"),
                 stopAt("waitgraph"),
-                new TourStep("timeline", ways.timeLine(), this::showTimeLine),
+                new TourStep("timeline", navigation.timeLine(), this::showTimeLine),
                 stopAt("events"),
                 stopAt("requests"),
                 stopAt("rows"),
@@ -34,11 +34,11 @@ record TourStops(
     }
 
     private TourStep stopAt(String id) {
-        return new TourStep(id, view(id), () -> ways.views().open(id));
+        return new TourStep(id, view(id), () -> navigation.views().open(id));
     }
 
     private Node view(String id) {
-        return ways.views().named(id).orElseThrow().view();
+        return navigation.views().named(id).orElseThrow().view();
     }
 
     private void showSandbox() {
@@ -49,19 +49,19 @@ record TourStops(
     }
 
     private void showKeys() {
-        ways.views().open(Views.KEYS);
+        navigation.views().open(Views.KEYS);
     }
 
     private void showFirstKey() {
         showKeys();
-        KeysViewModel keys = ways.keys();
+        KeysViewModel keys = navigation.keys();
         keys.shown().stream().findFirst().ifPresent(row -> keys.selectedKeyProperty()
                 .set(row.key()));
     }
 
     /** Of the selected key, if there is one. */
     private void showTimeLine() {
-        ways.showTimeLineOfSelectedKey();
-        ways.views().open("timeline");
+        navigation.showTimeLineOfSelectedKey();
+        navigation.views().open("timeline");
     }
 }

@@ -52,7 +52,7 @@ final class WindowCommands {
     }
 
     private PaletteCommand speaking(String name, Language language) {
-        return command(name, "", () -> dialogs.speech().speak(language));
+        return command(name, "", () -> dialogs.languages().speak(language));
     }
 
     private PaletteCommand command(String name, String shortcut, Runnable action) {

@@ -24,7 +24,7 @@ record WindowDialogs(
         Supplier<@Nullable Window> owner,
         SettingsKeeper settings,
         Appearance appearance,
-        LanguageSwitch speech,
+        LanguageSwitch languages,
         Views views,
         LongSupplier shownNanos,
         SupportCommand support,
@@ -56,7 +56,7 @@ record WindowDialogs(
         settings.change(change);
         Language now = settings.now().comfort().language();
         if (now != before) {
-            speech.speak(now);
+            languages.speak(now);
         }
         appearance.refresh();
     }

@@ -1,5 +1,7 @@
 package io.ticketing.app.ui.shell;
 
+import io.ticketing.app.export.Exportable;
+import io.ticketing.app.export.Instants;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.intent.Intent;
 import io.ticketing.app.settings.Layout;
@@ -12,16 +14,19 @@ import io.ticketing.app.ui.events.EventsViewModel;
 import io.ticketing.app.ui.keys.KeyFilter;
 import io.ticketing.app.ui.keys.KeysView;
 import io.ticketing.app.ui.keys.KeysViewModel;
-import javafx.geometry.Orientation;
+import io.ticketing.app.ui.kit.Panes;
+import io.ticketing.app.ui.kit.View;
+import java.util.List;
+import java.util.function.Supplier;
 import javafx.geometry.Side;
 import javafx.scene.Node;
 import javafx.scene.control.SplitPane;
 import org.controlsfx.control.MasterDetailPane;
 
 /** The table of keys, with the events below it and the details of the selected key beside it. On the JavaFX thread. */
-final class Workbench {
+final class Workbench implements View {
     private final SettingsKeeper settings;
-    private final LayoutPerServer arrangement;
+    private final LayoutPerServer layouts;
     private final SavedColumns columns;
     private final KeysViewModel model;
     private final EventsViewModel events;
@@ -31,20 +36,20 @@ final class Workbench {
     private final Node view;
 
     /** @param actions offered for the selected key */
-    Workbench(ConsoleServices services, Navigation ways, KeyActions actions, LayoutPerServer arrangement) {
+    Workbench(ConsoleServices services, Navigation navigation, KeyActions actions, LayoutPerServer layouts) {
         this.settings = services.settings();
-        this.arrangement = arrangement;
-        this.columns = new SavedColumns(settings, arrangement);
-        this.model = ways.keys();
+        this.layouts = layouts;
+        this.columns = new SavedColumns(settings, layouts);
+        this.model = navigation.keys();
         this.events = new EventsViewModel(services.recordings().wall(), services.worker(), services.fx());
         this.actions = actions;
-        this.keys = new KeysView(model, services.clocks().shown(), columns, ways.views()::openConnect);
+        this.keys = new KeysView(model, services.clocks().shown(), columns, navigation.views()::openConnect);
         this.details = new DetailsView(new DetailsViewModel(
                 model, events, wanted -> services.intents().accept(new Intent.WatchQueues(wanted))));
         this.view = sharingRoom(new EventsView(events));
         keys.offer(actions.menuItems());
         details.offer(actions.buttons());
-        arrangement.add(new LayoutPerServer.Part(this::noteTable, this::arrangeTable));
+        layouts.add(new LayoutPerServer.Part(this::noteTable, this::arrangeTable));
     }
 
     private Node sharingRoom(EventsView eventsBelow) {
@@ -52,13 +57,11 @@ final class Workbench {
         keys.setMinHeight(0);
         eventsBelow.setMinHeight(0);
         details.setMinWidth(0);
-        SplitPane tables = new SplitPane(keys, eventsBelow);
-        tables.setOrientation(Orientation.VERTICAL);
-        tables.setDividerPositions(0.7);
+        SplitPane tables = Panes.split(0.7, keys, eventsBelow);
         MasterDetailPane pane = new MasterDetailPane(Side.RIGHT, tables, details, true);
         pane.setDividerPosition(0.73);
         pane.setFocusTraversable(false);
-        Splits.keep(arrangement, tables, pane);
+        Splits.keep(layouts, tables, pane);
         return pane;
     }
 
@@ -66,7 +69,7 @@ final class Workbench {
     private Layout noteTable(Layout layout) {
         KeyFilter now = model.filterProperty().get();
         return layout.with(
-                arrangement.profile().isPresent()
+                layouts.profile().isPresent()
                         ? new Layout.Filter(now.text(), now.contendedOnly(), now.expiredOnly(), now.oursOnly())
                         : Layout.Filter.NONE);
     }
@@ -77,11 +80,13 @@ final class Workbench {
         keys.narrow(new KeyFilter(filter.text(), filter.contended(), filter.expired(), filter.ours()));
     }
 
-    void accept(Frame frame) {
+    @Override
+    public void accept(Frame frame) {
         keys.accept(frame);
     }
 
-    void tick(long nowNanos) {
+    @Override
+    public void tick(long nowNanos) {
         keys.tick(nowNanos);
         details.tick(nowNanos);
         actions.refresh();
@@ -111,5 +116,10 @@ final class Workbench {
 
     KeyActions actions() {
         return actions;
+    }
+
+    @Override
+    public List<Exportable> exports(Supplier<Instants> now) {
+        return keys.exports(now);
     }
 }

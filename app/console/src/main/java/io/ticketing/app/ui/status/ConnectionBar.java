@@ -4,6 +4,8 @@ import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Link;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.ui.kit.Icons;
+import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import java.util.List;
@@ -12,7 +14,6 @@ import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
@@ -25,10 +26,10 @@ public final class ConnectionBar extends HBox {
     private final LinkWords words = new LinkWords();
     private final FontIcon sign = Icons.of(MaterialDesignC.CIRCLE_OUTLINE, "link-sign");
     private final Region stripe = new Region();
-    private final Label who = new Label();
-    private final Label link = new Label();
+    private final Label who = Labels.uncut("", "who");
+    private final Label link = Labels.of("", "link-words");
     private final Label insecure = new Label(texts.text("insecure"), Icons.of(MaterialDesignA.ALERT));
-    private final Label figures = new Label();
+    private final Label figures = Labels.uncut("", "bar-figures");
     private boolean isPast;
 
     /** A bar that shows nothing yet, with these buttons beside the name, where a narrow window shows them too. */
@@ -36,16 +37,9 @@ public final class ConnectionBar extends HBox {
         super(10);
         getStyleClass().add("connection-bar");
         setAlignment(Pos.CENTER_LEFT);
-        who.getStyleClass().add("who");
-        link.getStyleClass().add("link-words");
         link.setMinWidth(0);
-        figures.getStyleClass().add("bar-figures");
-        figures.setMinWidth(Region.USE_PREF_SIZE);
-        who.setMinWidth(Region.USE_PREF_SIZE);
         stripe.managedProperty().bind(stripe.visibleProperty());
         stripe.setVisible(false);
-        Region space = new Region();
-        HBox.setHgrow(space, Priority.ALWAYS);
         insecure.setId("insecure-mark");
         insecure.getStyleClass().add("insecure-mark");
         insecure.setMinWidth(Region.USE_PREF_SIZE);
@@ -53,7 +47,7 @@ public final class ConnectionBar extends HBox {
         insecure.setVisible(false);
         getChildren().addAll(stripe, sign, who, insecure);
         getChildren().addAll(buttons);
-        getChildren().addAll(link, space, figures);
+        getChildren().addAll(link, Panes.spacer(), figures);
     }
 
     /** Has the stripe at the beginning look so: the colour that a saved server was given. */
@@ -92,8 +86,7 @@ public final class ConnectionBar extends HBox {
     }
 
     static String age(ConsoleState state, long nowNanos) {
-        long ageNanos = nowNanos - state.facts().asOfNanos();
-        return ageNanos < 1_000_000_000L ? Formats.millis(Math.max(0, ageNanos)) : Formats.seconds(ageNanos);
+        return Formats.duration(nowNanos - state.facts().asOfNanos());
     }
 
     /** A shape for each standing, so that the colour is not all that tells. */

@@ -1,6 +1,7 @@
 package io.ticketing.app.ui.status;
 
 import io.ticketing.app.state.ConsoleState;
+import io.ticketing.app.state.ServerFacts;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import javafx.geometry.Orientation;
@@ -39,25 +40,15 @@ public final class ConsoleStatusBar extends StatusBar {
     /** Shows the state at this instant. */
     public void show(ConsoleState state, long nowNanos) {
         client.setText(words.client(state.client()));
-        boolean known = state.facts().asOfNanos() != 0;
+        ServerFacts facts = state.facts();
+        boolean known = facts.asOfNanos() != 0;
         connections.setText(
-                known
-                        ? texts.text(
-                                "connections",
-                                Formats.count(state.facts().figures().getConnections()))
-                        : "");
+                known ? texts.text("connections", Formats.count(facts.figures().getConnections())) : "");
         roundTrip.setText(
-                state.facts().roundTripNanos() == 0
-                        ? ""
-                        : texts.text("roundtrip", Formats.millis(state.facts().roundTripNanos())));
-        changes.setText(
-                known
-                        ? texts.text(
-                                "changes",
-                                Formats.count(Math.round(state.facts().changesPerSecond())))
-                        : "");
+                facts.roundTripNanos() == 0 ? "" : texts.text("roundtrip", Formats.millis(facts.roundTripNanos())));
+        changes.setText(known ? texts.text("changes", Formats.count(Math.round(facts.changesPerSecond()))) : "");
         age.setText(known ? texts.text("age", ConnectionBar.age(state, nowNanos)) : "");
-        showOffset(state.facts().wallOffsetMillis(), state.facts().roundTripNanos() != 0);
+        showOffset(facts.wallOffsetMillis(), facts.roundTripNanos() != 0);
     }
 
     private void showOffset(long millis, boolean measured) {

@@ -2,30 +2,33 @@ package io.ticketing.app.ui.timeline;
 
 import io.ticketing.app.drawing.Drawing;
 import io.ticketing.app.export.Exportable;
+import io.ticketing.app.export.Instants;
 import io.ticketing.app.export.Rows;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.insight.Subject;
 import io.ticketing.app.insight.Subjects;
+import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.Charts;
 import io.ticketing.app.ui.kit.Clipboards;
-import io.ticketing.app.ui.kit.Dialogs;
 import io.ticketing.app.ui.kit.DrawingPane;
 import io.ticketing.app.ui.kit.EmptyView;
 import io.ticketing.app.ui.kit.Icons;
+import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.Retranslation;
+import io.ticketing.app.ui.kit.View;
 import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.KeyText;
 import java.util.List;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import javafx.geometry.Pos;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
-import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseEvent;
@@ -42,7 +45,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignM;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 
 /** What was when, of one key, or of one owner over all its keys? */
-public final class TimeLineView extends BorderPane {
+public final class TimeLineView extends BorderPane implements View {
     private static final double ZOOM = 1.6;
     private static final long DRAW_EVERY_NANOS = 100_000_000L;
     private static final long DRAW_MANY_EVERY_NANOS = 500_000_000L;
@@ -55,9 +58,9 @@ public final class TimeLineView extends BorderPane {
     private final DrawingPane canvas;
     private final TextField subject = new TextField();
     private final ToggleButton ofOwner = new ToggleButton(texts.text("owner.toggle"));
-    private final Label problem = new Label();
-    private final Label leftOut = new Label();
-    private final Label length = new Label();
+    private final Label problem = Labels.of("", "problem");
+    private final Label leftOut = Labels.paragraph("", "warning-text", "left-out");
+    private final Label length = Labels.uncut("");
     private final Label exact = new Label();
     private final EmptyView empty;
     private final LongSupplier pace;
@@ -81,12 +84,12 @@ public final class TimeLineView extends BorderPane {
         this.pace = pace;
         this.connect = connect;
         this.findKeys = findKeys;
-        this.empty = new EmptyView(MaterialDesignC.CHART_TIMELINE, "", connect);
+        this.empty = new EmptyView(MaterialDesignC.CHART_TIMELINE, texts, "empty.none");
         getStyleClass().add("timeline-view");
         setTop(new VBox(bar(), leftOut));
         setCenter(new StackPane(canvas, empty));
         setBottom(exactBar());
-        noteHands();
+        handleInput();
         explain(false);
         Retranslation.whenDone(this, () -> {
             exact.setText("");
@@ -96,9 +99,7 @@ public final class TimeLineView extends BorderPane {
     }
 
     private HBox bar() {
-        Label title = new Label(texts.text("title"));
-        title.getStyleClass().add("strip-title");
-        title.setMinWidth(Region.USE_PREF_SIZE);
+        Label title = Labels.uncut(texts.text("title"), "strip-title");
         subject.setId("timeline-subject");
         subject.setPromptText(texts.text("prompt"));
         subject.setAccessibleText(texts.text("prompt"));
@@ -106,26 +107,18 @@ public final class TimeLineView extends BorderPane {
         HBox.setHgrow(subject, Priority.SOMETIMES);
         subject.setOnAction(_ -> showTyped());
         ofOwner.setId("timeline-owner");
-        problem.getStyleClass().add("problem");
-        leftOut.getStyleClass().addAll("warning-text", "left-out");
-        Dialogs.wrap(leftOut, Double.MAX_VALUE);
-        HBox space = new HBox();
-        HBox.setHgrow(space, Priority.ALWAYS);
-        HBox bar = new HBox(8, title, subject, ofOwner, problem, space, length, follow());
+        HBox bar = Panes.bar(title, subject, ofOwner, problem, Panes.spacer(), length, follow());
         bar.getChildren()
                 .addAll(
                         button("zoom-in", MaterialDesignM.MAGNIFY_PLUS_OUTLINE, () -> zoom(1 / ZOOM, 0.5)),
                         button("zoom-out", MaterialDesignM.MAGNIFY_MINUS_OUTLINE, () -> zoom(ZOOM, 0.5)),
                         button("copy", MaterialDesignC.CONTENT_COPY, this::copy));
-        length.setMinWidth(Region.USE_PREF_SIZE);
         ofOwner.setMinWidth(Region.USE_PREF_SIZE);
-        bar.getStyleClass().add("filter-bar");
-        bar.setAlignment(Pos.CENTER_LEFT);
         return bar;
     }
 
     private ToggleButton follow() {
-        ToggleButton follow = new ToggleButton(texts.text("follow"), Icons.of(MaterialDesignP.PLAY, "button-icon"));
+        ToggleButton follow = new ToggleButton(texts.text("follow"), Icons.of(MaterialDesignP.PLAY));
         follow.setId("timeline-follow");
         follow.setMinWidth(Region.USE_PREF_SIZE);
         follow.selectedProperty().bindBidirectional(model.followingProperty());
@@ -133,12 +126,7 @@ public final class TimeLineView extends BorderPane {
     }
 
     private Button button(String name, Ikon icon, Runnable action) {
-        Button button = new Button("", Icons.of(icon, "button-icon"));
-        button.setId("timeline-" + name);
-        button.setTooltip(new Tooltip(texts.text("button." + name)));
-        button.setAccessibleText(texts.text("button." + name));
-        button.setOnAction(_ -> action.run());
-        return button;
+        return Buttons.icon("timeline-" + name, texts.text("button." + name), icon, action);
     }
 
     private Node exactBar() {
@@ -171,7 +159,7 @@ public final class TimeLineView extends BorderPane {
         isDrawDue = true;
     }
 
-    private void noteHands() {
+    private void handleInput() {
         canvas.setId("timeline-canvas");
         canvas.getStyleClass().add("timeline-canvas");
         canvas.setMinSize(100, 80);
@@ -228,7 +216,8 @@ public final class TimeLineView extends BorderPane {
     }
 
     /** What can be exported: the part of time that is shown. */
-    public List<Exportable> exports() {
+    @Override
+    public List<Exportable> exports(Supplier<Instants> now) {
         return List.of(
                 new Exportable.Chart("timeline-chart", this::drawing),
                 new Exportable.Table("timeline", () -> new BarColumns(model.nowNanos(), model.wallAt())
@@ -248,20 +237,21 @@ public final class TimeLineView extends BorderPane {
                 fresh::draw);
     }
 
-    /** Shows what happened since the last frame. */
+    @Override
     public void accept(Frame frame) {
         explain(frame.state().target().isPresent());
     }
 
     private void explain(boolean isConnected) {
         String why = isConnected ? "subject" : "none";
-        empty.say(texts.text("empty." + why + ".title"), texts.text("empty." + why + ".text"));
+        empty.say("empty." + why);
         empty.offer(texts.text("empty." + why + ".button"), isConnected ? findKeys : connect);
         empty.setVisible(model.subject().isEmpty());
         canvas.setVisible(model.subject().isPresent());
     }
 
     /** Lets time go on; many bars are drawn less often. */
+    @Override
     public void tick(long nowNanos) {
         isDrawDue |= model.tick(nowNanos);
         long every = model.lanes().bars().size() > MANY ? DRAW_MANY_EVERY_NANOS : DRAW_EVERY_NANOS;

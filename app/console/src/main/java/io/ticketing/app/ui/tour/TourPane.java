@@ -1,6 +1,7 @@
 package io.ticketing.app.ui.tour;
 
 import io.ticketing.app.ui.kit.Dialogs;
+import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Languages;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
@@ -58,9 +59,8 @@ public final class TourPane extends HBox {
     }
 
     private VBox words() {
-        Label title = new Label();
+        Label title = Labels.title("");
         title.setId("tour-title");
-        title.getStyleClass().add("strip-title");
         title.textProperty().bind(text(this::title));
         Label explanation = new Label();
         explanation.setId("tour-text");

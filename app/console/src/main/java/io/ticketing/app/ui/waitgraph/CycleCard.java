@@ -3,6 +3,7 @@ package io.ticketing.app.ui.waitgraph;
 import io.ticketing.app.insight.WaitCycle;
 import io.ticketing.app.insight.WaitLink;
 import io.ticketing.app.ui.kit.Icons;
+import io.ticketing.app.ui.kit.Labels;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
@@ -14,7 +15,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 final class CycleCard extends VBox {
     private final WaitCycle cycle;
     private final WaitWords words;
-    private final Label end = new Label();
+    private final Label end = Labels.of("", "cycle-end");
 
     CycleCard(WaitCycle cycle, WaitWords words) {
         this.cycle = cycle;
@@ -22,11 +23,7 @@ final class CycleCard extends VBox {
         getStyleClass().addAll("card", "cycle-card");
         Label heading = new Label(words.heading(cycle), Icons.of(MaterialDesignA.ALERT_OCTAGON, "mark-alarm"));
         heading.getStyleClass().add("cycle-heading");
-        Label why = new Label(words.explanation(cycle));
-        why.getStyleClass().add("muted");
-        why.setWrapText(true);
-        end.getStyleClass().add("cycle-end");
-        getChildren().addAll(heading, circle(), end, why);
+        getChildren().addAll(heading, circle(), end, Labels.wrapped(words.explanation(cycle), "muted"));
     }
 
     private FlowPane circle() {
@@ -39,9 +36,7 @@ final class CycleCard extends VBox {
     }
 
     private static Node party(String name) {
-        Label label = new Label(name);
-        label.getStyleClass().add("cycle-party");
-        return label;
+        return Labels.of(name, "cycle-party");
     }
 
     private Node arrow(WaitLink link) {

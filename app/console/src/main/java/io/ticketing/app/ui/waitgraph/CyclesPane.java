@@ -1,6 +1,7 @@
 package io.ticketing.app.ui.waitgraph;
 
 import io.ticketing.app.insight.WaitCycle;
+import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.Retranslation;
 import java.util.List;
 import javafx.collections.ListChangeListener;
@@ -14,14 +15,13 @@ final class CyclesPane extends ScrollPane {
 
     private final WaitGraphViewModel model;
     private final WaitWords words;
-    private final VBox cards = new VBox(8);
+    private final VBox cards = Panes.column("cycle-cards", 8);
 
     CyclesPane(WaitGraphViewModel model, WaitWords words) {
         this.model = model;
         this.words = words;
         getStyleClass().add("cycles");
         setId("cycles");
-        cards.getStyleClass().add("cycle-cards");
         setContent(cards);
         setFitToWidth(true);
         setHbarPolicy(ScrollBarPolicy.NEVER);

@@ -2,8 +2,9 @@ package io.ticketing.app.ui.waitgraph;
 
 import io.ticketing.app.insight.FairnessReport;
 import io.ticketing.app.insight.Overtaking;
-import io.ticketing.app.ui.kit.Dialogs;
 import io.ticketing.app.ui.kit.Icons;
+import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
@@ -26,28 +27,21 @@ final class FairnessPane extends BorderPane {
     private final WaitWords words;
     private final FontIcon sign = Icons.of(MaterialDesignH.HELP_CIRCLE_OUTLINE);
     private final Label verdict = new Label("", sign);
-    private final Label besides = new Label();
+    private final Label besides = Labels.wrapped("", "muted");
     private @Nullable FairnessReport shown;
 
     FairnessPane(WaitGraphViewModel model, WaitWords words, Texts texts) {
         this.model = model;
         this.words = words;
         getStyleClass().add("fairness");
-        Label title = new Label(texts.text("fairness"));
-        title.getStyleClass().add("strip-title");
         verdict.setId("fairness-verdict");
         verdict.setWrapText(true);
-        besides.getStyleClass().add("muted");
-        besides.setWrapText(true);
-        VBox head = new VBox(4, title, verdict, besides);
-        head.getStyleClass().add("filter-bar");
+        VBox head = Panes.column("filter-bar", 4, Labels.title(texts.text("fairness")), verdict, besides);
         ListView<Overtaking> list = new ListView<>(model.errors());
         list.setId("overtakings");
         list.getStyleClass().add("leader-changes");
         list.setCellFactory(_ -> new ErrorCell());
-        Label none = new Label(texts.text("fairness.none"));
-        none.getStyleClass().add("muted");
-        list.setPlaceholder(none);
+        list.setPlaceholder(Labels.of(texts.text("fairness.none"), "muted"));
         list.setAccessibleText(texts.text("fairness"));
         setTop(head);
         setCenter(list);
@@ -68,13 +62,11 @@ final class FairnessPane extends BorderPane {
     }
 
     private final class ErrorCell extends ListCell<Overtaking> {
-        private final Label at = new Label();
-        private final Label what = new Label();
+        private final Label at = Labels.of("", "event-time");
+        private final Label what = Labels.paragraph("");
         private final HBox box = new HBox(8, at, what);
 
         ErrorCell() {
-            at.getStyleClass().add("event-time");
-            Dialogs.wrap(what, Double.MAX_VALUE);
             HBox.setHgrow(what, Priority.ALWAYS);
             // As wide as the list, rather than scrolling sideways.
             setPrefWidth(0);

@@ -10,8 +10,8 @@ import javafx.scene.layout.StackPane;
 final class GraphPane extends StackPane {
     private final WaitWords words;
     private final WaitGraphViewModel model;
-    private final ThemeColours inks = new ThemeColours();
-    private final DrawingPane picture = new DrawingPane(inks, sketch -> artist().draw(sketch));
+    private final ThemeColours colours = new ThemeColours();
+    private final DrawingPane picture = new DrawingPane(colours, sketch -> artist().draw(sketch));
     private Object drawn = List.of();
 
     GraphPane(WaitWords words, WaitGraphViewModel model) {
@@ -21,7 +21,7 @@ final class GraphPane extends StackPane {
         scroll.setId("wait-picture");
         scroll.setFitToWidth(true);
         scroll.setFitToHeight(true);
-        getChildren().addAll(inks.node(), scroll);
+        getChildren().addAll(colours.node(), scroll);
     }
 
     private GraphArtist artist() {
@@ -30,11 +30,11 @@ final class GraphPane extends StackPane {
 
     /** Draws what is new; links are told anew once a second at most. */
     void tick() {
-        List<?> now = List.of(List.copyOf(model.links()), List.copyOf(model.cycles()), inks.asText(), inks.em());
+        List<?> now = List.of(List.copyOf(model.links()), List.copyOf(model.cycles()), colours.asText(), colours.em());
         if (!now.equals(drawn)) {
             drawn = now;
             GraphArtist artist = artist();
-            picture.setMinSize(artist.width(inks.em()), artist.height(inks.em()));
+            picture.setMinSize(artist.width(colours.em()), artist.height(colours.em()));
             picture.draw();
         }
     }

@@ -9,7 +9,10 @@ import io.ticketing.app.insight.WaitLink;
 import io.ticketing.app.ui.kit.Charts;
 import io.ticketing.app.ui.kit.Choice;
 import io.ticketing.app.ui.kit.EmptyView;
+import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.LiveTable;
+import io.ticketing.app.ui.kit.Panes;
+import io.ticketing.app.ui.kit.View;
 import io.ticketing.app.ui.kit.WindowClocks;
 import io.ticketing.app.words.Texts;
 import java.util.List;
@@ -18,21 +21,17 @@ import java.util.function.Supplier;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
-import javafx.geometry.Orientation;
-import javafx.geometry.Pos;
 import javafx.scene.control.Label;
 import javafx.scene.control.SplitPane;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
-import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignG;
 
 /** Who waits for whom, does it go in a circle, and is it fair? */
-public final class WaitGraphView extends BorderPane {
+public final class WaitGraphView extends BorderPane implements View {
 
     private final Texts texts = Texts.beside(WaitGraphView.class);
     private final WaitWords words = new WaitWords(texts);
@@ -42,8 +41,8 @@ public final class WaitGraphView extends BorderPane {
     private final ObjectProperty<Look> look = new SimpleObjectProperty<>(Look.TABLE);
     private final CyclesPane cycles;
     private final FairnessPane fairness;
-    private final Label counts = new Label();
-    private final Label leftOut = new Label();
+    private final Label counts = Labels.of("", "muted");
+    private final Label leftOut = Labels.of("", "warning-text");
     private final EmptyView empty;
     private final WindowClocks clocks;
     private final Runnable connect;
@@ -69,7 +68,7 @@ public final class WaitGraphView extends BorderPane {
         this.picture = new GraphPane(words, model);
         this.cycles = new CyclesPane(model, words);
         this.fairness = new FairnessPane(model, words, texts);
-        this.empty = new EmptyView(MaterialDesignG.GRAPH_OUTLINE, texts.text("empty.button"), connect);
+        this.empty = new EmptyView(MaterialDesignG.GRAPH_OUTLINE, texts, "empty.none");
         getStyleClass().add("waitgraph-view");
         table.fillWidth(0.7);
         table.onOpen(link -> open.accept(new Subject.OfKey(link.key())));
@@ -79,33 +78,22 @@ public final class WaitGraphView extends BorderPane {
                 (cell, link) -> cell.icon(model.isOnCycle(link) ? MaterialDesignA.ALERT_OCTAGON : null, "mark-alarm"));
         table.setPlaceholder(empty);
         table.setAccessibleText(texts.text("title"));
-        SplitPane parts = new SplitPane(new StackPane(table, picture), fairness);
+        SplitPane parts = Panes.split(0.62, new StackPane(table, picture), fairness);
         // A picture of nothing would hide what the empty table says.
         picture.visibleProperty().bind(look.isEqualTo(Look.PICTURE).and(Bindings.isNotEmpty(model.links())));
         table.visibleProperty().bind(picture.visibleProperty().not());
-        parts.setOrientation(Orientation.VERTICAL);
-        parts.setDividerPositions(0.62);
         setTop(new VBox(bar(), cycles));
         setCenter(parts);
         explain(false);
     }
 
     private HBox bar() {
-        Label title = new Label(texts.text("title"));
-        title.getStyleClass().add("strip-title");
-        title.setMinWidth(Region.USE_PREF_SIZE);
-        counts.getStyleClass().add("muted");
-        leftOut.getStyleClass().add("warning-text");
-        Region space = new Region();
-        HBox.setHgrow(space, Priority.ALWAYS);
-        Choice<Look> looks = new Choice<>("waits", List.of(Look.values()), one -> texts.text("look." + one), look);
-        HBox bar = new HBox(8, title, counts, leftOut, space, looks);
-        bar.getStyleClass().add("filter-bar");
-        bar.setAlignment(Pos.CENTER_LEFT);
-        return bar;
+        Label title = Labels.uncut(texts.text("title"), "strip-title");
+        Choice<Look> looks = new Choice<>("waits", one -> texts.text("look." + one), look);
+        return Panes.bar(title, counts, leftOut, Panes.spacer(), looks);
     }
 
-    /** What can be exported. */
+    @Override
     public List<Exportable> exports(Supplier<Instants> now) {
         return List.of(
                 new Exportable.Chart("waits-chart", () -> drawing(now.get())),
@@ -123,19 +111,18 @@ public final class WaitGraphView extends BorderPane {
                 artist::draw);
     }
 
-    /** Shows what happened since the last frame. */
+    @Override
     public void accept(Frame frame) {
         table.setStale(!frame.state().link().isLive());
         explain(frame.state().target().isPresent());
     }
 
     private void explain(boolean isConnected) {
-        String why = isConnected ? "calm" : "none";
-        empty.say(texts.text("empty." + why + ".title"), texts.text("empty." + why + ".text"));
+        empty.say(isConnected ? "empty.calm" : "empty.none");
         empty.offer(isConnected ? "" : texts.text("empty.button"), connect);
     }
 
-    /** Lets times move. */
+    @Override
     public void tick(long nowNanos) {
         model.tick(clocks.paceNanos());
         table.render(nowNanos);

@@ -91,7 +91,7 @@ class EventsViewModelTest {
         assertThat(model.shown()).hasSizeLessThanOrEqualTo(EventsViewModel.SHOWN);
         assertThat(model.shown().getLast()).isEqualTo(happened(Observed.granted(50_000, "a", 50_000)));
         assertThat(Written.csv(model.captured().sheet())).hasSize(1 + 20_000);
-        assertThat(model.ring().dropped()).isEqualTo(30_000);
+        assertThat(model.recent().dropped()).isEqualTo(30_000);
     }
 
     @Test

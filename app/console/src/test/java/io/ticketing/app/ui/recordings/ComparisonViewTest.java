@@ -33,7 +33,7 @@ class ComparisonViewTest {
                 ComparisonView view = new ComparisonView(new ReplayViewModel(new FakePlayer(), facts, model));
                 for (Path other : List.of(cut, whole)) {
                     model.compareWith(other);
-                    view.tick();
+                    view.tick(0);
                     warnings.add(((Label) view.lookup("#comparison-flaws")).getText());
                 }
             }

@@ -6,7 +6,7 @@ import io.ticketing.app.state.Action;
 import io.ticketing.app.state.ClusterObservations;
 import io.ticketing.app.state.Steps;
 import io.ticketing.app.state.Target;
-import io.ticketing.app.ui.shell.ConnectionLosses.Trouble;
+import io.ticketing.app.ui.shell.ConnectionLosses.Loss;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
@@ -21,8 +21,8 @@ class ConnectionLossesTest {
 
     private long nowNanos = 1;
     private final Steps steps = new Steps(() -> nowNanos);
-    private final ConnectionLosses troubles = new ConnectionLosses();
-    private final List<Trouble> told = new ArrayList<>();
+    private final ConnectionLosses losses = new ConnectionLosses();
+    private final List<Loss> told = new ArrayList<>();
 
     @Test
     void aConnectionThatIsBackWithinASecondIsNoNews() {
@@ -44,7 +44,7 @@ class ConnectionLossesTest {
             single(new ObserverSignal.Connecting(SINGLE.observer(), attempt));
             passMillis(8_800);
         }
-        assertThat(told).containsExactly(new Trouble.LinkLost(Problem.verbatim("Attempt 1 failed.")));
+        assertThat(told).containsExactly(new Loss.LinkLost(Problem.verbatim("Attempt 1 failed.")));
 
         single(KEYS);
         single(lost("Again."));
@@ -61,7 +61,7 @@ class ConnectionLossesTest {
         }
         passMillis(60_000);
 
-        assertThat(told).singleElement().isInstanceOf(Trouble.LinkLost.class);
+        assertThat(told).singleElement().isInstanceOf(Loss.LinkLost.class);
     }
 
     @Test
@@ -89,7 +89,7 @@ class ConnectionLossesTest {
             passMillis(3_200);
         }
 
-        assertThat(told).singleElement().isInstanceOfSatisfying(Trouble.NodeLost.class, lost -> assertThat(lost.name())
+        assertThat(told).singleElement().isInstanceOfSatisfying(Loss.NodeLost.class, lost -> assertThat(lost.name())
                 .isEqualTo("n2"));
     }
 
@@ -127,14 +127,14 @@ class ConnectionLossesTest {
 
     private void take(Action action) {
         steps.reduce(action);
-        troubles.look(steps.state(), nowNanos);
-        told.addAll(troubles.due(nowNanos));
+        losses.look(steps.state(), nowNanos);
+        told.addAll(losses.due(nowNanos));
     }
 
     private void passMillis(long millis) {
         for (long passed = 0; passed < millis; passed += 10) {
             nowNanos += 10_000_000L;
-            told.addAll(troubles.due(nowNanos));
+            told.addAll(losses.due(nowNanos));
         }
     }
 }

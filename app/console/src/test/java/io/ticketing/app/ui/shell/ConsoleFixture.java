@@ -126,8 +126,8 @@ final class ConsoleFixture {
                 !network.subscriptions.isEmpty() && UiRobot.onFx(() -> window.lookup("#key-filter") != null));
     }
 
-    void connect(Safeguards care) {
-        runner.run(new Intent.Connect(TARGET.with(care)));
+    void connect(Safeguards safeguards) {
+        runner.run(new Intent.Connect(TARGET.with(safeguards)));
     }
 
     void connectCluster() {

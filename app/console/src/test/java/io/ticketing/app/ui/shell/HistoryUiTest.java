@@ -59,11 +59,11 @@ class HistoryUiTest {
         for (long i = 1; i <= 40; i++) {
             console.network.happen(granted(i, i % 2 == 0 ? "order" : "stock", i));
         }
-        await().until(() -> rows(robot, ".history-view .events-table") == 40);
+        await().until(() -> rows(robot, ".event-search .events-table") == 40);
         robot.clickOn("#event-key").write("stock");
-        await().until(() -> rows(robot, ".history-view .events-table") == 20);
+        await().until(() -> rows(robot, ".event-search .events-table") == 20);
         robot.clickOn("#event-token").write("7");
-        await().until(() -> rows(robot, ".history-view .events-table") == 1);
+        await().until(() -> rows(robot, ".event-search .events-table") == 1);
         Screenshots.take("history-light-1240", console.window);
 
         Path file = folder.resolve("found.csv");

@@ -144,7 +144,7 @@ class OperatorActionsTest {
     @Test
     void productionAsksForTheNameOfTheKey() throws Exception {
         connect(new Safeguards(true, false));
-        assertThat(robot.lookup("#care-production").query().isVisible()).isTrue();
+        assertThat(robot.lookup("#safeguards-production").query().isVisible()).isTrue();
         openForceRelease(robot);
         assertThat(robot.lookup("#force-release").queryButton().isDisabled()).isTrue();
         robot.clickOn("#force-typed-key").write("order:");
@@ -162,7 +162,7 @@ class OperatorActionsTest {
         UiRobot.settle();
 
         assertThat(robot.lookup("#force-release").tryQuery()).isEmpty();
-        assertThat(robot.lookup("#care-readonly").query().isVisible()).isTrue();
+        assertThat(robot.lookup("#safeguards-readonly").query().isVisible()).isTrue();
     }
 
     @Test
@@ -212,8 +212,8 @@ class OperatorActionsTest {
         connect(Safeguards.USUAL);
     }
 
-    private void connect(Safeguards care) throws Exception {
-        console.connect(care);
+    private void connect(Safeguards safeguards) throws Exception {
+        console.connect(safeguards);
         await().until(() -> !console.network.subscriptions.isEmpty());
         console.network.snapshot(held("order:1", 12, System.nanoTime() + 600 * SECOND));
         await().until(() -> onFx(() -> console.window.keys().shown().size()) == 1);

@@ -55,8 +55,8 @@ class RefusedIntentsTest {
         return new Intent.ForceRelease(KEY, KeySet.of(KEY), 12, "", typedKey);
     }
 
-    private RequestEntry ended(Safeguards care, Intent intent) {
-        runner.run(new Intent.Connect(ConsoleFixture.TARGET.with(care)));
+    private RequestEntry ended(Safeguards safeguards, Intent intent) {
+        runner.run(new Intent.Connect(ConsoleFixture.TARGET.with(safeguards)));
         runner.run(intent);
         await().until(() -> !store.state().requests().isEmpty()
                 && !store.state().requests().getFirst().isRunning());

@@ -102,7 +102,7 @@ class ScreenshotsTest {
         int asked = console.network.subscriptions.size();
         console.connect(new Safeguards(true, false));
         await().until(() -> console.network.subscriptions.size() > asked);
-        await().until(() -> robot.lookup("#care-production").query().isVisible());
+        await().until(() -> robot.lookup("#safeguards-production").query().isVisible());
         console.network.snapshot(held("order:2026-1042", 5_012, System.nanoTime() + 17 * SECOND));
         await().until(() -> !robot.lookup("#action-force").queryButton().isDisabled());
         // The key is selected already; a click on its row could hit one that a new order has just taken away.

@@ -21,8 +21,14 @@ class ViewsTest {
     /** A view that shows each instant it was told. */
     private static Feature clock(String id) {
         List<Long> seen = new ArrayList<>();
-        return new Feature(id, id, MaterialDesignK.KEY, new Group(), _ -> {}, seen::add, List::of)
-                .exporting(() -> List.of(new Exportable.Table(id, () -> captured(seen))));
+        return new Feature(
+                id,
+                id,
+                MaterialDesignK.KEY,
+                new Group(),
+                _ -> {},
+                seen::add,
+                () -> List.of(new Exportable.Table(id, () -> captured(seen))));
     }
 
     private static TableSnapshot captured(List<Long> seen) {

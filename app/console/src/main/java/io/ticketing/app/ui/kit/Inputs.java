@@ -1,0 +1,62 @@
+package io.ticketing.app.ui.kit;
+
+import java.io.File;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import javafx.scene.Node;
+import javafx.scene.control.ComboBox;
+import javafx.scene.control.TextField;
+import javafx.scene.input.TransferMode;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import org.controlsfx.control.textfield.CustomTextField;
+import org.controlsfx.control.textfield.TextFields;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignM;
+
+/** The controls for typing and choosing that views repeat. On the JavaFX thread. */
+public final class Inputs {
+    private Inputs() {}
+
+    /** A list that opens, with this value chosen. */
+    public static <T> ComboBox<T> list(String id, List<T> values, T first, Function<T, String> words) {
+        ComboBox<T> box = new ComboBox<>();
+        box.setId(id);
+        box.getItems().setAll(values);
+        box.setValue(first);
+        box.setConverter(new ListWords<>(words));
+        return box;
+    }
+
+    /** A field to search by, which takes the room that its row leaves. */
+    public static TextField filter(String id, String prompt) {
+        CustomTextField filter = (CustomTextField) TextFields.createClearableTextField();
+        filter.setId(id);
+        filter.setPromptText(prompt);
+        filter.setAccessibleText(prompt);
+        filter.setLeft(Icons.of(MaterialDesignM.MAGNIFY, "filter-icon"));
+        HBox.setHgrow(filter, Priority.ALWAYS);
+        Ems.minWidth(filter, 90);
+        return filter;
+    }
+
+    /** Lets files be dropped on this node; at least one is told. */
+    public static void acceptFiles(Node node, Consumer<List<Path>> dropped) {
+        node.setOnDragOver(event -> {
+            if (event.getDragboard().hasFiles()) {
+                event.acceptTransferModes(TransferMode.COPY);
+            }
+            event.consume();
+        });
+        node.setOnDragDropped(event -> {
+            List<Path> files =
+                    event.getDragboard().getFiles().stream().map(File::toPath).toList();
+            if (!files.isEmpty()) {
+                dropped.accept(files);
+            }
+            event.setDropCompleted(!files.isEmpty());
+            event.consume();
+        });
+    }
+}
