@@ -1,6 +1,7 @@
 package io.ticketing.server.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.ClientOptions;
@@ -18,6 +19,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -152,14 +154,25 @@ class ConnectionContractTest extends WireContract {
 
     @Test
     void whatAServerGrantsToAClientThatGaveItUpForDeadIsGivenBack() {
-        TicketingClient impatient = connected(options().withoutRetry().withReplyGrace(Duration.ofMillis(50)));
-        AcquireOutcome lost = server.read(_ -> outcome(ask(impatient, "k", 0)));
+        List<ConnectionState> states = new CopyOnWriteArrayList<>();
+        TicketingClient impatient = connected(
+                options().withoutRetry().withReplyGrace(Duration.ofMillis(50)).withOnConnection(states::add));
+        states.clear();
+
+        // The server stands still until the client dials again: the outcome comes a moment before the reset leaves, and
+        // a
+        // grant that the socket takes in that moment counts as delivered.
+        AcquireOutcome lost = server.read(_ -> {
+            CompletableFuture<AcquireOutcome> asked = impatient.acquire(request("k", 0, 4 * LONG_SECONDS));
+            await().until(() -> states.stream().anyMatch(ConnectionState.Connecting.class::isInstance));
+            return outcome(asked);
+        });
 
         assertThat(lost).isInstanceOf(AcquireOutcome.Unknown.class);
         server.awaitCount(MatrixRow.A1, 1);
+        await().until(() -> server.ownerOf("k").isEmpty());
         awaitConnected(impatient);
-        // By a client with patience, and from the queue: the server may not have seen the reset yet.
-        granted(ask(client(), "k", LONG_SECONDS));
+        take(client(), "k");
     }
 
     @Test

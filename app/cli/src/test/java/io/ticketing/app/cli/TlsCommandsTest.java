@@ -76,18 +76,19 @@ class TlsCommandsTest {
         assertThat(run("acquire", "k", "--tls-ca", ca)).isZero();
         assertThat(run("keys", "--tls-ca", ca)).isZero();
         assertThat(out.toString()).contains("k");
+        assertThat(run("force-release", "k", "--yes", "--token", "1", "--tls-ca", ca))
+                .isZero();
+        assertThat(run("acquire", "k", "--tls-ca", ca)).isZero();
+        assertThat(run("release", "k", "2", "--tls-ca", ca)).isZero();
         try (RunningCommand watch = new RunningCommand(
                 "watch",
                 "--events",
                 "--tls-ca=" + ca,
                 "--server=" + server.addresses().getFirst().address(),
                 "--observer=" + server.observerAddress().orElseThrow())) {
-            await().untilAsserted(() -> assertThat(watch.out()).containsIgnoringCase("granted"));
+            await().until(() -> run("acquire", "seen", "--tls-ca", ca, "--", "true") == 0
+                    && watch.out().contains("seen"));
         }
-        assertThat(run("force-release", "k", "--yes", "--token", "1", "--tls-ca", ca))
-                .isZero();
-        assertThat(run("acquire", "k", "--tls-ca", ca)).isZero();
-        assertThat(run("release", "k", "2", "--tls-ca", ca)).isZero();
         assertThat(err.toString()).isEmpty();
     }
 
