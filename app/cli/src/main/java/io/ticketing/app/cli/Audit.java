@@ -69,7 +69,7 @@ final class Audit {
     }
 
     /** What became of the last request, as far as it is known by now. */
-    void ended(RequestStatus fate) {
-        trail.ended(lastId, fate);
+    void ended(RequestStatus status) {
+        trail.ended(lastId, status);
     }
 }

@@ -30,7 +30,7 @@ final class ClusterCommand extends BaseCommand {
         Optional<IdentityFingerprint> given = environmentTokens().identity();
         ClusterPlan plan = CertificateOptions.applyTo(option.plan(given), serverFlags());
         CountDownLatch living = new CountDownLatch(plan.size());
-        LocalCluster cluster = new LocalCluster(plan, new Teller(living));
+        LocalCluster cluster = new LocalCluster(plan, new NodePrinter(living));
         try {
             cluster.start();
         } catch (IOException refused) {
@@ -69,10 +69,10 @@ final class ClusterCommand extends BaseCommand {
     }
 
     /** Says what becomes of the nodes. */
-    private final class Teller implements NodeEvents {
+    private final class NodePrinter implements NodeEvents {
         private final CountDownLatch living;
 
-        Teller(CountDownLatch living) {
+        NodePrinter(CountDownLatch living) {
             this.living = living;
         }
 

@@ -70,12 +70,12 @@ final class DemoCommand extends BaseCommand {
     private ExitCode watch(Target target) throws InterruptedException {
         boolean table = StandardStreams.isTerminal();
 
-        try (ObservedTable look = ObservedTable.at(target, filter.subscription(!table))) {
+        try (ObservedTable observed = ObservedTable.at(target, filter.subscription(!table))) {
             return table
-                    ? new TerminalWatch(look, filter, errors())
+                    ? new TerminalWatch(observed, filter, errors())
                             .named("demo on " + target.client())
                             .run(endAfter.seconds())
-                    : new EventPrinter(look, filter.checkedKeys(), words(), errors()).run(endAfter.seconds());
+                    : new EventPrinter(observed, filter.checkedKeys(), words(), errors()).run(endAfter.seconds());
         }
     }
 }

@@ -67,9 +67,9 @@ final class DoctorCommand extends BaseCommand {
         if (timeoutSeconds < 1 || timeoutSeconds > 60) {
             throw wrong("A time-out is 1 to 60 s, not " + timeoutSeconds + ".");
         }
-        List<Diagnosis> findings = new Doctor(question(addresses, observers), InstantSource.system()).examine();
-        new DoctorReport(new Printer(out(), json)).print(findings);
-        return exitCode(findings);
+        List<Diagnosis> diagnoses = new Doctor(question(addresses, observers), InstantSource.system()).examine();
+        new DoctorReport(new Printer(out(), json)).print(diagnoses);
+        return exitCode(diagnoses);
     }
 
     private DoctorRequest question(List<String> addresses, List<String> observers) {
@@ -83,11 +83,11 @@ final class DoctorCommand extends BaseCommand {
                 Duration.ofSeconds(timeoutSeconds));
     }
 
-    private static ExitCode exitCode(List<Diagnosis> findings) {
-        if (findings.stream().anyMatch(Diagnosis::isWrongAddress)) {
+    private static ExitCode exitCode(List<Diagnosis> diagnoses) {
+        if (diagnoses.stream().anyMatch(Diagnosis::isWrongAddress)) {
             return ExitCode.USAGE;
         }
-        return findings.stream().anyMatch(one -> one.count(CheckStatus.FAILED) > 0)
+        return diagnoses.stream().anyMatch(one -> one.count(CheckStatus.FAILED) > 0)
                 ? ExitCode.NO_CONNECTION
                 : ExitCode.OK;
     }

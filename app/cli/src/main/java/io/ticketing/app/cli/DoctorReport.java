@@ -16,24 +16,24 @@ final class DoctorReport {
         this.out = out;
     }
 
-    void print(List<Diagnosis> findings) {
+    void print(List<Diagnosis> diagnoses) {
         if (out.isJson()) {
             out.document(Printer.object(
                     "outcome",
-                    word(worst(findings)),
+                    word(worst(diagnoses)),
                     "subjects",
-                    findings.stream().map(DoctorReport::object).toList()));
+                    diagnoses.stream().map(DoctorReport::object).toList()));
         } else {
-            findings.forEach(this::printOne);
-            out.line(summary(findings));
+            diagnoses.forEach(this::printOne);
+            out.line(summary(diagnoses));
         }
     }
 
-    private static CheckStatus worst(List<Diagnosis> findings) {
-        if (sum(findings, CheckStatus.FAILED) > 0) {
+    private static CheckStatus worst(List<Diagnosis> diagnoses) {
+        if (sum(diagnoses, CheckStatus.FAILED) > 0) {
             return CheckStatus.FAILED;
         }
-        return sum(findings, CheckStatus.WARNED) > 0 ? CheckStatus.WARNED : CheckStatus.PASSED;
+        return sum(diagnoses, CheckStatus.WARNED) > 0 ? CheckStatus.WARNED : CheckStatus.PASSED;
     }
 
     private static Object object(Diagnosis one) {
@@ -75,12 +75,12 @@ final class DoctorReport {
         };
     }
 
-    private static String summary(List<Diagnosis> findings) {
-        return sum(findings, CheckStatus.PASSED) + " passed, " + sum(findings, CheckStatus.WARNED) + " with a warning, "
-                + sum(findings, CheckStatus.FAILED) + " failed";
+    private static String summary(List<Diagnosis> diagnoses) {
+        return sum(diagnoses, CheckStatus.PASSED) + " passed, " + sum(diagnoses, CheckStatus.WARNED)
+                + " with a warning, " + sum(diagnoses, CheckStatus.FAILED) + " failed";
     }
 
-    private static long sum(List<Diagnosis> findings, CheckStatus verdict) {
-        return findings.stream().mapToLong(one -> one.count(verdict)).sum();
+    private static long sum(List<Diagnosis> diagnoses, CheckStatus verdict) {
+        return diagnoses.stream().mapToLong(one -> one.count(verdict)).sum();
     }
 }

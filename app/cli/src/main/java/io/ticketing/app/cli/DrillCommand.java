@@ -189,7 +189,7 @@ final class DrillCommand extends BaseCommand {
                                 + " nodes that run already cannot be stopped or cut off from here. Leave --fault out and do"
                                 + " it by hand, or take --fault transfer.");
                 };
-        Target target = notSpared(attach.target());
+        Target target = unguarded(attach.target());
         List<DrillResult> results = new ArrayList<>();
         for (int i = 0; i < repeat; i++) {
             results.add(drill(attach.clients(target, tokens), target.observers(), faults, what));
@@ -197,9 +197,9 @@ final class DrillCommand extends BaseCommand {
         return results;
     }
 
-    private Target notSpared(Target target) {
+    private Target unguarded(Target target) {
         KnownAccess.requireMarks(this::wrong);
-        if (!target.care().equals(Safeguards.USUAL)) {
+        if (!target.safeguards().equals(Safeguards.USUAL)) {
             throw wrong(
                     target.clientText() + " is marked as production or read-only: no drill puts load on it. Take the"
                             + " mark away in the console first.");

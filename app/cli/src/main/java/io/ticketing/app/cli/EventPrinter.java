@@ -11,20 +11,20 @@ import java.util.function.Predicate;
 
 /** Prints events as they come, one a line, and says where some are missing. */
 final class EventPrinter {
-    private final ObservedTable look;
+    private final ObservedTable observed;
     private final Predicate<Key> passes;
     private final Printer out;
     private final Optional<CsvPrinter> table;
     private final Printer err;
     private final EventWords words = new EventWords();
 
-    EventPrinter(ObservedTable look, Predicate<Key> passes, Printer out, Printer err) {
-        this(look, passes, out, Optional.empty(), err);
+    EventPrinter(ObservedTable observed, Predicate<Key> passes, Printer out, Printer err) {
+        this(observed, passes, out, Optional.empty(), err);
     }
 
     /** @param table where events go instead, if they are wanted as CSV */
-    EventPrinter(ObservedTable look, Predicate<Key> passes, Printer out, Optional<CsvPrinter> table, Printer err) {
-        this.look = look;
+    EventPrinter(ObservedTable observed, Predicate<Key> passes, Printer out, Optional<CsvPrinter> table, Printer err) {
+        this.observed = observed;
         this.passes = passes;
         this.out = out;
         this.table = table;
@@ -36,10 +36,10 @@ final class EventPrinter {
         LinkNotices notices = new LinkNotices(err);
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
         while (seconds == 0 || System.nanoTime() - end < 0) {
-            look.next(200).ifPresent(this::print);
-            notices.tell(look.nodes());
-            if (LinkProblem.isFinal(look.nodes())) {
-                err.line("ticketing: " + look.problem());
+            observed.next(200).ifPresent(this::print);
+            notices.tell(observed.nodes());
+            if (LinkProblem.isFinal(observed.nodes())) {
+                err.line("ticketing: " + observed.problem());
                 return ExitCode.NO_CONNECTION;
             }
             if (out.isClosed()) {

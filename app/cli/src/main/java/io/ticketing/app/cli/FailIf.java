@@ -12,7 +12,7 @@ import java.util.Optional;
 final class FailIf {
     private static final long UNSEEN_NANOS = 10_000_000_000L;
 
-    private final ThresholdMonitor watchman;
+    private final ThresholdMonitor monitor;
     private final AlarmPrinter out;
     private final Printer err;
     private final LinkNotices notices;
@@ -28,24 +28,24 @@ final class FailIf {
      */
     FailIf(
             List<Threshold> thresholds,
-            ThresholdMonitor watchman,
+            ThresholdMonitor monitor,
             AlarmPrinter out,
             Printer err,
             Moment now,
             Optional<Long> endNanos) {
-        this.watchman = watchman;
+        this.monitor = monitor;
         this.out = out;
         this.err = err;
         this.notices = new LinkNotices(err);
         this.watchesNodes = thresholds.contains(new Threshold.NodeDown());
         this.endNanos = endNanos;
         this.seenNanos = now.nanos();
-        watchman.watch(thresholds, now);
+        monitor.watch(thresholds, now);
     }
 
     /** Looks once; what it all ends with, when it ends. */
     Optional<ExitCode> step(ConsoleState state, Moment now) {
-        List<Alarm> news = watchman.look(now);
+        List<Alarm> news = monitor.evaluate(now);
         news.forEach(out::print);
         started += (int) news.stream().filter(Alarm::stands).count();
         seenNanos = state.link().isLive() ? now.nanos() : seenNanos;
@@ -76,7 +76,7 @@ final class FailIf {
     }
 
     private ExitCode ended(ExitCode withoutAlarm) {
-        long missed = watchman.snapshot().missedEvents();
+        long missed = monitor.snapshot().missedEvents();
         if (missed > 0) {
             err.line("ticketing: warning: " + missed + " events were not seen, and not counted.");
         }

@@ -69,22 +69,22 @@ final class ForceReleaseCommand extends BaseCommand {
         ClientOptions client = server.clientOptions();
         ObserverSubscription subscription =
                 ObserverSubscription.EVERYTHING.withoutEvents().withQueuesOf(Set.of(key));
-        try (ObservedTable look = ObservedTable.at(server.observedTarget(), subscription)) {
-            if (look.snapshot(PATIENCE_SECONDS).isEmpty()) {
-                return fail(ExitCode.NO_CONNECTION, look.problem());
+        try (ObservedTable observed = ObservedTable.at(server.observedTarget(), subscription)) {
+            if (observed.snapshot(PATIENCE_SECONDS).isEmpty()) {
+                return fail(ExitCode.NO_CONNECTION, observed.problem());
             }
-            server.checkWritable(look.clientAddresses());
-            if (look.isCopy()) {
-                warn(look.problem());
+            server.checkWritable(observed.clientAddresses());
+            if (observed.isCopy()) {
+                warn(observed.problem());
             }
             // The queue comes right behind the snapshot.
             Optional<ObservedKey> seen =
-                    look.key(key, 1, now -> now.isEmpty() || now.get().waiters() == 0 || hasQueue(now.get()));
+                    observed.key(key, 1, now -> now.isEmpty() || now.get().waiters() == 0 || hasQueue(now.get()));
             ObservedHolder holder = seen.map(ObservedKey::holder).orElse(null);
             return holder == null
                     ? keyArgument.explained(outcomes(json)
                             .failed(ExitCode.NOT_CURRENT, key, "not current", "Nobody holds " + key + "."))
-                    : release(client, look, seen.orElseThrow(), holder);
+                    : release(client, observed, seen.orElseThrow(), holder);
         }
     }
 
@@ -92,13 +92,13 @@ final class ForceReleaseCommand extends BaseCommand {
         return !key.queue().isEmpty();
     }
 
-    private ExitCode release(ClientOptions options, ObservedTable look, ObservedKey seen, ObservedHolder holder)
+    private ExitCode release(ClientOptions options, ObservedTable observed, ObservedKey seen, ObservedHolder holder)
             throws InterruptedException {
         long token = seenToken == null ? holder.fencingToken() : seenToken;
         if (!yes && token != holder.fencingToken()) {
-            return notCurrent(look, token);
+            return notCurrent(observed, token);
         }
-        if (!yes && !isConfirmed(look, seen, holder)) {
+        if (!yes && !isConfirmed(observed, seen, holder)) {
             return fail(ExitCode.DECLINED, "Nothing was released.");
         }
         Audit audit = new Audit(server, errors());
@@ -106,11 +106,11 @@ final class ForceReleaseCommand extends BaseCommand {
         if (unwritten.isPresent()) {
             return fail(ExitCode.USAGE, unwritten.get() + " Nothing was released, as it could not be written down.");
         }
-        try (NettyTicketingClient client = NettyTicketingClient.open(toLeader(options, look))) {
+        try (NettyTicketingClient client = NettyTicketingClient.open(toLeader(options, observed))) {
             ReleaseOutcome outcome = audit.send(client, seen.grantedKeys(), token);
             return switch (outcome) {
-                case ReleaseOutcome.Released _ -> released(audit, look, token);
-                case ReleaseOutcome.NotCurrent _ -> notCurrent(look, token);
+                case ReleaseOutcome.Released _ -> released(audit, observed, token);
+                case ReleaseOutcome.NotCurrent _ -> notCurrent(observed, token);
                 case ReleaseOutcome.OtherKeySet _,
                         ReleaseOutcome.Moved _,
                         ReleaseOutcome.Refused _,
@@ -120,18 +120,18 @@ final class ForceReleaseCommand extends BaseCommand {
     }
 
     /** What was typed may be the only way there, such as a tunnel: it stays if it has the leader and differs from what nodes tell. */
-    private static ClientOptions toLeader(ClientOptions typed, ObservedTable look) {
-        boolean hasLeader = typed.addresses().size() >= look.nodes().all().size()
-                || look.nodes().leader().filter(leader -> !leader.told()).isPresent();
-        return hasLeader && !look.clientAddresses().containsAll(typed.addresses())
+    private static ClientOptions toLeader(ClientOptions typed, ObservedTable observed) {
+        boolean hasLeader = typed.addresses().size() >= observed.nodes().all().size()
+                || observed.nodes().leader().filter(leader -> !leader.told()).isPresent();
+        return hasLeader && !observed.clientAddresses().containsAll(typed.addresses())
                 ? typed
-                : typed.withAddresses(look.clientAddresses());
+                : typed.withAddresses(observed.clientAddresses());
     }
 
     /** In production by the key's own name, which no habit types. */
-    private boolean isConfirmed(ObservedTable look, ObservedKey seen, ObservedHolder holder)
+    private boolean isConfirmed(ObservedTable observed, ObservedKey seen, ObservedHolder holder)
             throws InterruptedException {
-        List<String> accepted = server.isProduction(look.clientAddresses())
+        List<String> accepted = server.isProduction(observed.clientAddresses())
                 ? List.of(KeyText.escaped(key), key.text())
                 : List.of("yes");
         errors().line(String.join(
@@ -139,14 +139,14 @@ final class ForceReleaseCommand extends BaseCommand {
                 "Release " + words(seen) + " held by " + who(holder) + " (owner "
                         + Long.toUnsignedString(holder.owner()) + ") with token "
                         + Long.toUnsignedString(holder.fencingToken()) + "?",
-                look.isCopy() ? "Who waits for it is not known." : nextWords(seen),
+                observed.isCopy() ? "Who waits for it is not known." : nextWords(seen),
                 "The old holder may still be working.",
                 "Type " + accepted.getFirst() + " to release:"));
         CompletableFuture<String> answer =
                 CompletableFuture.supplyAsync(StandardStreams::readLine, Thread::startVirtualThread);
         // The leader may change while somebody thinks.
         while (!answer.isDone()) {
-            var _ = look.next(POLL_MILLIS);
+            var _ = observed.next(POLL_MILLIS);
         }
         return accepted.stream().anyMatch(expected -> expected.equals(answer.join()));
     }
@@ -175,8 +175,8 @@ final class ForceReleaseCommand extends BaseCommand {
         return "It goes to " + next.address() + " (owner " + Long.toUnsignedString(next.owner()) + ") next.";
     }
 
-    private ExitCode released(Audit audit, ObservedTable look, long token) throws InterruptedException {
-        Optional<ObservedHolder> next = look.key(key, AFTERMATH_SECONDS, now -> tokenOf(now) != token)
+    private ExitCode released(Audit audit, ObservedTable observed, long token) throws InterruptedException {
+        Optional<ObservedHolder> next = observed.key(key, AFTERMATH_SECONDS, now -> tokenOf(now) != token)
                 .flatMap(now -> Optional.ofNullable(now.holder()));
         if (next.isPresent() && next.get().fencingToken() == token) {
             return tellReleased("released " + key + "; what follows is not yet known", "");
@@ -207,8 +207,8 @@ final class ForceReleaseCommand extends BaseCommand {
         return ExitCode.OK;
     }
 
-    private ExitCode notCurrent(ObservedTable look, long token) throws InterruptedException {
-        Optional<ObservedKey> seen = look.key(key, AFTERMATH_SECONDS, state -> tokenOf(state) != token);
+    private ExitCode notCurrent(ObservedTable observed, long token) throws InterruptedException {
+        Optional<ObservedKey> seen = observed.key(key, AFTERMATH_SECONDS, state -> tokenOf(state) != token);
         if (tokenOf(seen) == token) {
             return notCurrent("Who holds it now is not yet known.");
         }

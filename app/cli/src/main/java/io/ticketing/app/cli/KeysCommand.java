@@ -38,16 +38,16 @@ final class KeysCommand extends BaseCommand {
     ExitCode run() throws InterruptedException {
         checkOneShape(json, csv);
         ObserverSubscription subscription = filter.subscription(false);
-        try (ObservedTable look = ObservedTable.at(server.observedTarget(), subscription)) {
-            Optional<List<ObservedKey>> keys = look.snapshot(PATIENCE_SECONDS);
+        try (ObservedTable observed = ObservedTable.at(server.observedTarget(), subscription)) {
+            Optional<List<ObservedKey>> keys = observed.snapshot(PATIENCE_SECONDS);
             if (keys.isEmpty()) {
-                return fail(ExitCode.NO_CONNECTION, look.problem());
+                return fail(ExitCode.NO_CONNECTION, observed.problem());
             }
-            if (look.isCopy() && subscription.contendedOnly()) {
-                return fail(ExitCode.NO_CONNECTION, "Only the leader knows who waits. " + look.problem());
+            if (observed.isCopy() && subscription.contendedOnly()) {
+                return fail(ExitCode.NO_CONNECTION, "Only the leader knows who waits. " + observed.problem());
             }
-            if (look.isCopy()) {
-                warn(look.problem());
+            if (observed.isCopy()) {
+                warn(observed.problem());
             }
             print(filter.apply(keys.get()));
             return ExitCode.OK;

@@ -58,6 +58,6 @@ final class KnownAccess {
         return typed.observedAs(saved)
                 .with(typed.tls() instanceof ClientTls.Off ? saved.tls() : typed.tls())
                 .with(saved.wire())
-                .with(saved.care());
+                .with(saved.safeguards());
     }
 }

@@ -75,12 +75,12 @@ final class SavedServer {
 
     private Tokens kept() {
         if (kept == null) {
-            kept = look();
+            kept = lookUp();
         }
         return kept;
     }
 
-    private Tokens look() {
+    private Tokens lookUp() {
         return switch (safe.find(profile.tokens(), profile.client())) {
             case Lookup.Found(Tokens tokens) -> tokens;
             case Lookup.Failed(KeyRingFailure trouble) -> throw noTokens(trouble);
@@ -89,7 +89,7 @@ final class SavedServer {
                 safe.open(ask("Passphrase of the file of tokens:")).ifPresent(trouble -> {
                     throw noTokens(trouble);
                 });
-                yield look();
+                yield lookUp();
             }
         };
     }

@@ -115,21 +115,21 @@ final class ServerOption extends CommandPart {
 
     /** Whether people depend on it, by its own mark or by that of one of these nodes of its cluster. */
     boolean isProduction(List<HostPort> nodes) {
-        return target().care().production() || careOf(nodes).production();
+        return target().safeguards().production() || safeguardsOf(nodes).production();
     }
 
     /** Refuses where one of these nodes of its cluster is marked as read-only. */
     void checkWritable(List<HostPort> nodes) {
-        checkWritable(careOf(nodes));
+        checkWritable(safeguardsOf(nodes));
     }
 
     /** A profile speaks for its whole cluster. */
-    private Safeguards careOf(List<HostPort> nodes) {
-        return (saved().isPresent() ? target() : KnownAccess.to(typed(), nodes)).care();
+    private Safeguards safeguardsOf(List<HostPort> nodes) {
+        return (saved().isPresent() ? target() : KnownAccess.to(typed(), nodes)).safeguards();
     }
 
-    private void checkWritable(Safeguards care) {
-        if (care.readOnly()) {
+    private void checkWritable(Safeguards safeguards) {
+        if (safeguards.readOnly()) {
             throw wrong(target().clientText()
                     + " is marked as read-only: nothing is sent to it. Take the mark away in the console first.");
         }
@@ -139,7 +139,7 @@ final class ServerOption extends CommandPart {
     ClientOptions clientOptions() {
         KnownAccess.requireMarks(this::wrong);
         Target target = target();
-        checkWritable(target.care());
+        checkWritable(target.safeguards());
         return target.clientOptions()
                 .withAddresses(saved().isPresent() ? target.clients() : servers)
                 .withClientToken(clientToken())
@@ -167,6 +167,6 @@ final class ServerOption extends CommandPart {
                 new Tokens(ClientToken.NONE, observerToken()),
                 target.tls(),
                 target.wire(),
-                target.care());
+                target.safeguards());
     }
 }

@@ -17,7 +17,7 @@ final class TerminalWatch {
     private static final long FRAME_MILLIS = 250;
     private static final char ESCAPE = 27;
 
-    private final ObservedTable look;
+    private final ObservedTable observed;
     private final FilterOption filter;
     private final Printer err;
     private final boolean colours = StandardStreams.allowsColour();
@@ -25,8 +25,8 @@ final class TerminalWatch {
     private boolean typing;
     private volatile boolean quit;
 
-    TerminalWatch(ObservedTable look, FilterOption filter, Printer err) {
-        this.look = look;
+    TerminalWatch(ObservedTable observed, FilterOption filter, Printer err) {
+        this.observed = observed;
         this.filter = filter;
         this.err = err;
     }
@@ -71,7 +71,7 @@ final class TerminalWatch {
         long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(FRAME_MILLIS);
         while (!quit && System.nanoTime() - end < 0) {
             // A terminal takes a tenth of a second to say that no key was pressed; nodes report more often.
-            look.catchUp();
+            observed.catchUp();
             OptionalInt pressed = screen.pressed(1);
             if (pressed.isPresent()) {
                 pressed((char) pressed.getAsInt());
@@ -89,7 +89,7 @@ final class TerminalWatch {
             case 'q' -> quit = true;
             case 's' -> {
                 filter.nextSort();
-                lookAgain();
+                resubscribe();
             }
             case '/' -> {
                 typing = true;
@@ -104,20 +104,20 @@ final class TerminalWatch {
         if (typing) {
             filter.type(key);
         } else {
-            lookAgain();
+            resubscribe();
         }
     }
 
     /** The first keys by another order or filter are other keys, which the server has not sent yet. */
-    private void lookAgain() {
+    private void resubscribe() {
         if (filter.isLimited() && filter.problem().isEmpty()) {
-            look.subscribe(filter.subscription(false));
+            observed.subscribe(filter.subscription(false));
         }
     }
 
     private List<AttributedString> lines(int height, int width) {
         long now = System.nanoTime();
-        List<ObservedKey> keys = filter.apply(look.keys());
+        List<ObservedKey> keys = filter.apply(observed.keys());
         List<AttributedString> lines = new ArrayList<>();
         lines.add(styled(title(keys.size()), AttributedStyle.BOLD, width));
         List<ObservedKey> shown = keys.stream().limit(Math.max(0, height - 3)).toList();
@@ -131,7 +131,7 @@ final class TerminalWatch {
     }
 
     private String title(int shown) {
-        String problem = look.problem().isEmpty() ? "" : "   " + look.problem();
+        String problem = observed.problem().isEmpty() ? "" : "   " + observed.problem();
         return name + shown + " keys by " + filter.sortName() + filterWords() + problem
                 + "   q quit  s order  / filter";
     }

@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
             "In the table: q quits, s changes the order, / filters."
         })
 final class WatchCommand extends BaseCommand {
-    private static final long LOOK_EVERY_MILLIS = 100;
+    private static final long EVALUATE_EVERY_MILLIS = 100;
 
     @Mixin
     private ServerOption server = new ServerOption();
@@ -65,30 +65,30 @@ final class WatchCommand extends BaseCommand {
             return failIf();
         }
         boolean asLines = events || json || csv || !StandardStreams.isTerminal();
-        try (ObservedTable look = ObservedTable.at(server.observedTarget(), filter.subscription(asLines))) {
+        try (ObservedTable observed = ObservedTable.at(server.observedTarget(), filter.subscription(asLines))) {
             return asLines
-                    ? eventPrinter(look).run(endAfter.seconds())
-                    : new TerminalWatch(look, filter, errors()).run(endAfter.seconds());
+                    ? eventPrinter(observed).run(endAfter.seconds())
+                    : new TerminalWatch(observed, filter, errors()).run(endAfter.seconds());
         }
     }
 
-    private EventPrinter eventPrinter(ObservedTable look) {
+    private EventPrinter eventPrinter(ObservedTable observed) {
         Optional<CsvPrinter> table = csv ? Optional.of(new CsvPrinter(out())) : Optional.empty();
-        return new EventPrinter(look, filter.checkedKeys(), new Printer(out(), json), table, errors());
+        return new EventPrinter(observed, filter.checkedKeys(), new Printer(out(), json), table, errors());
     }
 
     private ExitCode failIf() throws InterruptedException {
         if (events || csv) {
             throw wrong("--events and --csv print events, --fail-if alarms. Give one of them.");
         }
-        ThresholdMonitor watchman = new ThresholdMonitor(filter.checkedKeys());
+        ThresholdMonitor monitor = new ThresholdMonitor(filter.checkedKeys());
         Moment now = now();
         Optional<Long> end = endAfter.seconds() == 0
                 ? Optional.empty()
                 : Optional.of(now.nanos() + TimeUnit.SECONDS.toNanos(endAfter.seconds()));
-        FailIf judge = new FailIf(thresholds, watchman, new AlarmPrinter(new Printer(out(), json)), errors(), now, end);
+        FailIf judge = new FailIf(thresholds, monitor, new AlarmPrinter(new Printer(out(), json)), errors(), now, end);
         try (Store store = new Store(System::nanoTime)) {
-            var _ = store.listen((state, changes) -> watchman.accept(state, changes, System.nanoTime()));
+            var _ = store.listen((state, changes) -> monitor.accept(state, changes, System.nanoTime()));
             return watch(store, judge);
         }
     }
@@ -98,7 +98,7 @@ final class WatchCommand extends BaseCommand {
         try (Watching _ = new Watching(store, target, ObservedTable.overTcp(target))) {
             Optional<ExitCode> ended = Optional.empty();
             while (ended.isEmpty()) {
-                Thread.sleep(LOOK_EVERY_MILLIS);
+                Thread.sleep(EVALUATE_EVERY_MILLIS);
                 ended = judge.step(store.state(), now());
             }
             return ended.get();

@@ -8,7 +8,7 @@ import io.ticketing.app.fx.Ticker;
 import io.ticketing.app.insight.InsightFeed;
 import io.ticketing.app.intent.Intent;
 import io.ticketing.app.keyring.FakeKeyRing;
-import io.ticketing.app.recording.RecordingDesk;
+import io.ticketing.app.recording.BackgroundRecorder;
 import io.ticketing.app.replay.Replay;
 import io.ticketing.app.settings.Settings;
 import io.ticketing.app.settings.SettingsFile;
@@ -110,7 +110,7 @@ public final class FxBenchmark extends Application {
                         InstantSource.system(),
                         System.err::println),
                 new RecordingsPart.OfPresent(new RecordingsViewModel(
-                        new RecordingDesk(System::nanoTime, InstantSource.system()),
+                        new BackgroundRecorder(System::nanoTime, InstantSource.system()),
                         System::nanoTime,
                         Replay::close,
                         worker,

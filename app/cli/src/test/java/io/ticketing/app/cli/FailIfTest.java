@@ -18,7 +18,7 @@ class FailIfTest {
     private FailIf judge(int seconds, boolean json, String... thresholds) {
         return new FailIf(
                 Thresholds.of(thresholds),
-                server.watchman,
+                server.monitor,
                 new AlarmPrinter(new Printer(new PrintWriter(out), json)),
                 new Printer(new PrintWriter(err), false),
                 server.moment(),
@@ -166,9 +166,9 @@ class FailIfTest {
     void eventsThatWereNotSeenAreTold() {
         FailIf judge = judge(2, false, "expiries>1/min");
         server.single();
-        server.happen().granted(1, 5, "k");
+        server.script().granted(1, 5, "k");
         server.seen(0);
-        server.happen().granted(1, 6, "k");
+        server.script().granted(1, 6, "k");
         server.seen(3);
         assertThat(steps(judge, 3)).contains(ExitCode.OK);
         assertThat(err.toString()).contains("warning: 3 events were not seen, and not counted.");

@@ -35,31 +35,31 @@ class ObservedTableTest {
 
     @Test
     void aReaderThatPausesSeesEachEventOrIsToldHowManyItMissed() throws InterruptedException {
-        try (ObservedTable look = look()) {
+        try (ObservedTable observed = observed()) {
             acquireAndRelease();
 
-            assertThat(eventsOf(look)).isEqualTo(EVENTS);
+            assertThat(eventsOf(observed)).isEqualTo(EVENTS);
         }
     }
 
     @Test
-    void aLookThatNobodyReadsClosesAtOnce() throws InterruptedException {
-        ObservedTable look = look();
+    void aTableThatNobodyReadsClosesAtOnce() throws InterruptedException {
+        ObservedTable observed = observed();
         acquireAndRelease();
 
         long start = System.nanoTime();
-        look.close();
+        observed.close();
         assertThat(System.nanoTime() - start).isLessThan(2_000_000_000L);
     }
 
-    private ObservedTable look() throws InterruptedException {
+    private ObservedTable observed() throws InterruptedException {
         Target target = new Target(
                 "test",
                 server.addresses().getFirst().address(),
                 server.observerAddress().orElseThrow());
-        ObservedTable look = ObservedTable.at(target, ObserverSubscription.EVERYTHING);
-        assertThat(look.snapshot(60)).isPresent();
-        return look;
+        ObservedTable observed = ObservedTable.at(target, ObserverSubscription.EVERYTHING);
+        assertThat(observed.snapshot(60)).isPresent();
+        return observed;
     }
 
     private void acquireAndRelease() {
@@ -76,11 +76,11 @@ class ObservedTableTest {
     }
 
     /** Seen or told as missed, until there are enough or the time is over; figures go on coming in either case. */
-    private static long eventsOf(ObservedTable look) throws InterruptedException {
+    private static long eventsOf(ObservedTable observed) throws InterruptedException {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
         long events = 0;
         while (events < EVENTS && System.nanoTime() - end < 0) {
-            if (look.next(200).orElse(null) instanceof ObservedTable.Told(ObserverSignal.Events batch, String _)) {
+            if (observed.next(200).orElse(null) instanceof ObservedTable.Told(ObserverSignal.Events batch, String _)) {
                 events += batch.missed()
                         + batch.events().stream()
                                 .filter(ObservedTableTest::isOfARound)

@@ -3,7 +3,7 @@ package io.ticketing.app.cli;
 import static io.ticketing.app.Observed.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.Happenings;
+import io.ticketing.app.EventScript;
 import io.ticketing.app.Observed;
 import io.ticketing.app.recording.Recorder;
 import io.ticketing.observer.ObservedKey;
@@ -33,10 +33,13 @@ class ReplayCommandTest {
 
     @BeforeEach
     void recordBoth() throws IOException {
-        write("empty.rec", new Happenings(0));
+        write("empty.rec", new EventScript(0));
         write(
                 "full.rec",
-                new Happenings(0).granted(1, 1, "calm").granted(2, 2, "crowded").granted(3, 3, "overdue"),
+                new EventScript(0)
+                        .granted(1, 1, "calm")
+                        .granted(2, 2, "crowded")
+                        .granted(3, 3, "overdue"),
                 Observed.held("calm", 1, 60 * SECOND),
                 Observed.held("crowded", 2, 60 * SECOND, List.of(Observed.waiter(4, 0))),
                 Observed.held("overdue", 3, 2 * SECOND));
@@ -87,7 +90,7 @@ class ReplayCommandTest {
         return CommandLines.run(new PrintWriter(out), new PrintWriter(err), arguments);
     }
 
-    private void write(String name, Happenings happened, ObservedKey... keys) throws IOException {
+    private void write(String name, EventScript happened, ObservedKey... keys) throws IOException {
         long[] now = {0};
         try (Recorder recorder =
                 Recorder.create(folder.resolve(name), 1_000_000, () -> now[0], () -> Instant.EPOCH.plusNanos(now[0]))) {

@@ -58,9 +58,9 @@ class TerminalWatchTest {
                 "test",
                 server.addresses().getFirst().address(),
                 server.observerAddress().orElseThrow());
-        try (ObservedTable look = ObservedTable.at(target, options.filter.subscription(false))) {
+        try (ObservedTable observed = ObservedTable.at(target, options.filter.subscription(false))) {
             Printer err = new Printer(new PrintWriter(new StringWriter()), false);
-            return new TerminalWatch(look, options.filter, err).run(terminal, 60);
+            return new TerminalWatch(observed, options.filter, err).run(terminal, 60);
         } catch (IOException | InterruptedException bug) {
             throw new AssertionError(bug);
         }

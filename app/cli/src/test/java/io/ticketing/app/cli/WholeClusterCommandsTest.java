@@ -99,9 +99,9 @@ class WholeClusterCommandsTest {
     }
 
     private static int leaderOf(ClusterPlan plan) throws InterruptedException {
-        try (ObservedTable look = ObservedTable.at(Target.at(plan.client(0)), ObserverSubscription.EVERYTHING)) {
-            assertThat(look.snapshot(RunningCommand.PATIENCE.toSeconds())).isPresent();
-            return look.nodes().leader().orElseThrow().slot();
+        try (ObservedTable observed = ObservedTable.at(Target.at(plan.client(0)), ObserverSubscription.EVERYTHING)) {
+            assertThat(observed.snapshot(RunningCommand.PATIENCE.toSeconds())).isPresent();
+            return observed.nodes().leader().orElseThrow().slot();
         }
     }
 

@@ -49,7 +49,7 @@ class WithoutJavaFxTest {
                     "record a.rec --seconds 1" + observer,
                     "replay a.rec",
                     "doctor " + target.client() + " --observer " + target.observer(),
-                    "demo --seconds 1",
+                    "demo --port 0 --seconds 1",
                     "console");
 
             assertThat(said.lines().filter(line -> line.contains(" ended with ")))

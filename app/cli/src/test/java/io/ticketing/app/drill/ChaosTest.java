@@ -2,7 +2,7 @@ package io.ticketing.app.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.drill.Ordeal.LeaderWord;
+import io.ticketing.app.drill.ChaosRun.LeaderWord;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,18 +41,18 @@ final class ChaosTest {
     void noKeyIsHeldTwiceAndAMajorityThatIsWellHasALeader() throws Exception {
         long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(Long.getLong("ticketing.chaos.minutes", 1));
         System.out.println("Chaos of seed " + seed + ", logs in " + directory + ".");
-        try (Ordeal ordeal = Ordeal.beginWithCuts(directory, 1)) {
+        try (ChaosRun chaos = ChaosRun.beginWithCuts(directory, 1)) {
             long judgedNanos = System.nanoTime();
             while (System.nanoTime() < end) {
-                suffer(ordeal, next());
+                suffer(chaos, next());
                 TimeUnit.MILLISECONDS.sleep(random.nextLong(LONGEST_CALM_MILLIS));
                 if (System.nanoTime() - judgedNanos > JUDGED_EVERY_NANOS) {
-                    ordeal.judgeAndGoOn();
+                    chaos.judgeAndGoOn();
                     judgedNanos = System.nanoTime();
                 }
             }
-            ordeal.awaitGrants();
-            ordeal.judge();
+            chaos.awaitGrants();
+            chaos.judge();
         }
     }
 
@@ -80,29 +80,29 @@ final class ChaosTest {
         return FAULTS.get(random.nextInt(FAULTS.size()));
     }
 
-    private void suffer(Ordeal ordeal, Map<Integer, NodeFault> faults) throws IOException, InterruptedException {
+    private void suffer(ChaosRun chaos, Map<Integer, NodeFault> faults) throws IOException, InterruptedException {
         long millis = random.nextLong(LONGEST_FAULT_MILLIS);
         System.out.println(faults.entrySet().stream()
                 .map(fault -> "node " + fault.getKey() + " " + fault.getValue())
                 .collect(Collectors.joining(", ", "", " for " + millis + " ms")));
-        var _ = ordeal.leaderWords();
+        var _ = chaos.leaderWords();
         long fromNanos = System.nanoTime();
         for (Map.Entry<Integer, NodeFault> fault : faults.entrySet()) {
-            fault.getValue().begin(ordeal, fault.getKey());
+            fault.getValue().begin(chaos, fault.getKey());
         }
         TimeUnit.MILLISECONDS.sleep(millis);
-        ordeal.network().heal();
+        chaos.network().heal();
         for (Map.Entry<Integer, NodeFault> fault : faults.entrySet()) {
             if (fault.getValue().endsProcess()) {
-                ordeal.awaitStopped(fault.getKey());
-            } else if (ordeal.node(fault.getKey()).isRunning()) {
-                fault.getValue().undo(ordeal, fault.getKey());
+                chaos.awaitStopped(fault.getKey());
+            } else if (chaos.node(fault.getKey()).isRunning()) {
+                fault.getValue().undo(chaos, fault.getKey());
             }
         }
         long undoneNanos = System.nanoTime();
-        ordeal.mend();
-        long wellNanos = faults.size() == 1 ? fromNanos : Math.max(undoneNanos, ordeal.lastStartNanos());
-        Duration leaderless = longestWithoutLeader(wellNanos, System.nanoTime(), ordeal.leaderWords());
+        chaos.mend();
+        long wellNanos = faults.size() == 1 ? fromNanos : Math.max(undoneNanos, chaos.lastStartNanos());
+        Duration leaderless = longestWithoutLeader(wellNanos, System.nanoTime(), chaos.leaderWords());
         System.out.println("  no word of a leader for " + leaderless.toMillis() + " ms at most");
         assertThat(leaderless)
                 .as("without a leader, though a majority was well")

@@ -24,43 +24,43 @@ final class FullDiskTest {
 
     /** The leader's; in more rounds than one, a follower's too. */
     @ParameterizedTest
-    @MethodSource("io.ticketing.app.drill.Ordeal#rounds")
+    @MethodSource("io.ticketing.app.drill.ChaosRun#rounds")
     void aNodeWhoseDiskIsFullSaysSoAndEndsAndTheOthersGoOn(int round) throws Exception {
-        try (Ordeal ordeal = Ordeal.begin(directory, round)) {
-            int full = (ordeal.leader() + round - 1) % 3;
-            ProcessLimits.fillDisk(ordeal.processId(full));
-            Ordeal.End end = ordeal.awaitEnd(full);
+        try (ChaosRun chaos = ChaosRun.begin(directory, round)) {
+            int full = (chaos.leader() + round - 1) % 3;
+            ProcessLimits.fillDisk(chaos.processId(full));
+            ChaosRun.End end = chaos.awaitEnd(full);
             assertThat(end.exitCode()).isEqualTo(BROKEN);
             assertThat(end.lastLines().getLast())
                     .startsWith("stopped: The log cannot be written: ")
                     .contains(". See that its disk has room");
-            ordeal.awaitGrants();
-            ordeal.node(full).start();
-            ordeal.awaitWhole();
-            ordeal.awaitGrants();
-            ordeal.judge();
+            chaos.awaitGrants();
+            chaos.node(full).start();
+            chaos.awaitWhole();
+            chaos.awaitGrants();
+            chaos.judge();
         }
     }
 
     @ParameterizedTest
     @EnumSource(names = {"DISK_FULL", "NO_HANDLES"})
     void aClusterThatHadToElectWhileNoNodeCouldWriteServesAgain(NodeFault fault) throws Exception {
-        try (Ordeal ordeal = Ordeal.begin(directory, 1)) {
-            int leader = ordeal.leader();
-            ordeal.node(leader).pause();
+        try (ChaosRun chaos = ChaosRun.begin(directory, 1)) {
+            int leader = chaos.leader();
+            chaos.node(leader).pause();
             for (int slot = 0; slot < 3; slot++) {
-                fault.begin(ordeal, slot);
+                fault.begin(chaos, slot);
             }
             // The length of the trouble: several election time-outs.
             TimeUnit.SECONDS.sleep(3);
-            ordeal.node(leader).resume();
+            chaos.node(leader).resume();
             for (int slot = 0; slot < 3; slot++) {
-                fault.undo(ordeal, slot);
+                fault.undo(chaos, slot);
             }
 
-            ordeal.mend();
-            ordeal.awaitGrants();
-            ordeal.judge();
+            chaos.mend();
+            chaos.awaitGrants();
+            chaos.judge();
         }
     }
 }

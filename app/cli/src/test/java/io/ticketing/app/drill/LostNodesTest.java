@@ -29,26 +29,26 @@ final class LostNodesTest {
     private Path directory;
 
     @ParameterizedTest
-    @MethodSource("io.ticketing.app.drill.Ordeal#rounds")
+    @MethodSource("io.ticketing.app.drill.ChaosRun#rounds")
     void twoOfThreeThatAreKilledAtOnceComeBackAndNothingIsWrong(int round) throws Exception {
-        try (Ordeal ordeal = Ordeal.begin(directory, round)) {
-            NettyTicketingClient client = ordeal.patientClient();
+        try (ChaosRun chaos = ChaosRun.begin(directory, round)) {
+            NettyTicketingClient client = chaos.patientClient();
             long kept = acquire(client, 0);
-            int leader = ordeal.leader();
+            int leader = chaos.leader();
             int other = (leader + round) % 3 == leader ? (leader + 1) % 3 : (leader + round) % 3;
-            ordeal.node(leader).kill();
-            ordeal.node(other).kill();
-            ordeal.awaitEnd(leader, other);
+            chaos.node(leader).kill();
+            chaos.node(other).kill();
+            chaos.awaitEnd(leader, other);
 
             long aloneFromNanos = System.nanoTime();
             TimeUnit.SECONDS.sleep(ALONE_SECONDS);
             long aloneToNanos = System.nanoTime();
-            ordeal.node(leader).start();
-            ordeal.node(other).start();
-            ordeal.awaitWhole();
-            ordeal.awaitGrants();
+            chaos.node(leader).start();
+            chaos.node(other).start();
+            chaos.awaitWhole();
+            chaos.awaitGrants();
             isStillHeld(client, kept);
-            assertThat(ordeal.judge().operations())
+            assertThat(chaos.judge().operations())
                     .as("one node of three has no majority")
                     .noneMatch(each -> each.callNanos() > aloneFromNanos
                             && each.returnNanos() < aloneToNanos
@@ -57,32 +57,32 @@ final class LostNodesTest {
     }
 
     @ParameterizedTest
-    @MethodSource("io.ticketing.app.drill.Ordeal#rounds")
+    @MethodSource("io.ticketing.app.drill.ChaosRun#rounds")
     void tokensRiseOverAStopAndAnEndOfAllNodes(int round) throws Exception {
-        try (Ordeal ordeal = Ordeal.begin(directory, round)) {
-            NettyTicketingClient client = ordeal.patientClient();
+        try (ChaosRun chaos = ChaosRun.begin(directory, round)) {
+            NettyTicketingClient client = chaos.patientClient();
             long kept = acquire(client, 0);
-            IntStream.range(0, 3).mapToObj(ordeal::node).forEach(LocalNode::stop);
-            startAgain(ordeal);
+            IntStream.range(0, 3).mapToObj(chaos::node).forEach(LocalNode::stop);
+            startAgain(chaos);
             isStillHeld(client, kept);
 
             long keptAgain = acquire(client, 0);
             assertThat(keptAgain).isGreaterThan(kept);
-            IntStream.range(0, 3).mapToObj(ordeal::node).forEach(LocalNode::kill);
-            startAgain(ordeal);
+            IntStream.range(0, 3).mapToObj(chaos::node).forEach(LocalNode::kill);
+            startAgain(chaos);
             isStillHeld(client, keptAgain);
             assertThat(acquire(client, 0)).isGreaterThan(keptAgain);
-            ordeal.judge();
+            chaos.judge();
         }
     }
 
-    private static void startAgain(Ordeal ordeal) throws Exception {
-        ordeal.awaitEnd(0, 1, 2);
+    private static void startAgain(ChaosRun chaos) throws Exception {
+        chaos.awaitEnd(0, 1, 2);
         for (int slot = 0; slot < 3; slot++) {
-            ordeal.node(slot).start();
+            chaos.node(slot).start();
         }
-        ordeal.awaitWhole();
-        ordeal.awaitGrants();
+        chaos.awaitWhole();
+        chaos.awaitGrants();
     }
 
     /** Its lease is far longer than the test, by anyone's clock. */

@@ -11,82 +11,82 @@ import java.util.stream.Stream;
 enum NodeFault {
     KILLED {
         @Override
-        void begin(Ordeal ordeal, int slot) {
-            ordeal.node(slot).kill();
+        void begin(ChaosRun chaos, int slot) {
+            chaos.node(slot).kill();
         }
     },
     STOPPED {
         @Override
-        void begin(Ordeal ordeal, int slot) {
-            ordeal.node(slot).stop();
+        void begin(ChaosRun chaos, int slot) {
+            chaos.node(slot).stop();
         }
     },
     /** A new disk: the machine is the old one, all its data are gone. */
     EMPTIED {
         @Override
-        void begin(Ordeal ordeal, int slot) throws IOException {
-            ordeal.node(slot).kill();
-            ordeal.awaitStopped(slot);
-            delete(ordeal.dataOf(slot));
+        void begin(ChaosRun chaos, int slot) throws IOException {
+            chaos.node(slot).kill();
+            chaos.awaitStopped(slot);
+            delete(chaos.dataOf(slot));
         }
     },
     PAUSED {
         @Override
-        void begin(Ordeal ordeal, int slot) throws IOException {
-            ordeal.node(slot).pause();
+        void begin(ChaosRun chaos, int slot) throws IOException {
+            chaos.node(slot).pause();
         }
 
         @Override
-        void undo(Ordeal ordeal, int slot) throws IOException {
-            ordeal.node(slot).resume();
+        void undo(ChaosRun chaos, int slot) throws IOException {
+            chaos.node(slot).resume();
         }
     },
     CUT_FROM_PEERS {
         @Override
-        void begin(Ordeal ordeal, int slot) {
-            ordeal.network().cutFromPeers(slot);
+        void begin(ChaosRun chaos, int slot) {
+            chaos.network().cutFromPeers(slot);
         }
     },
     UNHEARD {
         @Override
-        void begin(Ordeal ordeal, int slot) {
-            ordeal.network().cutSending(slot);
+        void begin(ChaosRun chaos, int slot) {
+            chaos.network().cutSending(slot);
         }
     },
     DEAF {
         @Override
-        void begin(Ordeal ordeal, int slot) {
-            ordeal.network().cutHearing(slot);
+        void begin(ChaosRun chaos, int slot) {
+            chaos.network().cutHearing(slot);
         }
     },
     DISK_FULL {
         @Override
-        void begin(Ordeal ordeal, int slot) throws IOException, InterruptedException {
-            ProcessLimits.fillDisk(ordeal.processId(slot));
+        void begin(ChaosRun chaos, int slot) throws IOException, InterruptedException {
+            ProcessLimits.fillDisk(chaos.processId(slot));
         }
 
         @Override
-        void undo(Ordeal ordeal, int slot) throws IOException, InterruptedException {
-            ProcessLimits.makeRoomOnDisk(ordeal.processId(slot));
+        void undo(ChaosRun chaos, int slot) throws IOException, InterruptedException {
+            ProcessLimits.makeRoomOnDisk(chaos.processId(slot));
         }
     },
     NO_HANDLES {
         @Override
-        void begin(Ordeal ordeal, int slot) throws IOException, InterruptedException {
-            ProcessLimits.takeFreeHandles(ordeal.processId(slot));
+        void begin(ChaosRun chaos, int slot) throws IOException, InterruptedException {
+            ProcessLimits.takeFreeHandles(chaos.processId(slot));
         }
 
         @Override
-        void undo(Ordeal ordeal, int slot) throws IOException, InterruptedException {
-            ProcessLimits.giveHandles(ordeal.processId(slot));
+        void undo(ChaosRun chaos, int slot) throws IOException, InterruptedException {
+            ProcessLimits.giveHandles(chaos.processId(slot));
         }
     };
 
     /** Returns when it has begun. */
-    abstract void begin(Ordeal ordeal, int slot) throws IOException, InterruptedException;
+    abstract void begin(ChaosRun chaos, int slot) throws IOException, InterruptedException;
 
     /** Ends what a running process suffers from. */
-    void undo(Ordeal ordeal, int slot) throws IOException, InterruptedException {}
+    void undo(ChaosRun chaos, int slot) throws IOException, InterruptedException {}
 
     /** Whether its process is told to end by this. */
     final boolean endsProcess() {

@@ -21,23 +21,23 @@ final class PausedLeaderTest {
     private Path directory;
 
     @ParameterizedTest
-    @MethodSource("io.ticketing.app.drill.Ordeal#rounds")
+    @MethodSource("io.ticketing.app.drill.ChaosRun#rounds")
     void whatALeaderAnswersAfterWakingFitsToWhatHappenedMeanwhile(int round) throws Exception {
-        try (Ordeal ordeal = Ordeal.begin(directory, round)) {
-            int paused = ordeal.leader();
-            ordeal.insistOn(paused);
-            ordeal.awaitGrants();
-            ordeal.node(paused).pause();
+        try (ChaosRun chaos = ChaosRun.begin(directory, round)) {
+            int paused = chaos.leader();
+            chaos.insistOn(paused);
+            chaos.awaitGrants();
+            chaos.node(paused).pause();
             long pausedNanos = System.nanoTime();
-            ordeal.awaitOtherLeaderThan(paused);
-            ordeal.awaitGrants();
-            TimeUnit.SECONDS.sleep(Ordeal.LEASE_SECONDS + 1);
+            chaos.awaitOtherLeaderThan(paused);
+            chaos.awaitGrants();
+            TimeUnit.SECONDS.sleep(ChaosRun.LEASE_SECONDS + 1);
 
             long wokenNanos = System.nanoTime();
-            ordeal.node(paused).resume();
-            ordeal.awaitWhole();
-            ordeal.awaitGrants();
-            History history = ordeal.judge();
+            chaos.node(paused).resume();
+            chaos.awaitWhole();
+            chaos.awaitGrants();
+            History history = chaos.judge();
             assertThat(history.operations())
                     .as("answered by whoever led meanwhile")
                     .anyMatch(each -> each.callNanos() > pausedNanos

@@ -27,23 +27,23 @@ final class SlowDiskTest {
     private Path directory;
 
     @ParameterizedTest
-    @MethodSource("io.ticketing.app.drill.Ordeal#rounds")
+    @MethodSource("io.ticketing.app.drill.ChaosRun#rounds")
     void slowDisksMakeTheClusterSlowAndNothingElse(int round) throws Exception {
-        try (Ordeal ordeal = Ordeal.begin(directory, round)) {
-            int leader = ordeal.leader();
-            slow(ordeal, leader, LEADER_MILLIS);
-            passALease(ordeal);
-            slow(ordeal, (leader + 1) % 3, FOLLOWERS_MILLIS);
-            slow(ordeal, (leader + 2) % 3, FOLLOWERS_MILLIS);
+        try (ChaosRun chaos = ChaosRun.begin(directory, round)) {
+            int leader = chaos.leader();
+            slow(chaos, leader, LEADER_MILLIS);
+            passALease(chaos);
+            slow(chaos, (leader + 1) % 3, FOLLOWERS_MILLIS);
+            slow(chaos, (leader + 2) % 3, FOLLOWERS_MILLIS);
             long slowFromNanos = System.nanoTime();
-            passALease(ordeal);
+            passALease(chaos);
             long slowToNanos = System.nanoTime();
             for (int slot = 0; slot < 3; slot++) {
-                slow(ordeal, slot, 0);
+                slow(chaos, slot, 0);
             }
-            ordeal.awaitWhole();
-            ordeal.awaitGrants();
-            assertThat(grantsBetween(slowFromNanos, slowToNanos, ordeal.judge()))
+            chaos.awaitWhole();
+            chaos.awaitGrants();
+            assertThat(grantsBetween(slowFromNanos, slowToNanos, chaos.judge()))
                     .isNotEmpty()
                     .allSatisfy(grant -> assertThat(grant.returnNanos() - grant.callNanos())
                             .as("no majority has a faster disk")
@@ -53,25 +53,25 @@ final class SlowDiskTest {
 
     @Test
     void aLeaderWhoseDiskAloneIsSlowHandsOver() throws Exception {
-        try (Ordeal ordeal = Ordeal.begin(directory, 1)) {
-            int leader = ordeal.leader();
-            slow(ordeal, leader, 2 * LEADER_MILLIS);
+        try (ChaosRun chaos = ChaosRun.begin(directory, 1)) {
+            int leader = chaos.leader();
+            slow(chaos, leader, 2 * LEADER_MILLIS);
 
-            ordeal.awaitOtherLeaderThan(leader);
-            ordeal.awaitGrants();
-            slow(ordeal, leader, 0);
-            ordeal.awaitWhole();
-            ordeal.judge();
+            chaos.awaitOtherLeaderThan(leader);
+            chaos.awaitGrants();
+            slow(chaos, leader, 0);
+            chaos.awaitWhole();
+            chaos.judge();
         }
     }
 
-    private void slow(Ordeal ordeal, int slot, long millis) throws Exception {
-        SlowFlushes.set(ordeal.processId(slot), millis, directory);
+    private void slow(ChaosRun chaos, int slot, long millis) throws Exception {
+        SlowFlushes.set(chaos.processId(slot), millis, directory);
     }
 
-    private static void passALease(Ordeal ordeal) throws InterruptedException {
-        TimeUnit.SECONDS.sleep(Ordeal.LEASE_SECONDS + 1);
-        ordeal.awaitGrants();
+    private static void passALease(ChaosRun chaos) throws InterruptedException {
+        TimeUnit.SECONDS.sleep(ChaosRun.LEASE_SECONDS + 1);
+        chaos.awaitGrants();
     }
 
     private static List<Operation> grantsBetween(long fromNanos, long toNanos, History history) {

@@ -100,12 +100,12 @@ class IntentRunnerTest {
     @Test
     void anAcquireIsGrantedShownAsOursAndGivenBack() {
         runner.run(new Intent.Acquire(KEY, 0, 60, 42));
-        eventually(() -> assertThat(newest().fate()).isInstanceOf(RequestStatus.Granted.class));
+        eventually(() -> assertThat(newest().status()).isInstanceOf(RequestStatus.Granted.class));
         long token = newest().fencingToken();
         assertThat(store.state().ourTokens()).containsExactly(token);
 
         runner.run(new Intent.Release(KEY, token));
-        eventually(() -> assertThat(newest().fate()).isEqualTo(new RequestStatus.Released(new After.Nobody())));
+        eventually(() -> assertThat(newest().status()).isEqualTo(new RequestStatus.Released(new After.Nobody())));
         assertThat(store.state().ourTokens()).isEmpty();
     }
 
@@ -126,10 +126,10 @@ class IntentRunnerTest {
         CompletableFuture<AcquireOutcome> waiter = acquire(other(), 60, 2);
         awaitWaiter();
 
-        runner.run(new Intent.ForceRelease(KEY, seen, "the holder hangs"));
+        runner.run(new Intent.ForceRelease(KEY, KeySet.of(KEY), seen, "the holder hangs", ""));
 
         long next = tokenOf(waiter);
-        eventually(() -> assertThat(newest().fate())
+        eventually(() -> assertThat(newest().status())
                 .isInstanceOfSatisfying(RequestStatus.Released.class, released -> assertThat(released.after())
                         .isInstanceOfSatisfying(After.HeldBy.class, by -> {
                             assertThat(by.owner()).isEqualTo(2);
@@ -149,9 +149,9 @@ class IntentRunnerTest {
                 .isEqualTo(new ReleaseOutcome.Released());
         long next = tokenOf(waiter);
 
-        runner.run(new Intent.ForceRelease(KEY, seen, ""));
+        runner.run(new Intent.ForceRelease(KEY, KeySet.of(KEY), seen, "", ""));
 
-        eventually(() -> assertThat(newest().fate())
+        eventually(() -> assertThat(newest().status())
                 .isInstanceOfSatisfying(RequestStatus.NotCurrent.class, notCurrent -> assertThat(notCurrent.now())
                         .isInstanceOfSatisfying(After.HeldBy.class, by -> assertThat(by.fencingToken())
                                 .isEqualTo(next))));
@@ -165,7 +165,7 @@ class IntentRunnerTest {
     @Test
     void aReleaseOfAKeyThatNobodyHoldsSaysSo() {
         runner.run(new Intent.Release(KEY, 77));
-        eventually(() -> assertThat(newest().fate()).isEqualTo(new RequestStatus.NotCurrent(new After.Nobody())));
+        eventually(() -> assertThat(newest().status()).isEqualTo(new RequestStatus.NotCurrent(new After.Nobody())));
     }
 
     @Test
@@ -173,7 +173,7 @@ class IntentRunnerTest {
         for (int i = 0; i < 50; i++) {
             runner.run(new Intent.Acquire(Key.of("k" + i), 0, 60, i));
         }
-        eventually(() -> assertThat(store.state().requests()).hasSize(50).allSatisfy(entry -> assertThat(entry.fate())
+        eventually(() -> assertThat(store.state().requests()).hasSize(50).allSatisfy(entry -> assertThat(entry.status())
                 .isInstanceOf(RequestStatus.Granted.class)));
         assertThat(store.state().ourTokens()).hasSize(50);
     }
@@ -186,9 +186,9 @@ class IntentRunnerTest {
         eventually(() -> assertThat(store.state().link()).isInstanceOf(Link.Lost.class));
 
         runner.run(new Intent.Acquire(KEY, 0, 60, 42));
-        eventually(() -> assertThat(newest().fate()).isInstanceOf(RequestStatus.Granted.class));
+        eventually(() -> assertThat(newest().status()).isInstanceOf(RequestStatus.Granted.class));
         runner.run(new Intent.Release(KEY, newest().fencingToken()));
-        eventually(() -> assertThat(newest().fate()).isEqualTo(new RequestStatus.Released(new After.NotYetKnown())));
+        eventually(() -> assertThat(newest().status()).isEqualTo(new RequestStatus.Released(new After.NotYetKnown())));
         assertThat(store.state().ourTokens()).isEmpty();
     }
 
@@ -196,7 +196,7 @@ class IntentRunnerTest {
     void withoutAServerNothingIsSentAndTheReasonIsTold() {
         runner.run(new Intent.Disconnect());
         runner.run(new Intent.Acquire(KEY, 0, 60, 42));
-        eventually(() -> assertThat(newest().fate())
+        eventually(() -> assertThat(newest().status())
                 .isEqualTo(
                         new RequestStatus.Refused(Problem.verbatim("No server is connected. Connect to one first."))));
         assertThat(newest().frames()).isEmpty();

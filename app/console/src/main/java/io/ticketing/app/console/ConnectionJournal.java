@@ -53,7 +53,7 @@ final class ConnectionJournal implements Store.Listener {
 
     private static String wordsOf(Target chosen) {
         String where = chosen.name().equals(chosen.clientText()) ? "" : " at " + chosen.clientText();
-        return chosen.name() + where + (chosen.care().readOnly() ? ", read-only" : "");
+        return chosen.name() + where + (chosen.safeguards().readOnly() ? ", read-only" : "");
     }
 
     private static String wordsOf(NodeState leader) {

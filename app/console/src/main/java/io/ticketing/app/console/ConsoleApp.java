@@ -5,7 +5,7 @@ import io.ticketing.app.audit.AuditFile;
 import io.ticketing.app.audit.AuditTrail;
 import io.ticketing.app.demo.DemoLoad;
 import io.ticketing.app.desktop.NotifySend;
-import io.ticketing.app.drill.DrillDesk;
+import io.ticketing.app.drill.DrillRunner;
 import io.ticketing.app.drill.Drills;
 import io.ticketing.app.fx.FxBridge;
 import io.ticketing.app.insight.InsightFeed;
@@ -14,7 +14,7 @@ import io.ticketing.app.intent.IntentRunner;
 import io.ticketing.app.intent.TappedNetwork;
 import io.ticketing.app.intent.TcpNetwork;
 import io.ticketing.app.keyring.TokenSafe;
-import io.ticketing.app.recording.RecordingDesk;
+import io.ticketing.app.recording.BackgroundRecorder;
 import io.ticketing.app.sandbox.EmbeddedSandbox;
 import io.ticketing.app.settings.ProfileLink;
 import io.ticketing.app.settings.SettingsFile;
@@ -81,8 +81,8 @@ public final class ConsoleApp extends Application {
             InstantSource.system(),
             problem -> FxBridge.later(() -> complain(problem)));
     private final AlarmFeed alarms = new AlarmFeed(store, nanoTime, InstantSource.system());
-    private final Drills drills = new DrillDesk();
-    private final RecordingDesk recorder = new RecordingDesk(nanoTime, InstantSource.system());
+    private final Drills drills = new DrillRunner();
+    private final BackgroundRecorder recorder = new BackgroundRecorder(nanoTime, InstantSource.system());
     private final OwnerSource owners = new OwnerSource(new SecureRandom());
     private @Nullable IntentRunner runner;
     private @Nullable AuditFile audit;

@@ -120,7 +120,7 @@ class FirstServerTest {
         Target opened = opened(Map.of("link", "ticketing://a:5225,evil:5225"));
 
         assertThat(opened.tokens()).isEqualTo(Tokens.NONE);
-        assertThat(opened.care()).isEqualTo(new Safeguards(true, true));
+        assertThat(opened.safeguards()).isEqualTo(new Safeguards(true, true));
         assertThat(opened.tls()).isEqualTo(new ClientTls.SystemRoots());
     }
 

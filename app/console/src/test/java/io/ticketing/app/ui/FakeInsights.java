@@ -12,7 +12,7 @@ import java.util.function.UnaryOperator;
 /** Says what a test lets it say. */
 public final class FakeInsights implements Insights {
     private InsightSnapshot newest = InsightSnapshot.NONE;
-    private InsightQuery look = InsightQuery.FIRST;
+    private InsightQuery query = InsightQuery.FIRST;
 
     @Override
     public InsightSnapshot newest() {
@@ -20,12 +20,12 @@ public final class FakeInsights implements Insights {
     }
 
     @Override
-    public void look(UnaryOperator<InsightQuery> change) {
-        look = change.apply(look);
+    public void query(UnaryOperator<InsightQuery> change) {
+        query = change.apply(query);
     }
 
-    public InsightQuery look() {
-        return look;
+    public InsightQuery query() {
+        return query;
     }
 
     public void say(InsightSnapshot snapshot) {

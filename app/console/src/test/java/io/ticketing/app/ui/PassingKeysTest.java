@@ -4,9 +4,9 @@ import static io.ticketing.app.Observed.SECOND;
 import static io.ticketing.app.Observed.held;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.Happenings;
+import io.ticketing.app.EventScript;
 import io.ticketing.app.fx.Frame;
-import io.ticketing.app.insight.Scene;
+import io.ticketing.app.insight.InsightFixture;
 import io.ticketing.app.state.Action;
 import io.ticketing.app.state.Steps;
 import io.ticketing.app.state.Target;
@@ -33,19 +33,19 @@ class PassingKeysTest {
     private static final int AT_A_TIME = 100;
     private static final long MB = 1024 * 1024;
 
-    private final Happenings happen = new Happenings(SECOND);
-    private final Steps steps = new Steps(() -> happen.now);
+    private final EventScript script = new EventScript(SECOND);
+    private final Steps steps = new Steps(() -> script.now);
     private final KeysViewModel keys =
-            new KeysViewModel(WindowClocks.ofPresent(() -> happen.now), Runnable::run, Runnable::run);
+            new KeysViewModel(WindowClocks.ofPresent(() -> script.now), Runnable::run, Runnable::run);
     private final EventsViewModel events = new EventsViewModel(InstantSource.system(), Runnable::run, Runnable::run);
-    private final Scene insight = Scene.ofLittleRoom();
+    private final InsightFixture insight = InsightFixture.ofLittleRoom();
     private long token;
 
     @Test
     void keysThatCameAndWentLeaveNothingBehind() {
         events.keep(20_000);
         steps.reduce(new Action.TargetChosen(SERVER, false));
-        see(new ObserverSignal.Snapshot(List.of(), 0, happen.now));
+        see(new ObserverSignal.Snapshot(List.of(), 0, script.now));
         passBy(25_000);
         long before = heapBytes();
         passBy(75_000);
@@ -58,14 +58,14 @@ class PassingKeysTest {
         for (int i = 0; i < count; i += AT_A_TIME) {
             Map<Key, Optional<ObservedKey>> came = new HashMap<>();
             for (int each = 0; each < AT_A_TIME; each++) {
-                ObservedKey key = held("visitor:" + ++token, token, happen.now + 30 * SECOND);
+                ObservedKey key = held("visitor:" + ++token, token, script.now + 30 * SECOND);
                 came.put(key.key(), Optional.of(key));
-                happen.after(SECOND / 50).granted(7, token, key.key().text());
-                happen.released(MatrixRow.R2, 7, token, 20, key.key().text());
+                script.after(SECOND / 50).granted(7, token, key.key().text());
+                script.released(MatrixRow.R2, 7, token, 20, key.key().text());
             }
             show(came);
             came.replaceAll((_, _) -> Optional.empty());
-            happen.after(SECOND);
+            script.after(SECOND);
             show(came);
         }
     }
@@ -79,13 +79,13 @@ class PassingKeysTest {
                         .toList(),
                 0,
                 token,
-                happen.now));
-        List<ObservedEvent> happened = happen.take();
+                script.now));
+        List<ObservedEvent> happened = script.take();
         see(new ObserverSignal.Events(happened, 0));
         Frame frame = new Frame(steps.state(), false, false, Map.copyOf(changed), happened, 0);
         keys.accept(frame);
         events.accept(frame);
-        insight.see(happened, happen.now);
+        insight.see(happened, script.now);
     }
 
     private void see(ObserverSignal signal) {

@@ -11,7 +11,7 @@ final class DemoKeys {
     /** More want it than its queue has places. */
     static final String CROWDED = "seat:front-row";
     /** Whose holders die. */
-    static final List<String> MORTAL = List.of("session:7f", "import:customers");
+    static final List<String> ABANDONED = List.of("session:7f", "import:customers");
     /** All sorts, also with a tab and an emoji in them. */
     static final List<String> ALL = List.of(
             "order:2026-1042",

@@ -59,11 +59,11 @@ public final class DemoLoad implements AutoCloseable {
         return client;
     }
 
-    private void run(NettyTicketingClient client, List<String> keys, WorkerTiming habit, int tasks) {
+    private void run(NettyTicketingClient client, List<String> keys, WorkerTiming timing, int tasks) {
         OwnerSource owners = new OwnerSource(seeds);
         for (int i = 0; i < tasks; i++) {
             Random random = new Random(seeds.nextLong());
-            repeat(() -> work(client, owners.next(), keys, habit, random));
+            repeat(() -> work(client, owners.next(), keys, timing, random));
         }
     }
 
@@ -84,20 +84,20 @@ public final class DemoLoad implements AutoCloseable {
         });
     }
 
-    private static int work(TicketingClient client, long owner, List<String> keys, WorkerTiming habit, Random random)
+    private static int work(TicketingClient client, long owner, List<String> keys, WorkerTiming timing, Random random)
             throws InterruptedException {
         KeySet key = oneOf(keys, random);
-        AcquireRequest request = new AcquireRequest(key, habit.waitSeconds(random), habit.leaseSeconds(), owner);
+        AcquireRequest request = new AcquireRequest(key, timing.waitSeconds(random), timing.leaseSeconds(), owner);
         if (client.acquire(request).join() instanceof AcquireOutcome.Granted(long token)) {
-            Thread.sleep(habit.holdMillis(random));
+            Thread.sleep(timing.holdMillis(random));
             var _ = client.release(new ReleaseRequest(key, token)).join();
         }
-        return habit.pauseMillis(random);
+        return timing.pauseMillis(random);
     }
 
     /** So that a lease runs out. */
     private int crashWhileHolding(Random random) throws InterruptedException {
-        KeySet key = oneOf(DemoKeys.MORTAL, random);
+        KeySet key = oneOf(DemoKeys.ABANDONED, random);
         try (TicketingClient client = NettyTicketingClient.open(ClientOptions.to(server))) {
             var _ = client.acquire(new AcquireRequest(key, 20, random.nextInt(6, 14), random.nextLong()))
                     .join();

@@ -72,34 +72,34 @@ public final class Drill {
     }
 
     private DrillResult underLoad(Load load, QueueProbe queue) throws IOException, InterruptedException {
-        DrillProgress course = new DrillProgress(load.tally().startNanos(), load, nodes);
+        DrillProgress state = new DrillProgress(load.counts().startNanos(), load, nodes);
         Injection injection;
         QueueProbe.Order order;
         long undoneNanos;
         long endNanos;
         try (load;
                 RepeatingTask _ =
-                        new RepeatingTask(STEP_MILLIS, () -> progress.accept(course.moment(System.nanoTime())))) {
+                        new RepeatingTask(STEP_MILLIS, () -> progress.accept(state.moment(System.nanoTime())))) {
             load.start();
             pass(plan.before());
             queue.queueUp();
-            course.enter(plan.fault() == Fault.BY_HAND ? DrillPhase.WAITING : DrillPhase.FAULT);
+            state.enter(plan.fault() == Fault.BY_HAND ? DrillPhase.WAITING : DrillPhase.FAULT);
             injection = faults.inject(plan.fault(), nodes.leader());
-            course.begun(injection);
+            state.begun(injection);
             pass(plan.after());
             faults.repair();
             long repairedNanos = System.nanoTime();
             if (plan.fault().isUndone()) {
-                course.undone(repairedNanos);
+                state.undone(repairedNanos);
                 pass(plan.undone());
             }
             endNanos = System.nanoTime();
             undoneNanos = plan.fault().isUndone() ? repairedNanos : endNanos;
-            course.enter(DrillPhase.CHECKING);
+            state.enter(DrillPhase.CHECKING);
             order = queue.serve();
         }
         endIfStopped();
-        return new Measurements(load.history(), load.tally(), undoneNanos, endNanos, injection, nodes.changes())
+        return new Measurements(load.history(), load.counts(), undoneNanos, endNanos, injection, nodes.changes())
                 .result(order);
     }
 

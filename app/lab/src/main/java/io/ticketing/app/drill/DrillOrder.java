@@ -27,9 +27,10 @@ public record DrillOrder(Place place, Fault fault, int workers, int keys, int af
      *
      * @param clients all its client addresses in slot order, and what they ask for
      * @param observers its observer ports in slot order
-     * @param care how careful one has to be with it
+     * @param safeguards how careful one has to be with it
      */
-    public record Running(ClientOptions clients, List<HostPort> observers, ObserverToken observerToken, Safeguards care)
+    public record Running(
+            ClientOptions clients, List<HostPort> observers, ObserverToken observerToken, Safeguards safeguards)
             implements Place {
         /** Copies the list. */
         public Running {

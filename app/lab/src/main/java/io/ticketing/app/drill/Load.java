@@ -38,7 +38,7 @@ final class Load implements AutoCloseable {
     private final TicketingClient client;
     private final OwnerSource owners;
     private final BoundedHistory kept = new BoundedHistory(KEPT_OPERATIONS);
-    private final OperationCounts tally;
+    private final OperationCounts counts;
     private final HistoryRecorder recorder;
     private final List<Thread> workers = new ArrayList<>();
     private final AtomicLong grants = new AtomicLong();
@@ -49,8 +49,8 @@ final class Load implements AutoCloseable {
         this.plan = plan;
         this.client = client;
         this.owners = new OwnerSource(random);
-        this.tally = new OperationCounts(System.nanoTime(), plan.keys());
-        this.recorder = new HistoryRecorder(System::nanoTime, kept.andThen(tally));
+        this.counts = new OperationCounts(System.nanoTime(), plan.keys());
+        this.recorder = new HistoryRecorder(System::nanoTime, kept.andThen(counts));
     }
 
     void start() {
@@ -154,8 +154,8 @@ final class Load implements AutoCloseable {
     }
 
     /** Of all that was asked and answered; to be read when the load has ended. */
-    OperationCounts tally() {
-        return tally;
+    OperationCounts counts() {
+        return counts;
     }
 
     /** Ends when every worker has its last answer. */

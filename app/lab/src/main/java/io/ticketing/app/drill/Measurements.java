@@ -15,12 +15,12 @@ import java.util.TreeMap;
  * What the calls and returns of one drill say of an outage. Pure.
  *
  * @param history to be checked
- * @param tally of all operations, which may be more than those of the history
+ * @param counts of all operations, which may be more than those of the history
  * @param undoneNanos when the fault was undone, or the end where it was not
  */
 record Measurements(
         History history,
-        OperationCounts tally,
+        OperationCounts counts,
         long undoneNanos,
         long endNanos,
         Injection injection,
@@ -36,7 +36,7 @@ record Measurements(
 
     DrillResult result(QueueProbe.Order queue) {
         Verdict verdict = HistoryChecker.STRICT.check(history);
-        Gap outage = sinceFault(tally.grants(), undoneNanos);
+        Gap outage = sinceFault(counts.grants(), undoneNanos);
         return new DrillResult(
                 injection,
                 outage.millis(),
@@ -44,16 +44,16 @@ record Measurements(
                 keyOutages(),
                 newLeaderMillis(),
                 firstGrantMillis(outage),
-                tally.acquires(),
-                tally.releases(),
+                counts.acquires(),
+                counts.releases(),
                 queue.asked(),
                 queue.granted(),
                 history.operations().size(),
                 verdict instanceof Verdict.Broken(List<Violation> violations) ? violations : List.of(),
                 verdict instanceof Verdict.GaveUp gaveUp ? Optional.of(gaveUp.problem()) : Optional.empty(),
-                tally.grantsPerTenth(endNanos),
-                tally.tenthOf(injection.atNanos()),
-                isUndone() ? OptionalInt.of(tally.tenthOf(undoneNanos)) : OptionalInt.empty());
+                counts.grantsPerTenth(endNanos),
+                counts.tenthOf(injection.atNanos()),
+                isUndone() ? OptionalInt.of(counts.tenthOf(undoneNanos)) : OptionalInt.empty());
     }
 
     private boolean isUndone() {
@@ -61,12 +61,12 @@ record Measurements(
     }
 
     private double undoneOutageMillis() {
-        return isUndone() ? longest(tally.grants(), undoneNanos, endNanos).millis() : 0;
+        return isUndone() ? longest(counts.grants(), undoneNanos, endNanos).millis() : 0;
     }
 
     /** As {@link #longest}, where the first began with the last grant before the fault. */
     private Gap sinceFault(GrantInstants grants, long untilNanos) {
-        return longest(grants, grants.lastUpTo(injection.atNanos(), tally.startNanos()), untilNanos);
+        return longest(grants, grants.lastUpTo(injection.atNanos(), counts.startNanos()), untilNanos);
     }
 
     /** The longest time in which nothing came, of those that began between these instants. The last one lasts to the end. */
@@ -87,7 +87,7 @@ record Measurements(
 
     private Map<String, Double> keyOutages() {
         Map<String, Double> outages = new TreeMap<>();
-        tally.grantsOfKeys()
+        counts.grantsOfKeys()
                 .forEach((key, grants) ->
                         outages.put(key, sinceFault(grants, endNanos).millis()));
         return outages;

@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 /** Does something again and again, on a thread of its own, until it is closed. */
 final class RepeatingTask implements AutoCloseable {
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("drill-pulse").factory());
+            Thread.ofPlatform().daemon().name("drill-progress").factory());
 
     RepeatingTask(long everyMillis, Runnable task) {
         var _ = thread.scheduleAtFixedRate(task, everyMillis, everyMillis, TimeUnit.MILLISECONDS);

@@ -94,11 +94,11 @@ public final class LocalCluster implements AutoCloseable {
      * @throws IOException with a sentence for people, if they do not within the time
      */
     public void awaitWhole(ObserverToken token, Duration patience) throws IOException, InterruptedException {
-        CaughtUpCheck wholeness = new CaughtUpCheck(plan.size());
-        try (LeaderWatch _ = LeaderWatch.open(plan.observers(), token, plan.tls(), wholeness)) {
-            if (!wholeness.await(patience)) {
+        CaughtUpCheck check = new CaughtUpCheck(plan.size());
+        try (LeaderWatch _ = LeaderWatch.open(plan.observers(), token, plan.tls(), check)) {
+            if (!check.await(patience)) {
                 throw new ProblemException(
-                        AppProblem.of("cluster.late", patience.toSeconds(), wholeness.missing(), plan.directory()));
+                        AppProblem.of("cluster.late", patience.toSeconds(), check.missing(), plan.directory()));
             }
         }
     }

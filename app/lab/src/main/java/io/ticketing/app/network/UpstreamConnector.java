@@ -10,15 +10,15 @@ import java.util.function.Consumer;
 
 /** Makes the second half of a connection once its link is open both ways. Used on the event loop of its first half. */
 final class UpstreamConnector {
-    private final Channel dialler;
+    private final Channel accepted;
     private final ProxiedLink link;
     private final Consumer<Channel> made;
     private final Runnable wake = this::wake;
     private boolean hasBegun;
 
     /** @param made told the second half when bytes are about to pass */
-    UpstreamConnector(Channel dialler, ProxiedLink link, Consumer<Channel> made) {
-        this.dialler = dialler;
+    UpstreamConnector(Channel accepted, ProxiedLink link, Consumer<Channel> made) {
+        this.accepted = accepted;
         this.link = link;
         this.made = made;
     }
@@ -26,22 +26,22 @@ final class UpstreamConnector {
     void begin() {
         link.there().onHeal(wake);
         link.back().onHeal(wake);
-        dialler.closeFuture().addListener(_ -> forget());
+        accepted.closeFuture().addListener(_ -> forget());
         tryIt();
     }
 
     private void wake() {
-        dialler.eventLoop().execute(this::tryIt);
+        accepted.eventLoop().execute(this::tryIt);
     }
 
     private void tryIt() {
-        if (hasBegun || !link.isOpen() || !dialler.isActive()) {
+        if (hasBegun || !link.isOpen() || !accepted.isActive()) {
             return;
         }
         hasBegun = true;
         forget();
         new Bootstrap()
-                .group(dialler.eventLoop())
+                .group(accepted.eventLoop())
                 .channel(NioSocketChannel.class)
                 .option(ChannelOption.AUTO_READ, false)
                 .handler(new ChannelInboundHandlerAdapter())
@@ -50,16 +50,16 @@ final class UpstreamConnector {
                     if (dialled.isSuccess()) {
                         join(dialled.channel());
                     } else {
-                        dialler.close();
+                        var _ = accepted.close();
                     }
                 });
     }
 
     private void join(Channel target) {
-        dialler.pipeline().addLast(new Pipe(link.there(), target));
-        target.pipeline().addLast(new Pipe(link.back(), dialler));
+        accepted.pipeline().addLast(new Pipe(link.there(), target));
+        target.pipeline().addLast(new Pipe(link.back(), accepted));
         made.accept(target);
-        dialler.read();
+        accepted.read();
         target.read();
     }
 

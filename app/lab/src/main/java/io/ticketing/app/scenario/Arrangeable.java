@@ -50,7 +50,7 @@ public final class Arrangeable {
     private static boolean repliesAsWritten(ScenarioRun run) {
         while (!run.isOver()) {
             StepReport report = run.next();
-            if (ExpectationCheck.replies(report.step().expected(), report.happenings())
+            if (ExpectationCheck.replies(report.step().expected(), report.effects())
                     .isPresent()) {
                 return false;
             }

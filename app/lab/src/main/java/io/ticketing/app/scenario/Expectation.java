@@ -12,15 +12,15 @@ import java.util.Optional;
  */
 public record Expectation(MatrixRow row, StepOutcome outcome, String actor, Optional<Key> key) {
     /** Whether this is what was expected. */
-    boolean fits(StepEffect happening) {
-        return row == happening.row() && fitsWithoutRow(happening);
+    boolean fits(StepEffect effect) {
+        return row == effect.row() && fitsWithoutRow(effect);
     }
 
     /** The same where nobody tells the row: at a server that is asked as clients ask it. */
-    boolean fitsWithoutRow(StepEffect happening) {
-        return outcome == happening.outcome()
-                && actor.equals(happening.actor())
-                && key.map(happening.keys().keys()::contains).orElse(true);
+    boolean fitsWithoutRow(StepEffect effect) {
+        return outcome == effect.outcome()
+                && actor.equals(effect.actor())
+                && key.map(effect.keys().keys()::contains).orElse(true);
     }
 
     /** As the file writes it. */

@@ -11,10 +11,10 @@ final class ProtectedResources {
     private final Map<String, Long> highest = new HashMap<>();
 
     /** Writes with the token that the step shows; a sentence when it has none, or when the answer is another than expected. */
-    Optional<Problem> write(Step.Write step, TokenBook tokens) {
+    Optional<Problem> write(Step.Write step, GrantedTokens tokens) {
         OptionalLong token = tokens.tokenFor(step);
         if (token.isEmpty()) {
-            return Optional.of(TokenBook.NONE_YET);
+            return Optional.of(GrantedTokens.NONE_YET);
         }
         boolean accepted = write(step.resource(), token.getAsLong());
         return accepted == step.accepted()

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class ScenarioRun {
     private final Scenario scenario;
     private final VirtualServer server;
-    private final TokenBook tokens = new TokenBook();
+    private final GrantedTokens tokens = new GrantedTokens();
     private final RequestNumbers requests = new RequestNumbers();
     private final ProtectedResources resources = new ProtectedResources();
     private final Deque<Step> ahead;
@@ -125,7 +125,7 @@ public final class ScenarioRun {
     private Did release(Step.Release step) {
         OptionalLong token = tokens.tokenFor(step);
         if (token.isEmpty()) {
-            return Did.problem(Optional.of(TokenBook.NONE_YET));
+            return Did.problem(Optional.of(GrantedTokens.NONE_YET));
         }
         SentRequest.Release asked = requests.release(step, token.getAsLong());
         server.send(asked);
@@ -164,7 +164,7 @@ public final class ScenarioRun {
 
     private Optional<Problem> take(List<StepEffect> happened) {
         return happened.stream()
-                .filter(happening -> happening.outcome() == StepOutcome.GRANTED)
+                .filter(effect -> effect.outcome() == StepOutcome.GRANTED)
                 .flatMap(grant -> tokens.grant(grant).stream())
                 .findFirst();
     }

@@ -34,7 +34,7 @@ public final class ServerRun implements AutoCloseable {
     private static final long REPLY_MILLIS = 5_000;
 
     /** What a client told: a reply, or why there is none. */
-    private record Told(SentRequest asked, @Nullable StepEffect happening, Optional<Problem> problem) {}
+    private record Told(SentRequest asked, @Nullable StepEffect effect, Optional<Problem> problem) {}
 
     private record Held(String actor, KeySet keys, long token) {}
 
@@ -48,7 +48,7 @@ public final class ServerRun implements AutoCloseable {
     private final BlockingQueue<Told> told = new LinkedBlockingQueue<>();
     private final List<SentRequest> open = new ArrayList<>();
     private final List<Held> held = new ArrayList<>();
-    private final TokenBook tokens = new TokenBook();
+    private final GrantedTokens tokens = new GrantedTokens();
     private final RequestNumbers requests = new RequestNumbers();
     private final ProtectedResources resources = new ProtectedResources();
 
@@ -91,7 +91,7 @@ public final class ServerRun implements AutoCloseable {
                 ? List.of()
                 : collect(ExpectationCheck.repliesOf(step.expected()).size());
         List<StepEffect> happened =
-                arrived.stream().map(Told::happening).filter(Objects::nonNull).toList();
+                arrived.stream().map(Told::effect).filter(Objects::nonNull).toList();
         Optional<Problem> mismatch =
                 problem.or(() -> firstProblem(arrived)).or(() -> ExpectationCheck.replies(step.expected(), happened));
         return new StepReport(step, nanoTime.getAsLong() - startNanos, null, happened, List.of(), List.of(), mismatch);
@@ -153,7 +153,7 @@ public final class ServerRun implements AutoCloseable {
     private Optional<Problem> release(Step.Release step) {
         OptionalLong token = tokens.tokenFor(step);
         if (token.isEmpty()) {
-            return Optional.of(TokenBook.NONE_YET);
+            return Optional.of(GrantedTokens.NONE_YET);
         }
         SentRequest.Release asked = requests.release(step, token.getAsLong());
         open.add(asked);
@@ -234,12 +234,12 @@ public final class ServerRun implements AutoCloseable {
     }
 
     private void note(Told one) {
-        StepEffect happening = one.happening();
-        if (happening != null && happening.outcome() == StepOutcome.GRANTED) {
-            held.add(new Held(happening.actor(), happening.keys(), happening.fencingToken()));
-            tokens.grant(happening);
-        } else if (happening != null && happening.outcome() == StepOutcome.RELEASED) {
-            held.removeIf(lock -> lock.token() == happening.fencingToken());
+        StepEffect effect = one.effect();
+        if (effect != null && effect.outcome() == StepOutcome.GRANTED) {
+            held.add(new Held(effect.actor(), effect.keys(), effect.fencingToken()));
+            tokens.grant(effect);
+        } else if (effect != null && effect.outcome() == StepOutcome.RELEASED) {
+            held.removeIf(lock -> lock.token() == effect.fencingToken());
         }
     }
 

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param atNanos when it ended, from the scenario's beginning
  * @param asked the request that it sent; null when it sent none
- * @param happenings what came of it, in order; replies to earlier requests too
+ * @param effects what came of it, in order; replies to earlier requests too
  * @param before the registered keys before it, in byte order; empty at a server that is asked as clients ask it
  * @param after the same behind it
  * @param mismatch a sentence with what was expected and what came instead; empty when it went as written
@@ -19,7 +19,7 @@ public record StepReport(
         Step step,
         long atNanos,
         @Nullable SentRequest asked,
-        List<StepEffect> happenings,
+        List<StepEffect> effects,
         List<KeyPicture> before,
         List<KeyPicture> after,
         Optional<Problem> mismatch) {}

@@ -23,8 +23,8 @@ public final class WireBytes {
     }
 
     /** A reply as a server sends it; {@code requestId} is 0 where nobody told it. */
-    public static Optional<Frame> reply(WireVersion wire, StepEffect happening, long requestId) {
-        return wire == WireVersion.V0_4 ? reply04(happening, requestId) : reply03(happening);
+    public static Optional<Frame> reply(WireVersion wire, StepEffect effect, long requestId) {
+        return wire == WireVersion.V0_4 ? reply04(effect, requestId) : reply03(effect);
     }
 
     private static Optional<Frame> request03(SentRequest asked) {
@@ -73,40 +73,40 @@ public final class WireBytes {
                         out)));
     }
 
-    private static Optional<Frame> reply03(StepEffect happening) {
-        if (!happening.outcome().isReply() || !happening.keys().isSingle()) {
+    private static Optional<Frame> reply03(StepEffect effect) {
+        if (!effect.outcome().isReply() || !effect.keys().isSingle()) {
             return Optional.empty();
         }
-        io.ticketing.wire.v03.reply.Reply reply = said03(happening);
+        io.ticketing.wire.v03.reply.Reply reply = said03(effect);
         return Optional.ofNullable(reply)
                 .map(said ->
                         frame(false, WireVersion.V0_3, out -> io.ticketing.wire.v03.ReplyEncoder.encode(said, out)));
     }
 
-    private static io.ticketing.wire.v03.reply.@Nullable Reply said03(StepEffect happening) {
-        Key key = happening.keys().first();
-        long token = happening.fencingToken();
-        return switch (happening.outcome()) {
-            case GRANTED -> new io.ticketing.wire.v03.reply.Granted(token, happening.owner(), key);
-            case TIMED_OUT -> new io.ticketing.wire.v03.reply.TimedOut(happening.owner(), key);
-            case BUSY -> new io.ticketing.wire.v03.reply.Busy(happening.owner(), key);
+    private static io.ticketing.wire.v03.reply.@Nullable Reply said03(StepEffect effect) {
+        Key key = effect.keys().first();
+        long token = effect.fencingToken();
+        return switch (effect.outcome()) {
+            case GRANTED -> new io.ticketing.wire.v03.reply.Granted(token, effect.owner(), key);
+            case TIMED_OUT -> new io.ticketing.wire.v03.reply.TimedOut(effect.owner(), key);
+            case BUSY -> new io.ticketing.wire.v03.reply.Busy(effect.owner(), key);
             case RELEASED -> new io.ticketing.wire.v03.reply.Released(token, key);
             case NOT_CURRENT -> new io.ticketing.wire.v03.reply.NotCurrent(token, key);
             case QUEUED, EXPIRED, DROPPED -> null;
         };
     }
 
-    private static Optional<Frame> reply04(StepEffect happening, long id) {
-        io.ticketing.wire.v04.reply.Reply reply = said04(happening, id);
+    private static Optional<Frame> reply04(StepEffect effect, long id) {
+        io.ticketing.wire.v04.reply.Reply reply = said04(effect, id);
         return Optional.ofNullable(reply)
                 .map(said ->
                         frame(false, WireVersion.V0_4, out -> io.ticketing.wire.v04.ReplyEncoder.encode(said, out)));
     }
 
-    private static io.ticketing.wire.v04.reply.@Nullable Reply said04(StepEffect happening, long id) {
-        boolean single = happening.keys().isSingle();
-        long token = happening.fencingToken();
-        return switch (happening.outcome()) {
+    private static io.ticketing.wire.v04.reply.@Nullable Reply said04(StepEffect effect, long id) {
+        boolean single = effect.keys().isSingle();
+        long token = effect.fencingToken();
+        return switch (effect.outcome()) {
             case GRANTED ->
                 single
                         ? new io.ticketing.wire.v04.reply.Granted(id, token)

@@ -222,7 +222,8 @@ final class MeasurementsTest {
 
         assertThat(ReportText.ENGLISH.summary(runs))
                 .contains(new ReportText.Line("medianleader", "median new leader after", "never (never to never)"));
-        assertThat(ReportJson.of(runs)).contains("\"median\" : null");
+        assertThat(ReportJson.of(runs))
+                .contains("\"median\" : null", "\"newLeaderMillis\" : null", "\"undoneTenth\" : null");
     }
 
     @Test
@@ -238,7 +239,7 @@ final class MeasurementsTest {
 
         Injection injection = new Injection(Fault.CUT, 0, 1_000 * MILLI);
         DrillResult result = new Measurements(
-                        History.of(operations), tally(), 1_450 * MILLI, 2_000 * MILLI, injection, leaders)
+                        History.of(operations), counts(), 1_450 * MILLI, 2_000 * MILLI, injection, leaders)
                 .result(NO_QUEUE);
 
         assertThat(result.outageMillis()).isEqualTo(400);
@@ -260,7 +261,7 @@ final class MeasurementsTest {
 
         DrillResult result = new Measurements(
                         History.of(operations),
-                        tally(),
+                        counts(),
                         1_600 * MILLI,
                         2_000 * MILLI,
                         new Injection(Fault.CUT, 0, 1_000 * MILLI),
@@ -286,13 +287,13 @@ final class MeasurementsTest {
 
     private DrillResult resultOfAFaultAt(long millis, History history) {
         Injection injection = new Injection(Fault.SIGKILL, 0, millis * MILLI);
-        return new Measurements(history, tally(), 2_000 * MILLI, 2_000 * MILLI, injection, leaders).result(NO_QUEUE);
+        return new Measurements(history, counts(), 2_000 * MILLI, 2_000 * MILLI, injection, leaders).result(NO_QUEUE);
     }
 
-    private OperationCounts tally() {
-        OperationCounts tally = new OperationCounts(0, 1);
-        operations.forEach(tally);
-        return tally;
+    private OperationCounts counts() {
+        OperationCounts counts = new OperationCounts(0, 1);
+        operations.forEach(counts);
+        return counts;
     }
 
     /** Granted at this instant and given back at once. */

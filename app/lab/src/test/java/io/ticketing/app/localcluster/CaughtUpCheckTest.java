@@ -8,18 +8,18 @@ import org.junit.jupiter.api.Test;
 
 /** What nodes say of themselves, made up. */
 final class CaughtUpCheckTest {
-    private final CaughtUpCheck wholeness = new CaughtUpCheck(3);
+    private final CaughtUpCheck check = new CaughtUpCheck(3);
 
     @Test
     void aClusterIsWholeOnceAllFollowOneLeaderAndHaveWhatItHadCommitted() {
         leads(1, 4, 100);
         follows(0, 1, 4, 100);
         follows(2, 1, 4, 99);
-        assertThat(wholeness.isWhole()).isFalse();
-        assertThat(wholeness.missing()).hasToString("node 2 is behind");
+        assertThat(check.isWhole()).isFalse();
+        assertThat(check.missing()).hasToString("node 2 is behind");
 
         follows(2, 1, 4, 100);
-        assertThat(wholeness.isWhole()).isTrue();
+        assertThat(check.isWhole()).isTrue();
     }
 
     @Test
@@ -28,15 +28,15 @@ final class CaughtUpCheckTest {
         leads(1, 4, 900);
         follows(0, 1, 4, 100);
         follows(2, 1, 4, 100);
-        assertThat(wholeness.isWhole()).isTrue();
+        assertThat(check.isWhole()).isTrue();
     }
 
     @Test
     void aNodeThatDoesNotAnswerIsMissing() {
         leads(0, 4, 100);
         follows(1, 0, 4, 100);
-        assertThat(wholeness.isWhole()).isFalse();
-        assertThat(wholeness.missing()).hasToString("node 2 does not answer");
+        assertThat(check.isWhole()).isFalse();
+        assertThat(check.missing()).hasToString("node 2 does not answer");
     }
 
     @Test
@@ -44,8 +44,8 @@ final class CaughtUpCheckTest {
         follows(0, -1, 4, 100);
         follows(1, -1, 4, 100);
         follows(2, -1, 4, 100);
-        assertThat(wholeness.isWhole()).isFalse();
-        assertThat(wholeness.missing()).hasToString("no node leads");
+        assertThat(check.isWhole()).isFalse();
+        assertThat(check.missing()).hasToString("no node leads");
     }
 
     @Test
@@ -54,10 +54,10 @@ final class CaughtUpCheckTest {
         follows(1, 0, 4, 100);
         leads(2, 5, 120);
         follows(1, 2, 5, 120);
-        assertThat(wholeness.isWhole()).isFalse();
+        assertThat(check.isWhole()).isFalse();
 
         follows(0, 2, 5, 120);
-        assertThat(wholeness.isWhole()).isTrue();
+        assertThat(check.isWhole()).isTrue();
     }
 
     @Test
@@ -65,15 +65,15 @@ final class CaughtUpCheckTest {
         leads(1, 4, 100);
         follows(0, 1, 4, 100);
         follows(2, -1, 4, 100);
-        assertThat(wholeness.isWhole()).isFalse();
+        assertThat(check.isWhole()).isFalse();
     }
 
     private void leads(int slot, long term, long index) {
-        wholeness.stands(slot, figures(Role.ROLE_LEADER, term, slot, index), 0);
+        check.stands(slot, figures(Role.ROLE_LEADER, term, slot, index), 0);
     }
 
     private void follows(int slot, int leader, long term, long appliedIndex) {
-        wholeness.stands(slot, figures(Role.ROLE_FOLLOWER, term, leader, appliedIndex), 0);
+        check.stands(slot, figures(Role.ROLE_FOLLOWER, term, leader, appliedIndex), 0);
     }
 
     private static NodeFigures figures(Role role, long term, int leader, long index) {

@@ -55,10 +55,10 @@ final class ArchiveReading {
         Optional<Recording> opened = open(file);
         if (opened.isPresent()) {
             try (Recording recording = opened.get()) {
-                RecordingCursor reel = recording.reelTo(beginningIn(recording), 0, 0);
-                for (Optional<RecordedSignal> next = next(reel, file);
+                RecordingCursor cursor = recording.cursorAt(beginningIn(recording), 0, 0);
+                for (Optional<RecordedSignal> next = next(cursor, file);
                         next.isPresent() && !isPast;
-                        next = next(reel, file)) {
+                        next = next(cursor, file)) {
                     take(next.get());
                     pause.goOn();
                 }
@@ -83,10 +83,10 @@ final class ArchiveReading {
         return Optional.empty();
     }
 
-    private Optional<RecordedSignal> next(RecordingCursor reel, Path file) {
+    private Optional<RecordedSignal> next(RecordingCursor cursor, Path file) {
         try {
-            Optional<RecordedSignal> next = reel.peek();
-            reel.skip();
+            Optional<RecordedSignal> next = cursor.peek();
+            cursor.skip();
             return next;
         } catch (UncheckedIOException changed) {
             leaveOut(file, changed);

@@ -29,7 +29,7 @@ public final class DiskArchive implements Archive, AutoCloseable {
     private static final long POLL_MILLIS = 200;
 
     private final ArchiveFolder folder;
-    private final ArchiveWriter keeping;
+    private final ArchiveWriter files;
     private final BlockingQueue<Report> waiting = new ArrayBlockingQueue<>(MAX_WAITING);
     private final ExecutorService searcher = new SerialExecutor("console-archive-search");
     private final AtomicInteger newestSearch = new AtomicInteger();
@@ -51,7 +51,7 @@ public final class DiskArchive implements Archive, AutoCloseable {
     public DiskArchive(
             Store store, Path folder, LongSupplier nanoTime, InstantSource wall, Consumer<Problem> problems) {
         this.folder = new ArchiveFolder(folder);
-        this.keeping = new ArchiveWriter(
+        this.files = new ArchiveWriter(
                 this.folder, nanoTime, wall, (path, limit) -> Recorder.create(path, limit, nanoTime, wall), problems);
         this.subscription = store.listen(this::onStep);
         this.writer = Thread.ofPlatform().name("console-archive").daemon().start(this::write);
@@ -68,16 +68,16 @@ public final class DiskArchive implements Archive, AutoCloseable {
         try {
             while (!isClosed || !waiting.isEmpty()) {
                 Report report = waiting.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
-                keeping.limit(limitBytes);
+                files.limit(limitBytes);
                 if (report != null) {
-                    keeping.accept(report.node(), report.events());
+                    files.accept(report.node(), report.events());
                 }
-                keeping.tick();
+                files.tick();
             }
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();
         }
-        keeping.end();
+        files.end();
     }
 
     @Override

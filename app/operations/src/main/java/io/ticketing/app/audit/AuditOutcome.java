@@ -11,9 +11,9 @@ import io.ticketing.app.state.RequestStatus.After;
  * @param detail what else is known; may be empty
  */
 record AuditOutcome(String word, String tokenAfter, String detail) {
-    /** Of a fate that is not {@link RequestStatus.Running}. */
-    static AuditOutcome of(RequestStatus fate) {
-        return switch (fate) {
+    /** Of a status that is not {@link RequestStatus.Running}. */
+    static AuditOutcome of(RequestStatus status) {
+        return switch (status) {
             case RequestStatus.Running _ -> unknown("No reply has come yet.");
             case RequestStatus.Granted granted ->
                 new AuditOutcome("granted", Long.toUnsignedString(granted.fencingToken()), "");

@@ -97,10 +97,10 @@ public final class AuditTrail implements AutoCloseable {
     }
 
     /** Writes down what is newly known of a request that began here and does not run any more. */
-    public void ended(long id, RequestStatus fate) {
+    public void ended(long id, RequestStatus status) {
         Followed known = followed.get(id);
         if (known != null) {
-            write(known, AuditOutcome.of(fate));
+            write(known, AuditOutcome.of(status));
         }
     }
 
@@ -121,7 +121,7 @@ public final class AuditTrail implements AutoCloseable {
         }
         known.listed = true;
         if (!entry.isRunning()) {
-            write(known, AuditOutcome.of(entry.fate()));
+            write(known, AuditOutcome.of(entry.status()));
         }
     }
 

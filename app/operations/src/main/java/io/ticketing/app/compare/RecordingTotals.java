@@ -30,10 +30,10 @@ public record RecordingTotals(
      */
     public static RecordingTotals of(Recording recording) {
         long lengthNanos = recording.endNanos() - recording.startNanos();
-        StoreSeeker projector = new StoreSeeker(recording, lengthNanos);
+        StoreSeeker seeker = new StoreSeeker(recording, lengthNanos);
         Count count = new Count(recording.startNanos());
-        var _ = projector.store().listen((_, changes) -> count.add(changes));
-        var _ = projector.keysAt(recording.endNanos());
+        var _ = seeker.store().listen((_, changes) -> count.add(changes));
+        var _ = seeker.keysAt(recording.endNanos());
         return count.of(recording.path(), lengthNanos);
     }
 

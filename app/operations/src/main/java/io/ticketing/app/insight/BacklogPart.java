@@ -37,7 +37,7 @@ final class BacklogPart {
     }
 
     /** Adds a later part. */
-    void swallow(BacklogPart later) {
+    void merge(BacklogPart later) {
         add(later.changes());
         missed += later.missed;
         newSource = later.newSource.isEmpty() ? newSource : later.newSource;

@@ -94,7 +94,7 @@ final class Contention {
         var group = group(query.grouping());
         List<Figures> rows = new ArrayList<>();
         group.forEach((subject, windows) -> rows.add(sum(subject, windows, query.window(), firstNanos, nowNanos)));
-        rows.removeIf(row -> !row.hurts());
+        rows.removeIf(row -> !row.isContended());
         if (query.grouping() == Grouping.KEY) {
             keys.contended().keySet().stream()
                     .map(Subject.OfKey::new)

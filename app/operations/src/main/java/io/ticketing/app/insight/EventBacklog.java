@@ -45,7 +45,7 @@ final class EventBacklog {
     /** A new source among what is shed has a gap before it either way, and the newest one counts. */
     private void shed() {
         BacklogPart all = parts.removeFirst();
-        parts.forEach(all::swallow);
+        parts.forEach(all::merge);
         all.dropEvents();
         parts.clear();
         parts.addLast(all);

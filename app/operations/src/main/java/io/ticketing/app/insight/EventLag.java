@@ -11,7 +11,7 @@ final class EventLag {
     private static final long PAUSE_NANOS = 5 * SECOND;
 
     private boolean isHeard = true;
-    private boolean hasLooked;
+    private boolean hasChecked;
     private final Grace late = new Grace();
     private final Grace reconnected = new Grace();
     private final Grace unsure = new Grace();
@@ -69,10 +69,10 @@ final class EventLag {
      * a machine that slept.
      */
     boolean isUnsure(long nowNanos) {
-        if (hasLooked && !awake.lasts(nowNanos)) {
+        if (hasChecked && !awake.lasts(nowNanos)) {
             unsure.begin(nowNanos, LATE_NANOS);
         }
-        hasLooked = true;
+        hasChecked = true;
         awake.begin(nowNanos, PAUSE_NANOS);
         return isApart(nowNanos) || unsure.lasts(nowNanos);
     }

@@ -3,7 +3,7 @@ package io.ticketing.app.insight;
 import java.util.List;
 
 /**
- * How much a subject hurts, over one window. Durations are nanoseconds; percentiles are within a sixteenth of the true
+ * How contended a subject is, over one window. Durations are nanoseconds; percentiles are within a sixteenth of the true
  * value. Immutable.
  *
  * @param waiting who waits now: of a key as its state tells, of others as their events tell
@@ -39,7 +39,7 @@ public record Figures(
         double seconds,
         List<Integer> trend) {
     /** Whether there is anything to show. */
-    public boolean hurts() {
+    public boolean isContended() {
         return waiting + waits + timeOuts + busy + expiries + handOvers > 0;
     }
 

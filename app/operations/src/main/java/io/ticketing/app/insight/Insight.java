@@ -201,25 +201,25 @@ public final class Insight {
     }
 
     /** What can be said now. Figures are counted again once a second, or when others are wanted. */
-    public InsightSnapshot snapshot(InsightQuery look, long nowNanos) {
-        timeLine.look(look.focus());
+    public InsightSnapshot snapshot(InsightQuery query, long nowNanos) {
+        timeLine.focusOn(query.focus());
         tidy(nowNanos);
-        boolean others = look.grouping() != counted.grouping() || look.window() != counted.window();
+        boolean others = query.grouping() != counted.grouping() || query.window() != counted.window();
         if (!hasFigures || others || nowNanos - figuresNanos >= SECOND) {
             contention.noteWaiting(nowNanos);
-            rows = contention.figures(look, events == 0 ? nowNanos : firstNanos, nowNanos);
-            counted = look;
+            rows = contention.figures(query, events == 0 ? nowNanos : firstNanos, nowNanos);
+            counted = query;
             figuresNanos = nowNanos;
             hasFigures = true;
         }
         return new InsightSnapshot(
                 nowNanos,
                 figuresNanos,
-                look,
+                query,
                 rows,
                 events,
                 missed,
-                new InsightSnapshot.LeftOut(contention.leftOut(look.grouping()), queues.leftOut(), holds.dropped()),
+                new InsightSnapshot.LeftOut(contention.leftOut(query.grouping()), queues.leftOut(), holds.dropped()),
                 graph.build(queues, keys, !lag.isApart(nowNanos), nowNanos),
                 fairness.report(),
                 timeLine.snapshot(focus -> lasting(focus, nowNanos), firstNanos, nowNanos, clock));

@@ -21,7 +21,7 @@ public final class InsightFeed implements Insights, AutoCloseable {
     private final Store.Subscription subscription;
     private final Thread thread;
     private volatile InsightSnapshot newest = InsightSnapshot.NONE;
-    private volatile InsightQuery look = InsightQuery.FIRST;
+    private volatile InsightQuery query = InsightQuery.FIRST;
     private volatile boolean isHeard;
 
     /**
@@ -51,7 +51,7 @@ public final class InsightFeed implements Insights, AutoCloseable {
                     backlog.take(leftMillis).forEach(changes -> insight.accept(changes, nanoTime.getAsLong()));
                 } else {
                     insight.link(isHeard, nanoTime.getAsLong());
-                    newest = insight.snapshot(look, nanoTime.getAsLong());
+                    newest = insight.snapshot(query, nanoTime.getAsLong());
                     nextNanos = nanoTime.getAsLong() + EVERY_MILLIS * NANOS_PER_MILLI;
                 }
             }
@@ -66,8 +66,8 @@ public final class InsightFeed implements Insights, AutoCloseable {
     }
 
     @Override
-    public synchronized void look(UnaryOperator<InsightQuery> change) {
-        look = change.apply(look);
+    public synchronized void query(UnaryOperator<InsightQuery> change) {
+        query = change.apply(query);
     }
 
     @Override

@@ -7,8 +7,8 @@ import java.util.List;
  *
  * @param atNanos local monotonic instant
  * @param figuresNanos when {@code rows} were counted
- * @param look that {@code rows} and {@code timeLine} answer
- * @param rows the figures of everybody that hurts, in no order
+ * @param query that {@code rows} and {@code timeLine} answer
+ * @param rows the figures of all contended subjects, in no order
  * @param events that were seen
  * @param missed events that were not
  * @param leftOut what was given up for lack of room
@@ -16,7 +16,7 @@ import java.util.List;
 public record InsightSnapshot(
         long atNanos,
         long figuresNanos,
-        InsightQuery look,
+        InsightQuery query,
         List<Figures> rows,
         long events,
         long missed,

@@ -8,5 +8,5 @@ public interface Insights {
     InsightSnapshot newest();
 
     /** Changes what snapshots answer from now on. */
-    void look(UnaryOperator<InsightQuery> change);
+    void query(UnaryOperator<InsightQuery> change);
 }

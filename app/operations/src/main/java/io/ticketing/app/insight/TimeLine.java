@@ -62,7 +62,7 @@ final class TimeLine {
     }
 
     /** Looks at this subject from now on. */
-    void look(Optional<Subject> wanted) {
+    void focusOn(Optional<Subject> wanted) {
         if (!wanted.equals(Optional.ofNullable(focus))) {
             focus = wanted.orElse(null);
             ofFocus.clear();

@@ -20,7 +20,7 @@ final class Connections implements AutoCloseable {
     private final Store store;
     private final Network network;
     private final Target target;
-    private final ObserverSessions looks = new ObserverSessions(this::observe);
+    private final ObserverSessions sessions = new ObserverSessions(this::observe);
     private List<HostPort> clientAddresses = List.of();
     private @Nullable TicketingClient client;
 
@@ -31,6 +31,7 @@ final class Connections implements AutoCloseable {
     }
 
     /** Whether these are connections to the same target, opened for the same choice of it. */
+    @SuppressWarnings("ReferenceEquality")
     boolean isTo(Target chosen) {
         return target == chosen;
     }
@@ -49,7 +50,7 @@ final class Connections implements AutoCloseable {
         if (!wanted.clientAddresses().equals(clientAddresses)) {
             reopenClient(wanted.clientAddresses());
         }
-        looks.become(wanted.looks());
+        sessions.become(wanted.sessions());
     }
 
     private void reopenClient(List<HostPort> addresses) {
@@ -67,12 +68,12 @@ final class Connections implements AutoCloseable {
 
     /** Has the wait queues of these keys told by whoever tells the keys. */
     void watchQueues(Set<Key> keys) {
-        looks.watchQueues(keys);
+        sessions.watchQueues(keys);
     }
 
     @Override
     public void close() {
-        looks.close();
+        sessions.close();
         if (client != null) {
             client.close();
             client = null;

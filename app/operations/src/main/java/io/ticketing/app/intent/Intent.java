@@ -67,10 +67,6 @@ public sealed interface Intent {
      * @param typedKey the key's name as the operator typed it, which production asks for; empty where nothing was asked
      */
     record ForceRelease(Key key, KeySet keys, long seenToken, String reason, String typedKey) implements Request {
-        /** A key that is no part of a set, where no name was asked for. */
-        public ForceRelease(Key key, long seenToken, String reason) {
-            this(key, KeySet.of(key), seenToken, reason, "");
-        }
 
         /** Whether the name that was typed is the key's, as it is or as it is shown. */
         public boolean isConfirmed() {

@@ -116,7 +116,7 @@ public final class IntentRunner implements AutoCloseable {
     }
 
     private void connect(Target chosen, boolean isSandbox) {
-        Target target = permission.withCare(chosen);
+        Target target = permission.withSafeguards(chosen);
         closeConnections();
         store.dispatch(new Action.TargetChosen(target, isSandbox));
         Connections opened = new Connections(store, network, target);
@@ -216,7 +216,7 @@ public final class IntentRunner implements AutoCloseable {
                 .or(() -> audit.begin(current.target(), nodeOf(client), entry, keys)
                         .map(why -> AppProblem.of("audit.unsent", why)))
                 .ifPresentOrElse(reason -> end(entry.id(), new RequestStatus.Refused(reason)), () -> {
-                    var _ = request.apply(client).thenAccept(fate -> end(entry.id(), fate));
+                    var _ = request.apply(client).thenAccept(status -> end(entry.id(), status));
                 });
     }
 
@@ -234,8 +234,8 @@ public final class IntentRunner implements AutoCloseable {
         store.dispatch(new Action.RequestStarted(entry));
     }
 
-    private void end(long id, RequestStatus fate) {
-        store.dispatch(new Action.RequestEnded(id, fate, nanoTime.getAsLong()));
+    private void end(long id, RequestStatus status) {
+        store.dispatch(new Action.RequestEnded(id, status, nanoTime.getAsLong()));
     }
 
     private WireTap tap(TicketingClient asked, long id) {

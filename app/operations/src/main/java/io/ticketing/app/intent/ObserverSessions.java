@@ -17,19 +17,20 @@ final class ObserverSessions implements AutoCloseable {
     private Set<Key> queues = Set.of();
 
     /** An observer session and what it was last asked for. */
-    private record Open(ObserverSession session, WantedConnections.Look look) {}
+    private record Open(ObserverSession session, WantedConnections.Session wanted) {}
 
     /** @param opener begins to observe the node at this observer address */
     ObserverSessions(BiFunction<HostPort, ObserverSubscription, ObserverSession> opener) {
         this.opener = opener;
     }
 
-    void become(List<WantedConnections.Look> wanted) {
-        List<HostPort> nodes = wanted.stream().map(WantedConnections.Look::node).toList();
+    void become(List<WantedConnections.Session> wanted) {
+        List<HostPort> nodes =
+                wanted.stream().map(WantedConnections.Session::node).toList();
         List<HostPort> surplus =
                 open.keySet().stream().filter(node -> !nodes.contains(node)).toList();
         surplus.forEach(this::close);
-        wanted.forEach(this::look);
+        wanted.forEach(this::adjust);
     }
 
     private void close(HostPort node) {
@@ -39,17 +40,17 @@ final class ObserverSessions implements AutoCloseable {
         }
     }
 
-    private void look(WantedConnections.Look wanted) {
+    private void adjust(WantedConnections.Session wanted) {
         Open known = open.get(wanted.node());
         if (known == null) {
             open.put(wanted.node(), new Open(opener.apply(wanted.node(), subscription(wanted)), wanted));
-        } else if (!known.look().equals(wanted)) {
+        } else if (!known.wanted().equals(wanted)) {
             open.put(wanted.node(), new Open(known.session(), wanted));
             known.session().subscribe(subscription(wanted));
         }
     }
 
-    private ObserverSubscription subscription(WantedConnections.Look wanted) {
+    private ObserverSubscription subscription(WantedConnections.Session wanted) {
         return wanted.subscription().events() ? wanted.subscription().withQueuesOf(queues) : wanted.subscription();
     }
 
@@ -60,8 +61,8 @@ final class ObserverSessions implements AutoCloseable {
         }
         queues = Set.copyOf(keys);
         open.values().stream()
-                .filter(known -> known.look().subscription().events())
-                .forEach(known -> known.session().subscribe(subscription(known.look())));
+                .filter(known -> known.wanted().subscription().events())
+                .forEach(known -> known.session().subscribe(subscription(known.wanted())));
     }
 
     @Override

@@ -12,9 +12,9 @@ import java.util.Optional;
  * @param readOnly whether the whole console may only look
  */
 record Permission(boolean readOnly) {
-    /** The target with the care that the console adds, so that all views show it. */
-    Target withCare(Target target) {
-        return readOnly ? target.with(new Safeguards(target.care().production(), true)) : target;
+    /** The target with the safeguards that the console adds, so that all views show it. */
+    Target withSafeguards(Target target) {
+        return readOnly ? target.with(new Safeguards(target.safeguards().production(), true)) : target;
     }
 
     /** Why nothing may be sent to this target, or empty. */
@@ -22,7 +22,7 @@ record Permission(boolean readOnly) {
         if (readOnly) {
             return Optional.of(AppProblem.of("readonly.console"));
         }
-        return target.care().readOnly()
+        return target.safeguards().readOnly()
                 ? Optional.of(AppProblem.of("readonly.profile", target.name()))
                 : Optional.empty();
     }
@@ -36,7 +36,7 @@ record Permission(boolean readOnly) {
 
     /** Why this may not be sent, whatever else is allowed there, or empty. */
     Optional<Problem> whyNot(Target target, Intent.ForceRelease wanted) {
-        return target.care().production() && !wanted.isConfirmed()
+        return target.safeguards().production() && !wanted.isConfirmed()
                 ? Optional.of(AppProblem.of("production", target.name()))
                 : Optional.empty();
     }

@@ -6,7 +6,7 @@ import io.ticketing.app.words.AppProblem;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.ReleaseOutcome;
 
-/** The client's outcomes as the fates of the operator's requests. */
+/** The client's outcomes as the statuses of the operator's requests. */
 public final class RequestStatuses {
     private RequestStatuses() {}
 

@@ -12,26 +12,26 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Which connections a state asks for: a look at every node that did not refuse, with keys and events of the one that leads, and
+ * Which connections a state asks for: a session with every node that did not refuse, with keys and events of the one that leads, and
  * requests to all of them.
  *
  * @param target empty: no connection
  * @param clientAddresses where requests go
  */
-record WantedConnections(Optional<Target> target, List<Look> looks, List<HostPort> clientAddresses) {
+record WantedConnections(Optional<Target> target, List<Session> sessions, List<HostPort> clientAddresses) {
     /**
-     * A look at one node.
+     * A session with one node.
      *
      * @param node its observer address
      * @param subscription what is wanted of it, but for the queues
      * @param reading another number asks for all of it anew
      */
-    record Look(HostPort node, ObserverSubscription subscription, int reading) {
+    record Session(HostPort node, ObserverSubscription subscription, int reading) {
         /**
          * The same for no more than this. Events "from now on" are asked of every node: to ask a new leader only once it is known
          * would lose its first ones.
          */
-        Look within(ObserverSubscription scope) {
+        Session within(ObserverSubscription scope) {
             boolean events = scope.events() && (subscription.events() || !scope.eventsFromOldest());
             ObserverSubscription narrowed = new ObserverSubscription(
                     scope.keyPrefix(),
@@ -44,7 +44,7 @@ record WantedConnections(Optional<Target> target, List<Look> looks, List<HostPor
                     events && scope.eventsFromOldest(),
                     subscription.figuresEveryMillis(),
                     subscription.keys());
-            return new Look(node, narrowed, reading);
+            return new Session(node, narrowed, reading);
         }
     }
 
@@ -58,26 +58,28 @@ record WantedConnections(Optional<Target> target, List<Look> looks, List<HostPor
 
     /** Before anything is known of the target. */
     static WantedConnections first(Target target) {
-        return new WantedConnections(Optional.of(target), looks(Nodes.of(target), Optional.empty()), target.clients());
+        return new WantedConnections(
+                Optional.of(target), sessions(Nodes.of(target), Optional.empty()), target.clients());
     }
 
     static WantedConnections of(ConsoleState state) {
         Optional<HostPort> replica = state.replica().map(ReplicaState::node);
-        return new WantedConnections(state.target(), looks(state.nodes(), replica), state.clientAddresses());
+        return new WantedConnections(state.target(), sessions(state.nodes(), replica), state.clientAddresses());
     }
 
-    private static List<Look> looks(Nodes nodes, Optional<HostPort> replica) {
+    private static List<Session> sessions(Nodes nodes, Optional<HostPort> replica) {
         return nodes.all().stream()
                 .filter(node -> !node.isRefused())
-                .map(node -> look(nodes, node, replica))
+                .map(node -> session(nodes, node, replica))
                 .toList();
     }
 
-    private static Look look(Nodes nodes, NodeState node, Optional<HostPort> replica) {
+    private static Session session(Nodes nodes, NodeState node, Optional<HostPort> replica) {
         if (nodes.isSource(node.id())) {
-            return new Look(node.id(), nodes.isCluster() ? LEADER : ObserverSubscription.EVERYTHING, nodes.reading());
+            return new Session(
+                    node.id(), nodes.isCluster() ? LEADER : ObserverSubscription.EVERYTHING, nodes.reading());
         }
         boolean compared = replica.filter(node.id()::equals).isPresent();
-        return new Look(node.id(), compared ? REPLICA : FOLLOWER, 0);
+        return new Session(node.id(), compared ? REPLICA : FOLLOWER, 0);
     }
 }

@@ -24,10 +24,10 @@ public final class Watching implements AutoCloseable {
     private final Store store;
     private final Target target;
     private final Observing network;
-    private final ObserverSessions looks = new ObserverSessions(this::observe);
+    private final ObserverSessions sessions = new ObserverSessions(this::observe);
     private final Store.Subscription following;
     /** On the state thread only. */
-    private List<WantedConnections.Look> last = List.of();
+    private List<WantedConnections.Session> last = List.of();
 
     /** On the state thread only. */
     private ObserverSubscription scope;
@@ -61,15 +61,15 @@ public final class Watching implements AutoCloseable {
     }
 
     private void follow(ConsoleState state) {
-        List<WantedConnections.Look> wanted = WantedConnections.of(state).looks().stream()
-                .map(look -> look.within(scope))
+        List<WantedConnections.Session> wanted = WantedConnections.of(state).sessions().stream()
+                .map(session -> session.within(scope))
                 .toList();
         if (!wanted.equals(last)) {
             last = wanted;
             Set<Key> queues = scope.queuesOf();
             thread.execute(() -> {
-                looks.watchQueues(queues);
-                looks.become(wanted);
+                sessions.watchQueues(queues);
+                sessions.become(wanted);
             });
         }
     }
@@ -82,7 +82,7 @@ public final class Watching implements AutoCloseable {
     @Override
     public void close() {
         following.close();
-        thread.execute(looks::close);
+        thread.execute(sessions::close);
         thread.close();
     }
 }

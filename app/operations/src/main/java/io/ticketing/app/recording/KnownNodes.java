@@ -45,7 +45,7 @@ final class KnownNodes {
      */
     List<RecordedSignal> entries(long atNanos) {
         List<RecordedSignal> entries = new ArrayList<>();
-        List<ClusterPast.Told> before = past.told();
+        List<ClusterPast.NodeReport> before = past.told();
         if (!before.isEmpty()) {
             nodes.forEach((address, node) -> add(entries, atNanos, address, node.welcome()));
         }

@@ -94,10 +94,10 @@ public final class Recording implements AutoCloseable {
 
     /** All that was reported, in order; what only repeats the known state is left out. */
     public void forEach(Consumer<RecordedSignal> reader) {
-        RecordingCursor reel = new RecordingCursor(this, 0);
-        for (var next = reel.peek(); next.isPresent(); next = reel.peek()) {
+        RecordingCursor cursor = new RecordingCursor(this, 0);
+        for (var next = cursor.peek(); next.isPresent(); next = cursor.peek()) {
             reader.accept(next.get());
-            reel.skip();
+            cursor.skip();
         }
     }
 
@@ -114,7 +114,7 @@ public final class Recording implements AutoCloseable {
      * @param historyNanos what was told for so long before it is wanted too
      * @param mostBytes but no more than so much of it
      */
-    public RecordingCursor reelTo(long nanos, long historyNanos, long mostBytes) {
+    public RecordingCursor cursorAt(long nanos, long historyNanos, long mostBytes) {
         int begin = lastWhole(nanos);
         long bytes = IntStream.range(begin, blocks())
                 .takeWhile(block -> firstNanos(block) <= nanos)

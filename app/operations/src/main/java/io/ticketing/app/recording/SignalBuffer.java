@@ -60,7 +60,7 @@ public final class SignalBuffer {
         }
     }
 
-    /** A look that ended here must not pass for one that goes on and sees nothing new. */
+    /** A session that ended here must not pass for one that goes on and sees nothing new. */
     public synchronized void closed(Target from, HostPort node) {
         heard(from, node, new ObserverSignal.Lost(node, "The console looked at it no more.", nanoTime.getAsLong()));
     }

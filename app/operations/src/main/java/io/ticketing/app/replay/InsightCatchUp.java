@@ -18,44 +18,44 @@ final class InsightCatchUp implements AutoCloseable {
     private static final long MINUTE_NANOS = 60_000_000_000L;
     /** The times that figures are counted over. */
     private static final List<Long> REACHES = List.of(MINUTE_NANOS, 5 * MINUTE_NANOS, 60 * MINUTE_NANOS);
-    /** Between two looks whether it is still wanted. */
+    /** Between two checks whether it is still wanted. */
     private static final int EVENTS_A_TURN = 10_000;
 
-    private final ExecutorService thread = new SerialExecutor("replay-hindsight");
+    private final ExecutorService thread = new SerialExecutor("replay-catch-up");
     private final Recording recording;
     private final Supplier<ReplayInsights> fresh;
     private @Nullable CompletableFuture<Found> search;
     private volatile long shownNanos;
 
-    /** @param fresh makes findings that were told nothing yet */
+    /** @param fresh makes insights that were told nothing yet */
     InsightCatchUp(Recording recording, Supplier<ReplayInsights> fresh) {
         this.recording = recording;
         this.fresh = fresh;
     }
 
     /** What follows from all that the recording tells from an instant on. */
-    record Found(StoreSeeker projector, ReplayInsights findings) {
+    record Found(StoreSeeker seeker, ReplayInsights insights) {
         long sinceNanos() {
-            return projector.beganNanos();
+            return seeker.beganNanos();
         }
 
         /** As of the moment that is shown by now. */
         ReplayInsights at(long nowNanos) {
-            var _ = projector.playTowards(nowNanos, Integer.MAX_VALUE);
-            return findings;
+            var _ = seeker.playTowards(nowNanos, Integer.MAX_VALUE);
+            return insights;
         }
     }
 
     /** Ends early once the result is cancelled. */
-    private Found lookBack(long reachNanos, CompletableFuture<Found> result) {
-        StoreSeeker projector = new StoreSeeker(recording, reachNanos);
-        ReplayInsights findings = fresh.get();
-        var _ = projector.store().listen((state, changes) -> findings.accept(state, changes, projector.nowNanos()));
+    private Found readHistory(long reachNanos, CompletableFuture<Found> result) {
+        StoreSeeker seeker = new StoreSeeker(recording, reachNanos);
+        ReplayInsights insights = fresh.get();
+        var _ = seeker.store().listen((state, changes) -> insights.accept(state, changes, seeker.nowNanos()));
         boolean hasArrived = false;
         while (!result.isCancelled() && !hasArrived) {
-            hasArrived = projector.goTowards(shownNanos, EVENTS_A_TURN);
+            hasArrived = seeker.goTowards(shownNanos, EVENTS_A_TURN);
         }
-        return new Found(projector, findings);
+        return new Found(seeker, insights);
     }
 
     /** This moment is shown by now, which follows the one before. */
@@ -64,7 +64,7 @@ final class InsightCatchUp implements AutoCloseable {
     }
 
     /** Begins to look at what was before {@code sinceNanos}, as far as it matters at {@code nowNanos}. */
-    void lookBefore(long sinceNanos, long nowNanos) {
+    void readBefore(long sinceNanos, long nowNanos) {
         follow(nowNanos);
         forget();
         REACHES.stream()
@@ -72,7 +72,7 @@ final class InsightCatchUp implements AutoCloseable {
                 .findFirst()
                 .ifPresent(reach -> {
                     CompletableFuture<Found> result = new CompletableFuture<>();
-                    search = result.completeAsync(() -> lookBack(reach, result), thread);
+                    search = result.completeAsync(() -> readHistory(reach, result), thread);
                 });
     }
 
@@ -85,7 +85,7 @@ final class InsightCatchUp implements AutoCloseable {
     }
 
     /** Whether something is still to be found. */
-    boolean isLooking() {
+    boolean isReading() {
         return search != null;
     }
 

@@ -13,14 +13,14 @@ import java.util.function.Function;
  * follows from the events. Used by one thread.
  */
 final class QueueFiller {
-    private final StoreSeeker projector;
+    private final StoreSeeker seeker;
     private final Function<Key, List<ObservedWaiter>> queueOf;
 
     private Set<Key> watched = Set.of();
 
     /** @param queueOf who stands there by the events, in order */
-    QueueFiller(StoreSeeker projector, Function<Key, List<ObservedWaiter>> queueOf) {
-        this.projector = projector;
+    QueueFiller(StoreSeeker seeker, Function<Key, List<ObservedWaiter>> queueOf) {
+        this.seeker = seeker;
         this.queueOf = queueOf;
     }
 
@@ -32,7 +32,7 @@ final class QueueFiller {
     /** Tells them as they are now, where the recording does not. */
     void fill() {
         for (Key key : watched) {
-            ObservedKey state = projector.store().keys().all().get(key);
+            ObservedKey state = seeker.store().keys().all().get(key);
             if (state != null && state.waiters() > 0 && state.queue().isEmpty()) {
                 fill(state, queueOf.apply(key));
             }
@@ -51,8 +51,8 @@ final class QueueFiller {
                     state.lastRow(),
                     queue,
                     state.setKeys());
-            var facts = projector.store().state().facts();
-            projector.tellSource(
+            var facts = seeker.store().state().facts();
+            seeker.tellSource(
                     new ObserverSignal.Delta(List.of(filled), List.of(), facts.keysInAll(), 0, facts.asOfNanos()));
         }
     }

@@ -33,9 +33,9 @@ public final class Replay implements Player, AutoCloseable {
     private static final long NANOS_PER_MILLI = 1_000_000L;
     /** The longest time that figures are counted over. */
     private static final long HISTORY_NANOS = 3_600_000_000_000L;
-    /** Between two looks at the clock while it moves. */
+    /** Between two readings of the clock while it moves. */
     private static final long TURN_MILLIS = 20;
-    /** Between two looks while it stands, for those who want other figures. */
+    /** Between two checks while it stands, for those who want other figures. */
     private static final long REST_MILLIS = 250;
     /** While it plays, so that it plays smoothly. */
     private static final int EVENTS_A_STEP = 10_000;
@@ -46,25 +46,25 @@ public final class Replay implements Player, AutoCloseable {
 
     private final Recording recording;
     private final RecordingFacts recorded;
-    private final StoreSeeker projector;
-    private final ReplayQueries questions = new ReplayQueries();
-    private final InsightCatchUp hindsight;
+    private final StoreSeeker seeker;
+    private final ReplayQueries queries = new ReplayQueries();
+    private final InsightCatchUp catchUp;
     private final QueueFiller queues;
     private final EventSteps steps;
     private final ReplayClock clock;
-    private final BlockingQueue<Runnable> wishes = new LinkedBlockingQueue<>();
+    private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
     private final LongSupplier real;
-    private volatile ReplayInsights findings;
+    private volatile ReplayInsights insights;
     private volatile ReplayStatus status;
-    /** Of the last wish, on the replay's thread. */
+    /** Of the last task, on the replay's thread. */
     private Optional<Problem> problem = Optional.empty();
 
     private long refreshedNanos;
-    /** When the store began, and since when {@link #findings} were told all. */
+    /** When the store began, and since when {@link #insights} were told all. */
     private long begunNanos;
 
     private long sinceNanos;
-    private boolean mayLookBack;
+    private boolean needsHistory;
     private @Nullable Thread thread;
 
     /**
@@ -82,18 +82,18 @@ public final class Replay implements Player, AutoCloseable {
         this.recording = recording;
         this.real = real;
         this.recorded = RecordingFacts.of(recording);
-        this.projector = new StoreSeeker(recording, HISTORY_NANOS, bytesAtOnce);
+        this.seeker = new StoreSeeker(recording, HISTORY_NANOS, bytesAtOnce);
         this.steps = new EventSteps(recording);
         this.clock = new ReplayClock(real, recording.startNanos(), recording.endNanos());
-        this.findings = fresh();
-        this.hindsight = new InsightCatchUp(recording, this::fresh);
-        projector.store().listen((state, changes) -> findings.accept(state, changes, projector.nowNanos()));
-        this.queues = new QueueFiller(projector, key -> findings.queueOf(key));
+        this.insights = fresh();
+        this.catchUp = new InsightCatchUp(recording, this::fresh);
+        seeker.store().listen((state, changes) -> insights.accept(state, changes, seeker.nowNanos()));
+        this.queues = new QueueFiller(seeker, key -> insights.queueOf(key));
         this.status = status(recording.startNanos(), true);
     }
 
     private ReplayInsights fresh() {
-        return new ReplayInsights(questions, recorded::wallMillis);
+        return new ReplayInsights(queries, recorded::wallMillis);
     }
 
     /** What is replayed. */
@@ -103,7 +103,7 @@ public final class Replay implements Player, AutoCloseable {
 
     /** What the recording feeds; to be listened to before {@link #start}. */
     public Store store() {
-        return projector.store();
+        return seeker.store();
     }
 
     /** What can be said at the instant that is shown. */
@@ -111,12 +111,12 @@ public final class Replay implements Player, AutoCloseable {
         return new Insights() {
             @Override
             public InsightSnapshot newest() {
-                return findings.insight();
+                return insights.insight();
             }
 
             @Override
-            public void look(UnaryOperator<InsightQuery> change) {
-                questions.look(change);
+            public void query(UnaryOperator<InsightQuery> change) {
+                queries.query(change);
             }
         };
     }
@@ -131,12 +131,12 @@ public final class Replay implements Player, AutoCloseable {
         return new Alarms() {
             @Override
             public AlarmsSnapshot newest() {
-                return findings.alarms();
+                return insights.alarms();
             }
 
             @Override
             public void watch(List<Threshold> thresholds) {
-                questions.watch(thresholds);
+                queries.watch(thresholds);
             }
         };
     }
@@ -147,39 +147,39 @@ public final class Replay implements Player, AutoCloseable {
     }
 
     /** Begins to keep the store up with the clock. */
-    public void start(ReplayListener screen) {
-        thread = Thread.ofPlatform().name("replay").daemon().start(() -> run(screen));
+    public void start(ReplayListener listener) {
+        thread = Thread.ofPlatform().name("replay").daemon().start(() -> run(listener));
     }
 
     @Override
     public void play() {
-        wishes.add(clock::play);
+        tasks.add(clock::play);
     }
 
     @Override
     public void pause() {
-        wishes.add(clock::pause);
+        tasks.add(clock::pause);
     }
 
     @Override
     public void setSpeed(double speed) {
-        wishes.add(() -> clock.setSpeed(speed));
+        tasks.add(() -> clock.setSpeed(speed));
     }
 
     @Override
     public void moveTo(long nanos) {
         clock.moveTo(nanos);
-        wishes.add(() -> {});
+        tasks.add(() -> {});
     }
 
     @Override
     public void toNextEvent() {
-        wishes.add(() -> stepTo(steps.after(clock.getAsLong())));
+        tasks.add(() -> stepTo(steps.after(clock.getAsLong())));
     }
 
     @Override
     public void toPreviousEvent() {
-        wishes.add(() -> stepTo(steps.before(clock.getAsLong())));
+        tasks.add(() -> stepTo(steps.before(clock.getAsLong())));
     }
 
     private void stepTo(OptionalLong instant) {
@@ -189,29 +189,29 @@ public final class Replay implements Player, AutoCloseable {
 
     private ReplayStatus status(long shownNanos, boolean isReading) {
         OptionalLong partlySince =
-                mayLookBack || hindsight.isLooking() ? OptionalLong.of(sinceNanos) : OptionalLong.empty();
+                needsHistory || catchUp.isReading() ? OptionalLong.of(sinceNanos) : OptionalLong.empty();
         return new ReplayStatus(shownNanos, clock.isPlaying(), clock.speed(), isReading, partlySince, problem);
     }
 
     /** Changes how the state is looked at. */
     public void dispatch(Action action) {
-        wishes.add(() -> projector.store().dispatch(action));
+        tasks.add(() -> seeker.store().dispatch(action));
     }
 
     /** Has the wait queues of these keys shown. */
     public void watchQueues(Set<Key> keys) {
-        wishes.add(() -> queues.watch(keys));
+        tasks.add(() -> queues.watch(keys));
     }
 
-    private void run(ReplayListener screen) {
+    private void run(ReplayListener listener) {
         try {
             while (!Thread.currentThread().isInterrupted()) {
-                boolean hasArrived = turn(screen);
+                boolean hasArrived = turn(listener);
                 long restMillis = clock.isPlaying() ? TURN_MILLIS : REST_MILLIS;
-                Runnable wish = wishes.poll(hasArrived ? restMillis : 0, TimeUnit.MILLISECONDS);
-                while (wish != null) {
-                    carryOut(wish);
-                    wish = wishes.poll();
+                Runnable task = tasks.poll(hasArrived ? restMillis : 0, TimeUnit.MILLISECONDS);
+                while (task != null) {
+                    carryOut(task);
+                    task = tasks.poll();
                 }
             }
         } catch (InterruptedException closed) {
@@ -222,7 +222,7 @@ public final class Replay implements Player, AutoCloseable {
     }
 
     private void closeFile() {
-        hindsight.close();
+        catchUp.close();
         try {
             recording.close();
         } catch (IOException readOnly) {
@@ -230,21 +230,21 @@ public final class Replay implements Player, AutoCloseable {
         }
     }
 
-    private void carryOut(Runnable wish) {
+    private void carryOut(Runnable task) {
         problem = Optional.empty();
         try {
-            wish.run();
+            task.run();
         } catch (UncheckedIOException changed) {
             stay(changed);
         }
     }
 
     /** Goes a part of the way at least to what the clock shows; returns whether it is there. */
-    private boolean turn(ReplayListener screen) throws InterruptedException {
+    private boolean turn(ReplayListener listener) throws InterruptedException {
         try {
             boolean hasArrived = advance();
-            screen.show();
-            status = status(projector.nowNanos(), !hasArrived);
+            listener.show();
+            status = status(seeker.nowNanos(), !hasArrived);
             return hasArrived;
         } catch (UncheckedIOException changed) {
             stay(changed);
@@ -258,41 +258,41 @@ public final class Replay implements Player, AutoCloseable {
             status = status(status.shownNanos(), true);
         }
         boolean hasArrived = clock.isMoving()
-                ? projector.playTowards(wantedNanos, EVENTS_A_STEP)
-                : projector.goTowards(wantedNanos, EVENTS_A_JUMP);
-        lookBack(hasArrived);
+                ? seeker.playTowards(wantedNanos, EVENTS_A_STEP)
+                : seeker.goTowards(wantedNanos, EVENTS_A_JUMP);
+        readHistory(hasArrived);
         queues.fill();
         refresh(hasArrived && !clock.isPlaying());
         if (hasArrived) {
             clock.arrivedAt(wantedNanos);
         } else {
-            clock.waitFor(projector.nowNanos());
+            clock.waitFor(seeker.nowNanos());
         }
         return hasArrived;
     }
 
     /** What is shown after a jump follows from a short time before it at first, and from a longer one once that was read. */
-    private void lookBack(boolean hasArrived) {
-        if (projector.beganNanos() != begunNanos) {
-            hindsight.forget();
-            begunNanos = projector.beganNanos();
+    private void readHistory(boolean hasArrived) {
+        if (seeker.beganNanos() != begunNanos) {
+            catchUp.forget();
+            begunNanos = seeker.beganNanos();
             sinceNanos = begunNanos;
-            mayLookBack = true;
+            needsHistory = true;
         }
-        hindsight.follow(projector.nowNanos());
-        hindsight.take().ifPresent(this::learn);
-        if (hasArrived && mayLookBack) {
-            mayLookBack = false;
-            hindsight.lookBefore(sinceNanos, projector.nowNanos());
+        catchUp.follow(seeker.nowNanos());
+        catchUp.take().ifPresent(this::learn);
+        if (hasArrived && needsHistory) {
+            needsHistory = false;
+            catchUp.readBefore(sinceNanos, seeker.nowNanos());
         }
     }
 
     private void learn(InsightCatchUp.Found found) {
-        ReplayInsights next = found.at(projector.nowNanos());
-        next.refresh(projector.nowNanos());
-        findings = next;
+        ReplayInsights next = found.at(seeker.nowNanos());
+        next.refresh(seeker.nowNanos());
+        insights = next;
         sinceNanos = found.sinceNanos();
-        mayLookBack = true;
+        needsHistory = true;
     }
 
     /** Works figures out for whoever looks at what stands; otherwise no more often than they are read. */
@@ -300,7 +300,7 @@ public final class Replay implements Player, AutoCloseable {
         long now = real.getAsLong();
         if (stands || now - refreshedNanos >= REST_MILLIS * NANOS_PER_MILLI) {
             refreshedNanos = now;
-            findings.refresh(projector.nowNanos());
+            insights.refresh(seeker.nowNanos());
         }
     }
 

@@ -56,14 +56,14 @@ final class ReplayInsights {
 
     /** Works out what is asked for by now. */
     void refresh(long nowNanos) {
-        snapshot = insight.snapshot(queries.look(), nowNanos);
+        snapshot = insight.snapshot(queries.query(), nowNanos);
         monitor.watch(queries.thresholds(), moment(judgedNanos));
         judge(nowNanos);
     }
 
     private void judge(long nowNanos) {
         judgedNanos = nowNanos;
-        monitor.look(moment(nowNanos));
+        monitor.evaluate(moment(nowNanos));
         alarms = monitor.snapshot();
     }
 

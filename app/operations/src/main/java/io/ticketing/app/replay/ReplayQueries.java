@@ -7,15 +7,15 @@ import java.util.function.UnaryOperator;
 
 /** What views want to know, whatever moment they are shown. Safe for any thread. */
 final class ReplayQueries {
-    private volatile InsightQuery look = InsightQuery.FIRST;
+    private volatile InsightQuery query = InsightQuery.FIRST;
     private volatile List<Threshold> thresholds = List.of();
 
-    InsightQuery look() {
-        return look;
+    InsightQuery query() {
+        return query;
     }
 
-    synchronized void look(UnaryOperator<InsightQuery> change) {
-        look = change.apply(look);
+    synchronized void query(UnaryOperator<InsightQuery> change) {
+        query = change.apply(query);
     }
 
     List<Threshold> thresholds() {

@@ -25,7 +25,7 @@ public final class StoreSeeker {
     private final long mostBytes;
     private final Target target;
     private final Store store = Store.ofCaller(this::nowNanos);
-    private RecordingCursor reel;
+    private RecordingCursor cursor;
     private long nowNanos;
     private long beganNanos;
     private long begunForNanos;
@@ -54,7 +54,7 @@ public final class StoreSeeker {
                 recording.nodes().stream().map(node -> new Endpoint(node, node)).toList(),
                 Tokens.NONE);
         this.nowNanos = recording.startNanos();
-        this.reel = recording.reelTo(nowNanos, 0, 0);
+        this.cursor = recording.cursorAt(nowNanos, 0, 0);
     }
 
     /** What the recording feeds. */
@@ -99,22 +99,22 @@ public final class StoreSeeker {
         long fromNanos = Math.max(nowNanos, begunForNanos);
         return wantedNanos < nowNanos
                 || store.state().target().isEmpty()
-                || (wantedNanos > fromNanos && reelTo(wantedNanos).beginNanos() > fromNanos);
+                || (wantedNanos > fromNanos && cursorAt(wantedNanos).beginNanos() > fromNanos);
     }
 
-    private RecordingCursor reelTo(long wantedNanos) {
-        return recording.reelTo(wantedNanos, historyNanos, mostBytes);
+    private RecordingCursor cursorAt(long wantedNanos) {
+        return recording.cursorAt(wantedNanos, historyNanos, mostBytes);
     }
 
     /** The same to an instant ahead, with all that lies between. */
     boolean playTowards(long wantedNanos, int mostEvents) {
         int events = 0;
-        Optional<RecordedSignal> next = reel.peek();
+        Optional<RecordedSignal> next = cursor.peek();
         while (events < mostEvents && next.isPresent() && next.get().atNanos() <= wantedNanos) {
             events += eventsIn(next.get());
             tell(next.get());
-            reel.skip();
-            next = reel.peek();
+            cursor.skip();
+            next = cursor.peek();
         }
         boolean hasArrived = next.isEmpty() || next.get().atNanos() > wantedNanos;
         nowNanos = hasArrived ? wantedNanos : nowNanos;
@@ -123,8 +123,8 @@ public final class StoreSeeker {
 
     private void beginFor(long wantedNanos) {
         begunForNanos = wantedNanos;
-        reel = reelTo(wantedNanos);
-        nowNanos = reel.beginNanos();
+        cursor = cursorAt(wantedNanos);
+        nowNanos = cursor.beginNanos();
         beganNanos = nowNanos;
         store.dispatch(new Action.TargetChosen(target, false));
         store.dispatch(new Action.ClientChanged(target, new ConnectionState.Closed()));

@@ -17,7 +17,7 @@ public final class LinkTarget {
                 .flatMap(Profile::target)
                 .or(() -> typed(link).map(saved::leadingTo))
                 .map(target -> link.readOnly()
-                        ? target.with(new Safeguards(target.care().production(), true))
+                        ? target.with(new Safeguards(target.safeguards().production(), true))
                         : target);
     }
 

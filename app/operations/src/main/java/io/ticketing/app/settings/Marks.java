@@ -31,7 +31,7 @@ public record Marks(Colour colour, boolean production, @JsonAlias({"read-only", 
     }
 
     /** How careful one has to be. */
-    public Safeguards care() {
+    public Safeguards safeguards() {
         return new Safeguards(production, readOnly);
     }
 

@@ -52,7 +52,7 @@ public record Profile(
         ConnectForm form = new ConnectForm(client(), access.observer(), name);
         return form.target().or(form.byConvention()::target).map(target -> target.with(TlsText.parse(access.tls()))
                 .with(access.wireVersion())
-                .with(marks.care()));
+                .with(marks.safeguards()));
     }
 
     /** The client addresses. */

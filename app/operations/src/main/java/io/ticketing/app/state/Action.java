@@ -42,7 +42,7 @@ public sealed interface Action {
     record RequestFrame(long id, RequestEntry.Frame frame) implements Action {}
 
     /** A request has its outcome. */
-    record RequestEnded(long id, RequestStatus fate, long nowNanos) implements Action {}
+    record RequestEnded(long id, RequestStatus status, long nowNanos) implements Action {}
 
     /** The operator cleared the list; what still runs stays. */
     record RequestsCleared() implements Action {}

@@ -66,7 +66,7 @@ public record ConsoleState(
     public Set<Long> ourTokens() {
         Set<Long> tokens = new HashSet<>();
         for (RequestEntry entry : requests) {
-            if (entry.fate() instanceof RequestStatus.Granted granted && granted.held()) {
+            if (entry.status() instanceof RequestStatus.Granted granted && granted.held()) {
                 tokens.add(granted.fencingToken());
             }
         }

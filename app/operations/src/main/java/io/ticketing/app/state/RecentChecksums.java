@@ -37,8 +37,8 @@ final class RecentChecksums {
         bySlot.computeIfAbsent(slot, _ -> new BoundedMap<>(KEPT, false)).put(index, checksum);
         List<Divergence> differing = new ArrayList<>();
         Set<Integer> agreeing = new HashSet<>();
-        bySlot.forEach((other, marks) -> {
-            Long there = other == slot ? null : marks.get(index);
+        bySlot.forEach((other, checksums) -> {
+            Long there = other == slot ? null : checksums.get(index);
             if (there != null && there == checksum) {
                 agreeing.add(other);
             } else if (there != null) {

@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
 /** The one place where state becomes the next state. On the state thread only. */
 final class Reducer {
     private final KeyMirror keys = new KeyMirror();
-    private final ReplicaBook replica = new ReplicaBook(keys);
+    private final ReplicaComparison replica = new ReplicaComparison(keys);
     private NodeReducer nodeReducer = new NodeReducer();
     private final LongSupplier nanoTime;
     private String serverId = "";
@@ -53,10 +53,10 @@ final class Reducer {
                                 .withDivergences(state.nodes().divergences().acknowledge())));
                 };
         keys.apply(step.changes());
-        return action instanceof Action.Observed observed ? inTheLightOf(besideTheReplica(step, observed)) : step;
+        return action instanceof Action.Observed observed ? reconciled(comparedWithReplica(step, observed)) : step;
     }
 
-    private Step besideTheReplica(Step step, Action.Observed observed) {
+    private Step comparedWithReplica(Step step, Action.Observed observed) {
         ConsoleState state = step.state();
         if (state.replica().isEmpty()) {
             return step;
@@ -69,13 +69,13 @@ final class Reducer {
         return new Step(state, Changes.NONE);
     }
 
-    private Step inTheLightOf(Step step) {
+    private Step reconciled(Step step) {
         List<RequestEntry> before = step.state().requests();
         if (before.isEmpty() || step.changes().equals(Changes.NONE)) {
             return step;
         }
-        List<RequestEntry> known = step.changes().newServer() ? RequestReducer.serverAnew(before) : before;
-        List<RequestEntry> next = RequestReducer.inTheLightOf(known, step.changes(), keys);
+        List<RequestEntry> known = step.changes().newServer() ? RequestReducer.serverRestarted(before) : before;
+        List<RequestEntry> next = RequestReducer.reconciled(known, step.changes(), keys);
         return next.equals(before) ? step : new Step(step.state().withRequests(next), step.changes());
     }
 
@@ -101,9 +101,9 @@ final class Reducer {
     /** Without a reply the state tells what happened, and is read again for that. */
     private Step ended(ConsoleState state, Action.RequestEnded ended) {
         List<RequestEntry> next =
-                RequestReducer.ended(state.requests(), ended.id(), ended.fate(), ended.nowNanos(), keys);
+                RequestReducer.ended(state.requests(), ended.id(), ended.status(), ended.nowNanos(), keys);
         boolean unknown = next.stream()
-                .anyMatch(entry -> entry.id() == ended.id() && entry.fate() instanceof RequestStatus.Unknown);
+                .anyMatch(entry -> entry.id() == ended.id() && entry.status() instanceof RequestStatus.Unknown);
         ConsoleState told = state.withRequests(next);
         return unchanged(unknown ? told.withNodes(told.nodes().readAgain()) : told);
     }

@@ -14,7 +14,7 @@ import java.util.List;
  * @param startedNanos local monotonic instant
  * @param endedNanos 0 while it runs
  * @param reason of a force release, as the operator gave it
- * @param fate where it stands
+ * @param status where it stands
  * @param shown what the server's state and events have told of it, which may be ahead of the reply
  * @param frames the exact bytes, in order
  */
@@ -29,7 +29,7 @@ public record RequestEntry(
         long startedNanos,
         long endedNanos,
         String reason,
-        RequestStatus fate,
+        RequestStatus status,
         RequestStatus shown,
         List<Frame> frames) {
     private static final RequestStatus RUNNING = new RequestStatus.Running();
@@ -78,7 +78,7 @@ public record RequestEntry(
 
     /** Whether it still waits for its outcome. */
     public boolean isRunning() {
-        return fate instanceof RequestStatus.Running;
+        return status instanceof RequestStatus.Running;
     }
 
     /** Whether it asked for a lock, rather than gave one back. */
@@ -93,23 +93,23 @@ public record RequestEntry(
 
     /** With what the server has shown of it by now. */
     RequestEntry withShown(RequestStatus next) {
-        return next.equals(shown) ? this : with(fate.given(next), next, endedNanos, frames);
+        return next.equals(shown) ? this : with(status.given(next), next, endedNanos, frames);
     }
 
-    /** With another fate, whatever the server showed. */
-    RequestEntry withFate(RequestStatus next) {
+    /** With another status, whatever the server showed. */
+    RequestEntry withStatus(RequestStatus next) {
         return with(next, shown, endedNanos, frames);
     }
 
     RequestEntry withFrame(Frame frame) {
         List<Frame> more = new ArrayList<>(frames);
         more.add(frame);
-        return with(fate, shown, endedNanos, List.copyOf(more));
+        return with(status, shown, endedNanos, List.copyOf(more));
     }
 
     private RequestEntry with(
-            RequestStatus nextFate, RequestStatus nextShown, long nextEndedNanos, List<Frame> nextFrames) {
-        long token = nextFate instanceof RequestStatus.Granted granted ? granted.fencingToken() : fencingToken;
+            RequestStatus nextStatus, RequestStatus nextShown, long nextEndedNanos, List<Frame> nextFrames) {
+        long token = nextStatus instanceof RequestStatus.Granted granted ? granted.fencingToken() : fencingToken;
         return new RequestEntry(
                 id,
                 kind,
@@ -121,7 +121,7 @@ public record RequestEntry(
                 startedNanos,
                 nextEndedNanos,
                 reason,
-                nextFate,
+                nextStatus,
                 nextShown,
                 nextFrames);
     }

@@ -48,7 +48,7 @@ final class RequestEvidence {
         if (holder == null) {
             return certain ? gone(entry, new After.Nobody()) : entry;
         }
-        boolean before = entry.fate() instanceof RequestStatus.Released
+        boolean before = entry.status() instanceof RequestStatus.Released
                 && Long.compareUnsigned(holder.fencingToken(), entry.fencingToken()) < 0;
         return before || holder.fencingToken() == entry.fencingToken() ? entry : gone(entry, heldBy(holder));
     }
@@ -67,15 +67,15 @@ final class RequestEvidence {
 
     /** The entry, if its reply was lost, now that the whole state was read again since: what it did not do is certain. */
     static RequestEntry byReading(RequestEntry entry, @Nullable ObservedHolder holder) {
-        if (!(entry.fate() instanceof RequestStatus.Unknown)) {
+        if (!(entry.status() instanceof RequestStatus.Unknown)) {
             return entry;
         }
         if (entry.isAcquire()) {
             boolean ours = holder != null && holder.owner() == entry.owner();
-            return ours ? entry : entry.withFate(new RequestStatus.NotHeld());
+            return ours ? entry : entry.withStatus(new RequestStatus.NotHeld());
         }
         boolean still = holder != null && holder.fencingToken() == entry.fencingToken();
-        return still ? entry.withFate(new RequestStatus.StillHeld()) : entry;
+        return still ? entry.withStatus(new RequestStatus.StillHeld()) : entry;
     }
 
     /** The entry in the light of an event. */
@@ -116,7 +116,7 @@ final class RequestEvidence {
                         ? gone(entry, new After.HeldBy(event.owner(), event.fencingToken(), event.address()))
                         : entry;
             case NOT_CURRENT ->
-                event.fencingToken() == token && !(entry.fate() instanceof RequestStatus.Released)
+                event.fencingToken() == token && !(entry.status() instanceof RequestStatus.Released)
                         ? gone(entry, current(event, keys.holder(entry.key())))
                         : entry;
             case ACQUIRE_REQUESTED, RELEASE_REQUESTED, QUEUED, TIMED_OUT, BUSY -> entry;

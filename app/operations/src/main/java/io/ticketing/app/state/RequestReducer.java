@@ -35,12 +35,12 @@ final class RequestReducer {
 
     /** The connection was given up: no reply will come, and what another server shows says nothing about these. */
     static List<RequestEntry> left(List<RequestEntry> requests) {
-        return each(requests, entry -> entry.isRunning() ? entry.withFate(new RequestStatus.Left()) : entry);
+        return each(requests, entry -> entry.isRunning() ? entry.withStatus(new RequestStatus.Left()) : entry);
     }
 
     /** The server was started anew: it has forgotten every lock. */
-    static List<RequestEntry> serverAnew(List<RequestEntry> requests) {
-        return each(requests, entry -> entry.withFate(entry.fate().afterRestart(entry.isAcquire())));
+    static List<RequestEntry> serverRestarted(List<RequestEntry> requests) {
+        return each(requests, entry -> entry.withStatus(entry.status().afterRestart(entry.isAcquire())));
     }
 
     /** Ends a request. What its reply says of a lock goes for the entry of the acquire that had got it, too. */
@@ -51,21 +51,21 @@ final class RequestReducer {
                 id,
                 entry -> RequestEvidence.byHolder(entry.ended(end, nowNanos), keys.holder(entry.key()), false));
         return next.stream()
-                .filter(entry -> entry.id() == id && !entry.isAcquire() && tokenIsGone(entry.fate()))
+                .filter(entry -> entry.id() == id && !entry.isAcquire() && tokenIsGone(entry.status()))
                 .findFirst()
                 .map(release ->
                         each(next, entry -> RequestEvidence.noLongerOurs(entry, release.key(), release.fencingToken())))
                 .orElse(next);
     }
 
-    private static boolean tokenIsGone(RequestStatus fate) {
-        return fate instanceof RequestStatus.Released
-                || fate instanceof RequestStatus.NotCurrent
-                || fate instanceof RequestStatus.NoLongerHeld;
+    private static boolean tokenIsGone(RequestStatus status) {
+        return status instanceof RequestStatus.Released
+                || status instanceof RequestStatus.NotCurrent
+                || status instanceof RequestStatus.NoLongerHeld;
     }
 
     /** Looks again at every request that a step may have told something about. */
-    static List<RequestEntry> inTheLightOf(List<RequestEntry> requests, Changes changes, KeyMirror keys) {
+    static List<RequestEntry> reconciled(List<RequestEntry> requests, Changes changes, KeyMirror keys) {
         Set<Key> asked = requests.stream().map(RequestEntry::key).collect(Collectors.toSet());
         Set<Key> told = changes.replaceAll() ? asked : touched(asked, changes);
         List<ObservedEvent> events = changes.events().stream()

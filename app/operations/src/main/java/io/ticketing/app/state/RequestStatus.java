@@ -61,7 +61,7 @@ public sealed interface RequestStatus {
     }
 
     /**
-     * This fate in the light of what the server has shown. A reply is never contradicted, only completed; without a reply
+     * This status in the light of what the server has shown. A reply is never contradicted, only completed; without a reply
      * what was shown counts.
      */
     default RequestStatus given(RequestStatus shown) {

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param tokens what it asks for
  * @param tls whether it is spoken to by TLS, and who is trusted
  * @param wire the only one that is spoken with it; empty for the one that it speaks
- * @param care how careful one has to be with it
+ * @param safeguards how careful one has to be with it
  */
 public record Target(
         String name,
@@ -27,7 +27,7 @@ public record Target(
         Tokens tokens,
         ClientTls tls,
         Optional<WireVersion> wire,
-        Safeguards care) {
+        Safeguards safeguards) {
     /**
      * Checks that there is something to look at.
      *
@@ -40,7 +40,7 @@ public record Target(
         }
     }
 
-    /** With no more care than usual. */
+    /** With the usual safeguards. */
     public Target(String name, List<Endpoint> endpoints, Tokens tokens, ClientTls tls) {
         this(name, endpoints, tokens, tls, Optional.empty(), Safeguards.USUAL);
     }
@@ -62,27 +62,27 @@ public record Target(
 
     /** The same with these tokens. */
     public Target with(Tokens others) {
-        return new Target(name, endpoints, others, tls, wire, care);
+        return new Target(name, endpoints, others, tls, wire, safeguards);
     }
 
     /** The same with this TLS. */
     public Target with(ClientTls choice) {
-        return new Target(name, endpoints, tokens, choice, wire, care);
+        return new Target(name, endpoints, tokens, choice, wire, safeguards);
     }
 
     /** The same on this wire alone, or on whatever it speaks. */
     public Target with(Optional<WireVersion> only) {
-        return new Target(name, endpoints, tokens, tls, only, care);
+        return new Target(name, endpoints, tokens, tls, only, safeguards);
     }
 
-    /** The same with this care. */
+    /** The same with the safeguards. */
     public Target with(Safeguards other) {
         return new Target(name, endpoints, tokens, tls, wire, other);
     }
 
     /** The same under this name. */
     public Target named(String other) {
-        return new Target(other, endpoints, tokens, tls, wire, care);
+        return new Target(other, endpoints, tokens, tls, wire, safeguards);
     }
 
     /** The same, looked at where the other target has an observer address for one of its client addresses. */
@@ -93,7 +93,7 @@ public record Target(
                         .findFirst()
                         .orElse(endpoint))
                 .toList();
-        return new Target(name, looked, tokens, tls, wire, care);
+        return new Target(name, looked, tokens, tls, wire, safeguards);
     }
 
     /** How a client reaches it. */

@@ -9,8 +9,8 @@ import java.util.function.LongSupplier;
 public final class AlarmFeed implements Alarms, AutoCloseable {
     private static final long EVERY_MILLIS = 250;
 
-    private final ThresholdMonitor watchman = new ThresholdMonitor(_ -> true);
-    private final SleepDetector wakefulness = new SleepDetector();
+    private final ThresholdMonitor monitor = new ThresholdMonitor(_ -> true);
+    private final SleepDetector sleepDetector = new SleepDetector();
     private final LongSupplier nanoTime;
     private final InstantSource clock;
     private final Store.Subscription subscription;
@@ -26,7 +26,7 @@ public final class AlarmFeed implements Alarms, AutoCloseable {
     public AlarmFeed(Store store, LongSupplier nanoTime, InstantSource clock) {
         this.nanoTime = nanoTime;
         this.clock = clock;
-        this.subscription = store.listen((state, changes) -> watchman.accept(state, changes, nanoTime.getAsLong()));
+        this.subscription = store.listen((state, changes) -> monitor.accept(state, changes, nanoTime.getAsLong()));
         this.thread = Thread.ofPlatform().name("console-alarms").daemon().start(this::run);
     }
 
@@ -34,18 +34,18 @@ public final class AlarmFeed implements Alarms, AutoCloseable {
         try {
             while (true) {
                 Thread.sleep(EVERY_MILLIS);
-                look();
+                evaluate();
             }
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private void look() {
+    private void evaluate() {
         Moment now = now();
-        if (wakefulness.isAwake(now.nanos())) {
-            watchman.look(now);
-            newest = watchman.snapshot();
+        if (sleepDetector.isAwake(now.nanos())) {
+            monitor.evaluate(now);
+            newest = monitor.snapshot();
         }
     }
 
@@ -60,7 +60,7 @@ public final class AlarmFeed implements Alarms, AutoCloseable {
 
     @Override
     public void watch(List<Threshold> thresholds) {
-        watchman.watch(thresholds, now());
+        monitor.watch(thresholds, now());
     }
 
     @Override

@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 public final class ThresholdMonitor {
     private final Predicate<Key> passes;
     private Watched watched;
-    private final AlarmBook book = new AlarmBook();
+    private final AlarmTracker alarms = new AlarmTracker();
     private final Map<Threshold, Gauge> gauges = new LinkedHashMap<>();
     private Optional<Target> target = Optional.empty();
     private long sinceNanos;
@@ -41,7 +41,7 @@ public final class ThresholdMonitor {
     public synchronized void watch(List<Threshold> thresholds, Moment now) {
         gauges.keySet().retainAll(thresholds);
         thresholds.forEach(threshold -> gauges.computeIfAbsent(threshold, Gauge::new));
-        book.retain(gauges::containsKey, now);
+        alarms.retain(gauges::containsKey, now);
     }
 
     /** Takes a step of a store. */
@@ -68,7 +68,7 @@ public final class ThresholdMonitor {
         hasSeenEvents = false;
         missedEvents = 0;
         watched = new Watched(passes);
-        book.clear();
+        alarms.clear();
         gauges.replaceAll((threshold, _) -> new Gauge(threshold));
     }
 
@@ -83,15 +83,15 @@ public final class ThresholdMonitor {
     }
 
     /** Judges, some times a second, and says which alarms started or ended since the last time. */
-    public synchronized List<Alarm> look(Moment now) {
-        Map<AlarmBook.Cause, Double> passed = new HashMap<>();
+    public synchronized List<Alarm> evaluate(Moment now) {
+        Map<AlarmTracker.Cause, Double> passed = new HashMap<>();
         gauges.forEach((threshold, gauge) -> {
             if (canJudge(threshold)) {
                 gauge.measure(watched, now.nanos())
-                        .forEach((about, figure) -> passed.put(new AlarmBook.Cause(threshold, about), figure));
+                        .forEach((about, figure) -> passed.put(new AlarmTracker.Cause(threshold, about), figure));
             }
         });
-        return book.look(passed, this::canJudge, now);
+        return alarms.evaluate(passed, this::canJudge, now);
     }
 
     private boolean canJudge(Threshold threshold) {
@@ -100,6 +100,6 @@ public final class ThresholdMonitor {
 
     /** The alarms as they are. */
     public synchronized AlarmsSnapshot snapshot() {
-        return book.snapshot(missedEvents);
+        return alarms.snapshot(missedEvents);
     }
 }

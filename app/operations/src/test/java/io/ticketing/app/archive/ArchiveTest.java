@@ -45,11 +45,11 @@ class ArchiveTest {
         return Instant.ofEpochMilli(1_764_590_400_000L + nowNanos / 1_000_000);
     }
 
-    private ArchiveWriter keeping(long limitBytes) {
-        ArchiveWriter keeping = new ArchiveWriter(
+    private ArchiveWriter files(long limitBytes) {
+        ArchiveWriter files = new ArchiveWriter(
                 folder, () -> nowNanos, this::wall, this::start, problem -> problems.add(problem.toString()));
-        keeping.limit(limitBytes);
-        return keeping;
+        files.limit(limitBytes);
+        return files;
     }
 
     private Recorder start(Path path, long limitBytes) throws IOException {
@@ -61,13 +61,13 @@ class ArchiveTest {
     }
 
     /** Reports them a second after what was before, which is on the disk by then. */
-    private void report(ArchiveWriter keeping, HostPort node, long... sequences) {
+    private void report(ArchiveWriter files, HostPort node, long... sequences) {
         List<ObservedEvent> events = LongStream.of(sequences)
                 .mapToObj(sequence -> Observed.granted(sequence, "k" + sequence % 3, sequence))
                 .toList();
-        keeping.accept(node, new ObserverSignal.Events(events, 0));
+        files.accept(node, new ObserverSignal.Events(events, 0));
         nowNanos += SECOND;
-        keeping.tick();
+        files.tick();
     }
 
     private Archive.Found find(Predicate<EventLine> wanted, int most) {
@@ -100,11 +100,11 @@ class ArchiveTest {
 
     @Test
     void eventsOutlastARestartAndTheTimeBetweenIsNotPassedOver() {
-        ArchiveWriter first = keeping(LIMIT);
+        ArchiveWriter first = files(LIMIT);
         report(first, NODE, 1, 2);
         report(first, NODE, 3);
         first.end();
-        ArchiveWriter second = keeping(LIMIT);
+        ArchiveWriter second = files(LIMIT);
         report(second, NODE, 40);
         second.end();
 
@@ -113,12 +113,12 @@ class ArchiveTest {
 
     @Test
     void whatIsMissingIsAGapOfItsSizeWhateverTheReason() {
-        ArchiveWriter keeping = keeping(LIMIT);
-        report(keeping, NODE, 1, 2);
-        report(keeping, NODE, 20);
-        report(keeping, OTHER, 7);
-        report(keeping, OTHER, 1);
-        keeping.end();
+        ArchiveWriter files = files(LIMIT);
+        report(files, NODE, 1, 2);
+        report(files, NODE, 20);
+        report(files, OTHER, 7);
+        report(files, OTHER, 1);
+        files.end();
 
         assertThat(told()).containsExactly("began", "1", "2", "gap of 17", "20", "from 10.0.0.2", "7", "began", "1");
     }
@@ -126,11 +126,11 @@ class ArchiveTest {
     @Test
     void fromTheBeginningOnTheSameIsReadAsFromTheEndBack() throws IOException {
         for (int start = 0; start < 3; start++) {
-            ArchiveWriter keeping = keeping(20_000);
+            ArchiveWriter files = files(20_000);
             for (long i = 1; i <= 30; i++) {
-                report(keeping, i % 9 == 0 ? OTHER : NODE, i, i + i % 2);
+                report(files, i % 9 == 0 ? OTHER : NODE, i, i + i % 2);
             }
-            keeping.end();
+            files.end();
         }
         Files.writeString(folder.path().resolve("events-20200101-000000-000-1.rec"), "x".repeat(100));
 
@@ -143,11 +143,11 @@ class ArchiveTest {
 
     @Test
     void theNewestAreFoundFirstAndNoMoreThanWanted() {
-        ArchiveWriter keeping = keeping(LIMIT);
+        ArchiveWriter files = files(LIMIT);
         for (long i = 1; i <= 50; i++) {
-            report(keeping, NODE, i);
+            report(files, NODE, i);
         }
-        keeping.end();
+        files.end();
         Predicate<EventLine> ofAKey = line -> line instanceof EventLine.Happened(ObservedEvent event, var _)
                 && event.keys().getFirst().text().equals("k1");
 
@@ -162,15 +162,15 @@ class ArchiveTest {
 
     @Test
     void aDamagedEndCostsWhatStoodThereAndNoMore() throws IOException {
-        ArchiveWriter keeping = keeping(LIMIT);
-        report(keeping, NODE, 1);
-        report(keeping, NODE, 2);
-        report(keeping, NODE, 3);
-        keeping.end();
+        ArchiveWriter files = files(LIMIT);
+        report(files, NODE, 1);
+        report(files, NODE, 2);
+        report(files, NODE, 3);
+        files.end();
         Path file = folder.newestFirst().getFirst();
         byte[] whole = Files.readAllBytes(file);
         Files.write(file, Arrays.copyOf(whole, whole.length - 3));
-        ArchiveWriter later = keeping(LIMIT);
+        ArchiveWriter later = files(LIMIT);
         report(later, NODE, 9);
         later.end();
 
@@ -179,9 +179,9 @@ class ArchiveTest {
 
     @Test
     void aFileThatIsNoneIsToldAndTheOthersAreRead() throws IOException {
-        ArchiveWriter keeping = keeping(LIMIT);
-        report(keeping, NODE, 1);
-        keeping.end();
+        ArchiveWriter files = files(LIMIT);
+        report(files, NODE, 1);
+        files.end();
         Files.writeString(folder.path().resolve("events-20200101-000000-000-1.rec"), "x".repeat(100));
 
         Archive.Found found = find(_ -> true, 100);
@@ -194,12 +194,12 @@ class ArchiveTest {
     @Test
     void nothingIsReadThatHappenedLongAfterWhatIsWanted() throws IOException {
         for (int start = 0; start < 3; start++) {
-            ArchiveWriter keeping = keeping(LIMIT);
+            ArchiveWriter files = files(LIMIT);
             for (long i = 0; i < 300; i++) {
                 // These events bear the time of their number, in milliseconds.
-                report(keeping, NODE, 1_000 * (300 * start + i));
+                report(files, NODE, 1_000 * (300 * start + i));
             }
-            keeping.end();
+            files.end();
         }
         long latestMillis = Observed.granted(100_000, "k", 1).wallMillis();
         List<EventLine> seen = new ArrayList<>();
@@ -213,10 +213,10 @@ class ArchiveTest {
 
     @Test
     void whoeverWantsNoMoreIsAskedAlsoWhereNothingFits() {
-        ArchiveWriter keeping = keeping(LIMIT);
-        report(keeping, NODE, 1);
-        report(keeping, NODE, 2);
-        keeping.end();
+        ArchiveWriter files = files(LIMIT);
+        report(files, NODE, 1);
+        report(files, NODE, 2);
+        files.end();
         List<EventLine> seen = new ArrayList<>();
         Predicate<EventLine> nothing = line -> !seen.add(line);
 
@@ -235,12 +235,12 @@ class ArchiveTest {
     void theFilesNeverTakeMoreThanTheLimitAndLoseTheOldest() throws IOException {
         long limit = 20_000;
         for (int start = 0; start < 6; start++) {
-            ArchiveWriter keeping = keeping(limit);
+            ArchiveWriter files = files(limit);
             for (long i = 1; i <= 60; i++) {
-                report(keeping, NODE, 100 * start + i);
+                report(files, NODE, 100 * start + i);
                 assertThat(folder.bytes()).isLessThanOrEqualTo(limit);
             }
-            keeping.end();
+            files.end();
         }
 
         assertThat(told()).last().isEqualTo("560");
@@ -250,9 +250,9 @@ class ArchiveTest {
     @Test
     void aFullDiskIsToldOnceAndKeepingGoesOnWhenThereIsRoom() throws IOException {
         isDiskFull = true;
-        ArchiveWriter keeping = keeping(LIMIT);
-        report(keeping, NODE, 1);
-        report(keeping, NODE, 2);
+        ArchiveWriter files = files(LIMIT);
+        report(files, NODE, 1);
+        report(files, NODE, 2);
         assertThat(problems)
                 .singleElement()
                 .asString()
@@ -261,17 +261,17 @@ class ArchiveTest {
 
         isDiskFull = false;
         nowNanos += 60 * SECOND;
-        report(keeping, NODE, 8);
-        keeping.end();
+        report(files, NODE, 8);
+        files.end();
         assertThat(told()).containsExactly("began", "8");
         assertThat(problems).hasSize(1);
     }
 
     @Test
     void nothingIsKeptUnlessWanted() throws IOException {
-        ArchiveWriter keeping = keeping(0);
-        report(keeping, NODE, 1);
-        keeping.end();
+        ArchiveWriter files = files(0);
+        report(files, NODE, 1);
+        files.end();
 
         assertThat(folder.newestFirst()).isEmpty();
         assertThat(find(_ -> true, 10)).isEqualTo(new Archive.Found(List.of(), false, 0, List.of()));

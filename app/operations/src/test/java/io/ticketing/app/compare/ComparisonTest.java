@@ -4,7 +4,7 @@ import static io.ticketing.app.Observed.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.ticketing.app.Happenings;
+import io.ticketing.app.EventScript;
 import io.ticketing.app.Observed;
 import io.ticketing.app.insight.Totals;
 import io.ticketing.app.recording.Recorder;
@@ -28,7 +28,7 @@ class ComparisonTest {
     private Path folder = Path.of("");
 
     /** Recordings begin at any instant of their own clocks. */
-    private Path record(String name, long start, Happenings happened, ObservedKey... keysAfterASecond)
+    private Path record(String name, long start, EventScript happened, ObservedKey... keysAfterASecond)
             throws IOException {
         Path file = folder.resolve(name);
         long[] now = {start};
@@ -46,11 +46,11 @@ class ComparisonTest {
 
     @Test
     void figuresAreCountedOverTheWholeAndForEachKey() throws IOException {
-        Path calm = record("calm", 0, new Happenings(0).granted(1, 1, "a").released(MatrixRow.R2, 1, 1, 200, "a"));
+        Path calm = record("calm", 0, new EventScript(0).granted(1, 1, "a").released(MatrixRow.R2, 1, 1, 200, "a"));
         Path busy = record(
                 "busy",
                 -7 * SECOND,
-                new Happenings(0)
+                new EventScript(0)
                         .granted(1, 1, "a")
                         .handed(MatrixRow.R1, 2, 2, 1, 4_000, "a")
                         .timedOut(3, 8_000, "a")
@@ -80,7 +80,7 @@ class ComparisonTest {
     void whatHappenedOrWasMissedBeforeTheBeginningDoesNotCount() throws IOException {
         Path file = folder.resolve("late");
         long start = 100 * SECOND;
-        Happenings happened = new Happenings(start - 50 * SECOND);
+        EventScript happened = new EventScript(start - 50 * SECOND);
         try (Recorder recorder = Recorder.create(file, 1_000_000, () -> start, InstantSource.system())) {
             happened.granted(1, 1, "old").expired(1, 1, 30_000, "old");
             recorder.accept(NODE, new ObserverSignal.Events(happened.take(), 70_000));
@@ -101,11 +101,11 @@ class ComparisonTest {
 
     @Test
     void keysAreComparedAtTheSameDistanceFromTheBeginnings() throws IOException {
-        Path one = record("one", 50 * SECOND, new Happenings(0), held("same", 1), held("taken", 2), held("gone", 3));
+        Path one = record("one", 50 * SECOND, new EventScript(0), held("same", 1), held("taken", 2), held("gone", 3));
         Path other = record(
                 "other",
                 900 * SECOND,
-                new Happenings(0),
+                new EventScript(0),
                 held("same", 1),
                 Observed.expired(Observed.held("taken", 5, 0, List.of(Observed.waiter(1, 0)))));
         try (Comparison comparison = Comparison.open(one, other)) {

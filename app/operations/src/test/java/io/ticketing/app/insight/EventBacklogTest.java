@@ -4,7 +4,7 @@ import static io.ticketing.app.Observed.SECOND;
 import static io.ticketing.app.Observed.held;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.Happenings;
+import io.ticketing.app.EventScript;
 import io.ticketing.app.state.Changes;
 import io.ticketing.protocol.Key;
 import java.util.List;
@@ -12,14 +12,14 @@ import org.junit.jupiter.api.Test;
 
 class EventBacklogTest {
     private final EventBacklog backlog = new EventBacklog(10);
-    private final Happenings happen = new Happenings(SECOND);
+    private final EventScript script = new EventScript(SECOND);
 
     @Test
     void stepsAreTakenTogetherWithEachKeyOnce() throws InterruptedException {
-        backlog.add(Seen.delta(held("a", 1, 0)));
-        backlog.add(Seen.delta(held("a", 2, 0), held("b", 3, 0)));
-        backlog.add(Seen.gone("b"));
-        backlog.add(Seen.events(happen.granted(1, 5, "a").take()));
+        backlog.add(TestChanges.delta(held("a", 1, 0)));
+        backlog.add(TestChanges.delta(held("a", 2, 0), held("b", 3, 0)));
+        backlog.add(TestChanges.gone("b"));
+        backlog.add(TestChanges.events(script.granted(1, 5, "a").take()));
         assertThat(backlog.take(0)).singleElement().satisfies(changes -> {
             assertThat(changes.keys()).containsExactly(held("a", 2, 0));
             assertThat(changes.gone()).containsExactly(Key.of("b"));
@@ -29,11 +29,11 @@ class EventBacklogTest {
 
     @Test
     void whereTooManyEventsWaitTheyAreCountedAsMissedAndKeysAreKept() throws InterruptedException {
-        backlog.add(Seen.delta(held("a", 1, 0)));
+        backlog.add(TestChanges.delta(held("a", 1, 0)));
         for (int i = 0; i < 11; i++) {
-            backlog.add(Seen.events(happen.granted(1, 5, "a").take()));
+            backlog.add(TestChanges.events(script.granted(1, 5, "a").take()));
         }
-        backlog.add(Seen.events(happen.granted(1, 5, "a").take()));
+        backlog.add(TestChanges.events(script.granted(1, 5, "a").take()));
         List<Changes> taken = backlog.take(0);
         assertThat(taken).singleElement().satisfies(changes -> {
             assertThat(changes.keys()).hasSize(1);
@@ -44,16 +44,16 @@ class EventBacklogTest {
 
     @Test
     void aGapStaysInItsPlace() throws InterruptedException {
-        backlog.add(Seen.events(happen.granted(1, 5, "a").take()));
-        backlog.add(Seen.events(3, happen.granted(1, 6, "a").take()));
+        backlog.add(TestChanges.events(script.granted(1, 5, "a").take()));
+        backlog.add(TestChanges.events(3, script.granted(1, 6, "a").take()));
         assertThat(backlog.take(0)).extracting(Changes::missedEvents).containsExactly(0L, 3L);
     }
 
     @Test
     void aNewServerMakesWhatWaitsWorthless() throws InterruptedException {
-        backlog.add(Seen.events(happen.granted(1, 5, "a").take()));
-        backlog.add(Seen.newServer());
-        backlog.add(Seen.events(happen.granted(1, 1, "a").take()));
+        backlog.add(TestChanges.events(script.granted(1, 5, "a").take()));
+        backlog.add(TestChanges.newServer());
+        backlog.add(TestChanges.events(script.granted(1, 1, "a").take()));
         assertThat(backlog.take(0)).singleElement().satisfies(changes -> {
             assertThat(changes.newServer()).isTrue();
             assertThat(changes.events()).hasSize(1);
@@ -62,8 +62,8 @@ class EventBacklogTest {
 
     @Test
     void anotherSourceBeginsAPartOfItsOwn() throws InterruptedException {
-        backlog.add(Seen.events(happen.granted(1, 5, "a").take()));
-        backlog.add(Seen.newSource("n1"));
+        backlog.add(TestChanges.events(script.granted(1, 5, "a").take()));
+        backlog.add(TestChanges.newSource("n1"));
         assertThat(backlog.take(0)).extracting(Changes::newSource).containsExactly("", "n1");
     }
 }

@@ -4,7 +4,7 @@ import static io.ticketing.app.Observed.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.ticketing.app.Happenings;
+import io.ticketing.app.EventScript;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import java.util.List;
@@ -14,15 +14,15 @@ class TimeLineTest {
     private static final long MILLI = 1_000_000L;
     private static final long START = 1_000 * SECOND;
 
-    private final Happenings happen = new Happenings(START);
+    private final EventScript script = new EventScript(START);
     private final Insight insight = new Insight(new Limits(10, 10, 100, 100, 50, 20));
     private Subject subject = new Subject.OfKey(Key.of("k"));
 
     @Test
     void holdsAndWaitsAreBarsWithTheirOutcomes() {
-        happen.granted(1, 5, "k").after(MILLI).queued(2, "k").after(MILLI).queued(3, "k");
-        happen.after(MILLI).released(MatrixRow.R1, 1, 5, 3, "k").handed(MatrixRow.R1, 2, 6, 5, 2, "k");
-        happen.after(MILLI).timedOut(3, 2, "k").expired(2, 6, 1, "k");
+        script.granted(1, 5, "k").after(MILLI).queued(2, "k").after(MILLI).queued(3, "k");
+        script.after(MILLI).released(MatrixRow.R1, 1, 5, 3, "k").handed(MatrixRow.R1, 2, 6, 5, 2, "k");
+        script.after(MILLI).timedOut(3, 2, "k").expired(2, 6, 1, "k");
         List<Bar> bars = line().bars();
         assertThat(bars)
                 .extracting(Bar::outcome)
@@ -35,9 +35,9 @@ class TimeLineTest {
 
     @Test
     void whatLastsReachesToNow() {
-        happen.granted(1, 5, "k").queued(2, "k");
+        script.granted(1, 5, "k").queued(2, "k");
         see();
-        happen.after(SECOND);
+        script.after(SECOND);
         assertThat(line().bars())
                 .extracting(Bar::outcome, Bar::toNanos)
                 .containsOnly(tuple(Bar.Ending.LASTS, START + SECOND));
@@ -45,7 +45,7 @@ class TimeLineTest {
 
     @Test
     void anEndWhoseBeginningWasNotSeenSaysHowLongItWas() {
-        happen.released(MatrixRow.R2, 1, 5, 700, "k");
+        script.released(MatrixRow.R2, 1, 5, 700, "k");
         Bar bar = line().bars().getFirst();
         assertThat(bar.beginSeen()).isFalse();
         assertThat(bar.fromNanos()).isEqualTo(START - 700 * MILLI);
@@ -53,9 +53,9 @@ class TimeLineTest {
 
     @Test
     void aClockThatJumpsByAnHourMovesNoBarAndIsTold() {
-        happen.granted(1, 5, "k");
+        script.granted(1, 5, "k");
         see();
-        happen.setClock(3_600_000).after(SECOND).released(MatrixRow.R2, 1, 5, 1_000, "k");
+        script.setClock(3_600_000).after(SECOND).released(MatrixRow.R2, 1, 5, 1_000, "k");
         TimeLineSnapshot line = line();
         assertThat(line.bars()).extracting(Bar::fromNanos, Bar::toNanos).containsExactly(tuple(START, START + SECOND));
         assertThat(line.clockSet()).contains(new ClockSet(START + SECOND, 3_600_000));
@@ -63,30 +63,30 @@ class TimeLineTest {
 
     @Test
     void anotherNodeHasAnotherClockThatNobodySet() {
-        happen.granted(1, 5, "k");
+        script.granted(1, 5, "k");
         see();
-        insight.accept(Seen.newSource("n2"), happen.now);
-        happen.setClock(3_600_000).after(SECOND).released(MatrixRow.R2, 1, 5, 1_000, "k");
+        insight.accept(TestChanges.newSource("n2"), script.now);
+        script.setClock(3_600_000).after(SECOND).released(MatrixRow.R2, 1, 5, 1_000, "k");
         assertThat(line().clockSet()).isEmpty();
     }
 
     @Test
     void missedEventsAreAGapFromTheLastThatWasSeenToTheNext() {
-        happen.granted(1, 5, "k");
+        script.granted(1, 5, "k");
         see();
-        happen.after(SECOND).released(MatrixRow.R2, 1, 5, 1_000, "k");
-        insight.accept(Seen.events(17, happen.take()), happen.now);
+        script.after(SECOND).released(MatrixRow.R2, 1, 5, 1_000, "k");
+        insight.accept(TestChanges.events(17, script.take()), script.now);
         assertThat(line().gaps()).containsExactly(new Gap(START, START + SECOND, 17));
     }
 
     @Test
     void whatEndedInAGapReachesToTheEndOfTheGapAndNoFurther() {
-        happen.granted(1, 5, "k");
+        script.granted(1, 5, "k");
         see();
-        insight.accept(Seen.snapshot(), happen.now);
-        happen.after(SECOND).granted(2, 9, "other");
-        insight.accept(Seen.events(17, happen.take()), happen.now);
-        happen.after(3 * SECOND);
+        insight.accept(TestChanges.snapshot(), script.now);
+        script.after(SECOND).granted(2, 9, "other");
+        insight.accept(TestChanges.events(17, script.take()), script.now);
+        script.after(3 * SECOND);
         assertThat(line().bars())
                 .extracting(Bar::outcome, Bar::toNanos)
                 .containsExactly(tuple(Bar.Ending.NOT_SEEN, START + SECOND));
@@ -94,17 +94,17 @@ class TimeLineTest {
 
     @Test
     void whatWasMissedBeforeTheFirstEventIsNoGap() {
-        happen.granted(1, 5, "k");
-        insight.accept(Seen.events(17, happen.take()), happen.now);
+        script.granted(1, 5, "k");
+        insight.accept(TestChanges.events(17, script.take()), script.now);
         assertThat(line().gaps()).isEmpty();
     }
 
     @Test
     void whenAnotherNodeLeadsWaitsEndUnseenAndHoldsGoOn() {
-        happen.granted(1, 5, "k").queued(2, "k");
+        script.granted(1, 5, "k").queued(2, "k");
         see();
-        happen.after(SECOND);
-        insight.accept(Seen.newSource("n2"), happen.now);
+        script.after(SECOND);
+        insight.accept(TestChanges.newSource("n2"), script.now);
         assertThat(line().bars())
                 .extracting(Bar::kind, Bar::outcome)
                 .containsExactly(tuple(Bar.Kind.WAIT, Bar.Ending.NOT_SEEN), tuple(Bar.Kind.HOLD, Bar.Ending.LASTS));
@@ -113,30 +113,30 @@ class TimeLineTest {
 
     @Test
     void aHoldWhoseEndWasMissedEndsWhenTheStateShowsThatItIsOver() {
-        happen.granted(1, 5, "k");
+        script.granted(1, 5, "k");
         see();
-        insight.accept(Seen.snapshot(), happen.now);
-        happen.after(3 * SECOND);
+        insight.accept(TestChanges.snapshot(), script.now);
+        script.after(3 * SECOND);
         assertThat(line().bars()).extracting(Bar::outcome).containsExactly(Bar.Ending.NOT_SEEN);
     }
 
     @Test
     void whatIsToldLateAfterALostConnectionIsNotTakenForMissed() {
-        happen.granted(1, 5, "k").queued(2, "k");
+        script.granted(1, 5, "k").queued(2, "k");
         see();
-        var meanwhile = happen.after(10 * SECOND)
+        var meanwhile = script.after(10 * SECOND)
                 .released(MatrixRow.R1, 1, 5, 10_000, "k")
                 .handed(MatrixRow.R1, 2, 6, 5, 10_000, "k")
                 .take();
-        var later = happen.after(10 * SECOND)
+        var later = script.after(10 * SECOND)
                 .released(MatrixRow.R2, 2, 6, 10_000, "k")
                 .take();
-        happen.after(40 * SECOND);
-        insight.accept(Seen.snapshot(), happen.now);
+        script.after(40 * SECOND);
+        insight.accept(TestChanges.snapshot(), script.now);
         assertThat(line().bars()).extracting(Bar::outcome).containsOnly(Bar.Ending.LASTS);
-        insight.accept(Seen.events(meanwhile), happen.after(SECOND).now);
+        insight.accept(TestChanges.events(meanwhile), script.after(SECOND).now);
         assertThat(line().bars()).extracting(Bar::outcome).contains(Bar.Ending.LASTS);
-        insight.accept(Seen.events(later), happen.after(3 * SECOND).now);
+        insight.accept(TestChanges.events(later), script.after(3 * SECOND).now);
 
         assertThat(line().bars())
                 .extracting(Bar::outcome)
@@ -145,34 +145,34 @@ class TimeLineTest {
 
     @Test
     void whileTheServerIsNotHeardNothingIsSaidToHaveEnded() {
-        happen.granted(1, 5, "k").queued(2, "k");
+        script.granted(1, 5, "k").queued(2, "k");
         see();
-        insight.accept(Seen.snapshot(), happen.now);
-        happen.after(SECOND);
-        insight.link(false, happen.now);
-        happen.after(20 * SECOND);
+        insight.accept(TestChanges.snapshot(), script.now);
+        script.after(SECOND);
+        insight.link(false, script.now);
+        script.after(20 * SECOND);
         assertThat(line().bars()).extracting(Bar::outcome).containsOnly(Bar.Ending.LASTS);
-        insight.link(true, happen.now);
+        insight.link(true, script.now);
         assertThat(line().bars()).extracting(Bar::outcome).containsOnly(Bar.Ending.LASTS);
-        happen.after(3 * SECOND);
+        script.after(3 * SECOND);
         assertThat(line().bars()).extracting(Bar::outcome).containsOnly(Bar.Ending.NOT_SEEN);
     }
 
     @Test
     void whatEndedWhileThisMachineSleptMayStillBeTold() {
-        happen.granted(1, 5, "k");
+        script.granted(1, 5, "k");
         see();
-        insight.accept(Seen.snapshot(), happen.now);
+        insight.accept(TestChanges.snapshot(), script.now);
         assertThat(line().bars()).hasSize(1);
-        happen.after(3_600 * SECOND);
+        script.after(3_600 * SECOND);
         assertThat(line().bars()).extracting(Bar::outcome).containsExactly(Bar.Ending.LASTS);
-        happen.after(3 * SECOND);
+        script.after(3 * SECOND);
         assertThat(line().bars()).extracting(Bar::outcome).containsExactly(Bar.Ending.NOT_SEEN);
     }
 
     @Test
     void aTokenSeenGrantedTwiceEndsTheFirstGrantUnseen() {
-        happen.granted(1, 5, "k").after(SECOND).granted(2, 5, "k");
+        script.granted(1, 5, "k").after(SECOND).granted(2, 5, "k");
         assertThat(line().bars())
                 .extracting(Bar::owner, Bar::outcome)
                 .containsExactly(tuple(1L, Bar.Ending.NOT_SEEN), tuple(2L, Bar.Ending.LASTS));
@@ -181,15 +181,15 @@ class TimeLineTest {
     @Test
     void anOwnerIsFollowedOverAllItsKeys() {
         subject = new Subject.OfOwner(2);
-        happen.granted(2, 5, "a").granted(2, 6, "b", "c").granted(3, 7, "d");
+        script.granted(2, 5, "a").granted(2, 6, "b", "c").granted(3, 7, "d");
         assertThat(line().bars()).extracting(Bar::fencingToken).containsExactly(5L, 6L);
     }
 
     @Test
     void theNewestAreKeptAndTheOthersCounted() {
         for (int i = 0; i < 60; i++) {
-            happen.granted(1, 5 + i, i % 2 == 0 ? "k" : "other").after(MILLI);
-            happen.released(MatrixRow.R2, 1, 5 + i, 1, i % 2 == 0 ? "k" : "other");
+            script.granted(1, 5 + i, i % 2 == 0 ? "k" : "other").after(MILLI);
+            script.released(MatrixRow.R2, 1, 5 + i, 1, i % 2 == 0 ? "k" : "other");
         }
         TimeLineSnapshot line = line();
         assertThat(line.leftOut()).isEqualTo(10);
@@ -199,31 +199,31 @@ class TimeLineTest {
 
     @Test
     void theOneThatIsLookedAtKeepsWhatOthersPushOut() {
-        happen.granted(1, 5, "k").released(MatrixRow.R2, 1, 5, 0, "k");
+        script.granted(1, 5, "k").released(MatrixRow.R2, 1, 5, 0, "k");
         assertThat(line().bars()).hasSize(1);
         for (int i = 0; i < 60; i++) {
-            happen.granted(1, 6 + i, "other").released(MatrixRow.R2, 1, 6 + i, 0, "other");
+            script.granted(1, 6 + i, "other").released(MatrixRow.R2, 1, 6 + i, 0, "other");
         }
         assertThat(line().bars()).hasSize(1);
     }
 
     @Test
     void aWallClockThatJumpsByAnHourMovesNoBar() {
-        happen.granted(1, 5, "k").after(SECOND).released(MatrixRow.R2, 1, 5, 1_000, "k");
+        script.granted(1, 5, "k").after(SECOND).released(MatrixRow.R2, 1, 5, 1_000, "k");
         see();
         var before = line();
-        var event = happen.granted(2, 6, "k").take().getFirst();
-        insight.accept(Seen.events(List.of(Jump.byAnHour(event))), happen.now);
+        var event = script.granted(2, 6, "k").take().getFirst();
+        insight.accept(TestChanges.events(List.of(ClockJump.byAnHour(event))), script.now);
         assertThat(line().bars().getFirst()).isEqualTo(before.bars().getFirst());
         assertThat(line().wallMillis() - before.wallMillis()).isEqualTo(3_600_000);
     }
 
     private void see() {
-        insight.accept(Seen.events(happen.take()), happen.now);
+        insight.accept(TestChanges.events(script.take()), script.now);
     }
 
     private TimeLineSnapshot line() {
         see();
-        return insight.snapshot(InsightQuery.FIRST.at(subject), happen.now).timeLine();
+        return insight.snapshot(InsightQuery.FIRST.at(subject), script.now).timeLine();
     }
 }

@@ -1,10 +1,10 @@
 package io.ticketing.app.insight;
 
-import static io.ticketing.app.Happenings.connectionOf;
+import static io.ticketing.app.EventScript.connectionOf;
 import static io.ticketing.app.Observed.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.Happenings;
+import io.ticketing.app.EventScript;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.protocol.Key;
@@ -17,13 +17,13 @@ class WaitGraphTest {
     private static final long START = 1_000 * SECOND;
     private static final long QUARTER = SECOND / 4;
 
-    private final Happenings happen = new Happenings(START);
+    private final EventScript script = new EventScript(START);
     private final Insight insight = new Insight(Limits.USUAL);
 
     @Test
     void whoWaitsIsLinkedToWhoHolds() {
         holds("a", 1, 5, 30);
-        happen.queued(2, "a");
+        script.queued(2, "a");
         WaitGraph graph = graph();
         assertThat(graph.cycles()).isEmpty();
         assertThat(graph.links()).singleElement().satisfies(link -> {
@@ -37,9 +37,9 @@ class WaitGraphTest {
     void aCycleThatStandsIsFoundWithinASecondWithTheLeaseThatEndsItSoonest() {
         holds("a", 1, 5, 30);
         holds("b", 2, 6, 9);
-        happen.queued(1, "b").queued(2, "a");
+        script.queued(1, "b").queued(2, "a");
         assertThat(graph().cycles()).as("it may be traffic still").isEmpty();
-        happen.after(QUARTER);
+        script.after(QUARTER);
         WaitCycle cycle = graph().cycles().getFirst();
         assertThat(cycle.certain()).isTrue();
         assertThat(cycle.links()).hasSize(2);
@@ -50,9 +50,9 @@ class WaitGraphTest {
     void ownersThatShareOnlyConnectionsArePossiblyOneAndNotCertainly() {
         holds("a", 71, 5, 30);
         holds("b", 81, 6, 30);
-        happen.queued(72, "b").queued(82, "a");
+        script.queued(72, "b").queued(82, "a");
         graph();
-        happen.after(QUARTER);
+        script.after(QUARTER);
         assertThat(graph().cycles()).singleElement().satisfies(cycle -> {
             assertThat(cycle.certain()).isFalse();
             assertThat(cycle.links().getFirst().waiter().owners()).isEqualTo(2);
@@ -65,9 +65,9 @@ class WaitGraphTest {
         long ben = 0xFACE_1234_0000_0010L;
         hold("a", ada ^ 1, 101, 5, 30);
         hold("b", ben ^ 1, 102, 6, 30);
-        happen.queued(ada ^ 2, "b").queued(ben ^ 2, "a");
+        script.queued(ada ^ 2, "b").queued(ben ^ 2, "a");
         graph();
-        happen.after(QUARTER);
+        script.after(QUARTER);
         assertThat(graph().cycles()).singleElement().satisfies(cycle -> {
             assertThat(cycle.certain()).isFalse();
             assertThat(cycle.links()).hasSize(2);
@@ -78,21 +78,21 @@ class WaitGraphTest {
     void ownersThatSomebodyNumberedByHandAreNoSeries() {
         hold("a", 71, 101, 5, 30);
         hold("b", 81, 102, 6, 30);
-        happen.queued(72, "b").queued(82, "a");
+        script.queued(72, "b").queued(82, "a");
         graph();
-        happen.after(QUARTER);
+        script.after(QUARTER);
         assertThat(graph().cycles()).isEmpty();
     }
 
     @Test
-    void aCycleThatDissolvesBeforeTheNextLookIsTraffic() {
+    void aCycleThatDissolvesBeforeTheNextSnapshotIsNoDeadlock() {
         holds("a", 71, 5, 30);
         holds("b", 81, 6, 30);
-        happen.queued(72, "b").queued(82, "a");
+        script.queued(72, "b").queued(82, "a");
         graph();
-        happen.after(QUARTER).released(MatrixRow.R1, 81, 6, 0, "b").handed(MatrixRow.R1, 72, 7, 6, 0, "b");
+        script.after(QUARTER).released(MatrixRow.R1, 81, 6, 0, "b").handed(MatrixRow.R1, 72, 7, 6, 0, "b");
         holds("b", 72, 7, 30);
-        happen.queued(83, "b");
+        script.queued(83, "b");
         assertThat(graph().cycles()).isEmpty();
     }
 
@@ -100,33 +100,33 @@ class WaitGraphTest {
     void waitsOfLongAgoAndHoldersOfNowAreNoCircle() {
         holds("a", 1, 5, 30);
         holds("b", 2, 6, 30);
-        var late = happen.queued(1, "b").queued(2, "a").take();
-        happen.after(10 * SECOND);
-        insight.accept(Seen.events(late), happen.now);
+        var late = script.queued(1, "b").queued(2, "a").take();
+        script.after(10 * SECOND);
+        insight.accept(TestChanges.events(late), script.now);
         graph();
-        happen.after(QUARTER);
+        script.after(QUARTER);
         assertThat(graph().cycles()).isEmpty();
-        happen.after(6 * SECOND);
+        script.after(6 * SECOND);
         graph();
-        happen.after(QUARTER);
+        script.after(QUARTER);
         assertThat(graph().cycles()).as("nothing more came").hasSize(1);
     }
 
     @Test
     void workersOfOneConnectionThatWaitForEachOtherAreNoDeadlock() {
         holds("a", 71, 5, 30);
-        happen.queued(72, "a");
+        script.queued(72, "a");
         graph();
-        happen.after(QUARTER);
+        script.after(QUARTER);
         assertThat(graph().cycles()).isEmpty();
     }
 
     @Test
     void anOwnerThatWaitsForItsOwnKeyIsOne() {
         holds("a", 1, 5, 30);
-        happen.queued(1, "a");
+        script.queued(1, "a");
         graph();
-        happen.after(QUARTER);
+        script.after(QUARTER);
         assertThat(graph().cycles()).singleElement().satisfies(cycle -> assertThat(cycle.certain())
                 .isTrue());
     }
@@ -135,14 +135,14 @@ class WaitGraphTest {
     void threeThatWaitInACircleAreFoundAmongManyThatDoNot() {
         for (int i = 0; i < 500; i++) {
             holds("k" + i, 1_000 + 10 * i, 100 + i, 30);
-            happen.queued(1_010 + 10 * i, "k" + i);
+            script.queued(1_010 + 10 * i, "k" + i);
         }
         holds("a", 1, 5, 30);
         holds("b", 2, 6, 30);
         holds("c", 3, 7, 30);
-        happen.queued(1, "b").queued(2, "c").queued(3, "a");
+        script.queued(1, "b").queued(2, "c").queued(3, "a");
         graph();
-        happen.after(QUARTER);
+        script.after(QUARTER);
         WaitGraph graph = graph();
         assertThat(graph.cycles()).singleElement().satisfies(cycle -> assertThat(cycle.links())
                 .hasSize(3));
@@ -154,7 +154,7 @@ class WaitGraphTest {
     void twoHundredWaitersOfOneConnectionAreOneLink() {
         holds("a", 1, 5, 30);
         for (int i = 0; i < 9; i++) {
-            happen.queued(70 + i, "a");
+            script.queued(70 + i, "a");
         }
         assertThat(graph().links()).singleElement().satisfies(link -> assertThat(link.waits())
                 .isEqualTo(9));
@@ -162,8 +162,8 @@ class WaitGraphTest {
 
     @Test
     void aStateThatIsAheadOfTheEventsMakesNobodyWaitForItself() {
-        happen.queued(2, "a");
-        happen.after(QUARTER);
+        script.queued(2, "a");
+        script.after(QUARTER);
         holds("a", 2, 6, 30);
         assertThat(graph().links()).isEmpty();
     }
@@ -172,7 +172,7 @@ class WaitGraphTest {
     void aSetWaitsThroughEachOfItsKeysThatIsHeld() {
         holds("a", 1, 5, 30);
         holds("b", 2, 6, 30);
-        happen.queued(3, "a", "b", "c");
+        script.queued(3, "a", "b", "c");
         assertThat(graph().links()).extracting(WaitLink::key).containsExactlyInAnyOrder(Key.of("a"), Key.of("b"));
     }
 
@@ -180,7 +180,7 @@ class WaitGraphTest {
     void aHolderWhoseConnectionIsGoneIsItsOwnerAlone() {
         hold("a", 1, 0, 5, 30);
         hold("b", 2, 0, 6, 30);
-        happen.queued(3, "a").queued(4, "b");
+        script.queued(3, "a").queued(4, "b");
         WaitGraph graph = graph();
         assertThat(graph.links()).extracting(link -> link.holder().number()).doesNotHaveDuplicates();
     }
@@ -196,11 +196,11 @@ class WaitGraphTest {
                 connection,
                 "10.0.3." + connection + ":4000",
                 leaseSeconds * 1_000,
-                happen.now + leaseSeconds * SECOND,
-                happen.now,
+                script.now + leaseSeconds * SECOND,
+                script.now,
                 WireVersion.V0_3);
         insight.accept(
-                Seen.delta(new ObservedKey(
+                TestChanges.delta(new ObservedKey(
                         Key.of(key),
                         ObservedKey.Holding.HELD,
                         holder,
@@ -210,11 +210,11 @@ class WaitGraphTest {
                         MatrixRow.A1,
                         List.of(),
                         List.of())),
-                happen.now);
+                script.now);
     }
 
     private WaitGraph graph() {
-        insight.accept(Seen.events(happen.take()), happen.now);
-        return insight.snapshot(InsightQuery.FIRST, happen.now).graph();
+        insight.accept(TestChanges.events(script.take()), script.now);
+        return insight.snapshot(InsightQuery.FIRST, script.now).graph();
     }
 }

@@ -140,7 +140,7 @@ class RecordingTest {
     void overTheLimitTheOldFileStandsAsideAndTheNewOneKnowsAll() throws IOException {
         try (Recorder recorder = recorder(2_000)) {
             recorder.accept(NODE, snapshot("kept"));
-            happenEverySecond(recorder, 30);
+            emitEverySecond(recorder, 30);
         }
 
         assertThat(folder.resolve("a.rec.1")).exists();
@@ -155,7 +155,7 @@ class RecordingTest {
         long needed;
         try (Recorder recorder = recorder(4_000)) {
             recorder.accept(NODE, keys(200));
-            happenEverySecond(recorder, 20);
+            emitEverySecond(recorder, 20);
             needed = recorder.neededBytes().orElseThrow();
         }
         List<ObserverSignal> kept = new ArrayList<>(signals(folder.resolve("a.rec.1")));
@@ -165,7 +165,7 @@ class RecordingTest {
         file = folder.resolve("b.rec");
         try (Recorder recorder = recorder(needed)) {
             recorder.accept(NODE, keys(200));
-            happenEverySecond(recorder, 60);
+            emitEverySecond(recorder, 60);
             assertThat(recorder.neededBytes()).isEmpty();
         }
     }
@@ -175,9 +175,9 @@ class RecordingTest {
         long mebibyte = 1024 * 1024;
         try (Recorder recorder = recorder(1_000 * mebibyte)) {
             recorder.accept(NODE, keys(30_000));
-            happenEverySecond(recorder, 2);
+            emitEverySecond(recorder, 2);
             long before = recorder.bytes();
-            happenEverySecond(recorder, 180);
+            emitEverySecond(recorder, 180);
 
             assertThat(recorder.bytes() - before).isBetween(2 * mebibyte, 3 * mebibyte + mebibyte / 10);
         }
@@ -192,7 +192,7 @@ class RecordingTest {
         return new ObserverSignal.Snapshot(keys, keys.size(), 1);
     }
 
-    private void happenEverySecond(Recorder recorder, int seconds) throws IOException {
+    private void emitEverySecond(Recorder recorder, int seconds) throws IOException {
         for (int i = 0; i < seconds; i++) {
             nowNanos += SECOND;
             recorder.accept(NODE, new ObserverSignal.Events(List.of(Observed.granted(i, "k", i)), 0));

@@ -3,7 +3,7 @@ package io.ticketing.app.replay;
 import static io.ticketing.app.Observed.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.Happenings;
+import io.ticketing.app.EventScript;
 import io.ticketing.app.insight.Bar;
 import io.ticketing.app.insight.Subject;
 import io.ticketing.app.state.Action;
@@ -20,21 +20,21 @@ class ReplayInsightsTest {
     private static final Target SERVER = Target.at(new HostPort("10.0.0.1", 5225));
 
     private long now = 1_000 * SECOND;
-    private final ReplayQueries questions = new ReplayQueries();
-    private final ReplayInsights findings = new ReplayInsights(questions, _ -> 0);
+    private final ReplayQueries queries = new ReplayQueries();
+    private final ReplayInsights insights = new ReplayInsights(queries, _ -> 0);
     private final Store store = Store.ofCaller(() -> now);
 
     @BeforeEach
     void begin() {
-        questions.look(look -> look.at(new Subject.OfKey(Key.of("k"))));
-        store.listen((state, changes) -> findings.accept(state, changes, now));
+        queries.query(query -> query.at(new Subject.OfKey(Key.of("k"))));
+        store.listen((state, changes) -> insights.accept(state, changes, now));
         store.dispatch(new Action.TargetChosen(SERVER, false));
     }
 
     /** As the console said when it was live: what ended meanwhile is told once the server is heard again. */
     @Test
     void whileTheServerWasNotHeardNothingIsSaidToHaveEnded() {
-        hear(new ObserverSignal.Events(new Happenings(now).granted(1, 5, "k").take(), 0));
+        hear(new ObserverSignal.Events(new EventScript(now).granted(1, 5, "k").take(), 0));
         hear(new ObserverSignal.Snapshot(List.of(), 0, now));
         pass(1);
         hear(new ObserverSignal.Lost(SERVER.observer(), "gone", now));
@@ -53,11 +53,11 @@ class ReplayInsightsTest {
     private void pass(int seconds) {
         for (int i = 0; i < seconds; i++) {
             now += SECOND;
-            findings.refresh(now);
+            insights.refresh(now);
         }
     }
 
     private List<Bar.Ending> outcomes() {
-        return findings.insight().timeLine().bars().stream().map(Bar::outcome).toList();
+        return insights.insight().timeLine().bars().stream().map(Bar::outcome).toList();
     }
 }

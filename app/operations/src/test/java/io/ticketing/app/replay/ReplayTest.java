@@ -137,17 +137,17 @@ class ReplayTest {
     }
 
     @Test
-    void aLookBackEndsAndTellsWhenTheFileIsGoneUnderIt() throws IOException {
+    void aCatchUpEndsAndTellsWhenTheFileIsGoneUnderIt() throws IOException {
         Recording recording = Recording.open(folder.resolve("a.rec"));
         try (recording;
-                InsightCatchUp hindsight =
+                InsightCatchUp catchUp =
                         new InsightCatchUp(recording, () -> new ReplayInsights(new ReplayQueries(), _ -> 0))) {
             Files.write(folder.resolve("a.rec"), new byte[40]);
-            hindsight.lookBefore(70 * SECOND, 75 * SECOND);
+            catchUp.readBefore(70 * SECOND, 75 * SECOND);
 
-            await().untilAsserted(() ->
-                    assertThatThrownBy(hindsight::take).hasRootCauseMessage("the file has become shorter"));
-            assertThat(hindsight.isLooking()).isFalse();
+            await().untilAsserted(
+                            () -> assertThatThrownBy(catchUp::take).hasRootCauseMessage("the file has become shorter"));
+            assertThat(catchUp.isReading()).isFalse();
         }
     }
 

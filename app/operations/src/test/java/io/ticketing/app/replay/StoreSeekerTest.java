@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.Observed;
 import io.ticketing.app.recording.Recording;
-import io.ticketing.app.replay.LiveLook.Seen;
+import io.ticketing.app.replay.RecordedCluster.Seen;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,10 +28,10 @@ class StoreSeekerTest {
         List<Seen> live = record(seed);
         Collections.shuffle(live, new Random(seed));
         try (Recording recording = Recording.open(folder.resolve("a.rec"))) {
-            StoreSeeker projector = new StoreSeeker(recording, HOUR_NANOS);
-            LiveLook.Watched replayed = new LiveLook.Watched(projector.store(), projector::nowNanos);
+            StoreSeeker seeker = new StoreSeeker(recording, HOUR_NANOS);
+            RecordedCluster.Watched replayed = new RecordedCluster.Watched(seeker.store(), seeker::nowNanos);
             for (Seen seen : live) {
-                go(projector, seen.atNanos());
+                go(seeker, seen.atNanos());
 
                 Seen shown = replayed.at(seen.atNanos());
                 assertThat(shown.keys()).isEqualTo(seen.keys());
@@ -60,10 +60,10 @@ class StoreSeekerTest {
         List<Seen> live = record(seed);
         Collections.reverse(live);
         try (Recording recording = Recording.open(folder.resolve("a.rec"))) {
-            StoreSeeker projector = new StoreSeeker(recording, 0);
-            LiveLook.Watched replayed = new LiveLook.Watched(projector.store(), projector::nowNanos);
+            StoreSeeker seeker = new StoreSeeker(recording, 0);
+            RecordedCluster.Watched replayed = new RecordedCluster.Watched(seeker.store(), seeker::nowNanos);
             for (Seen seen : live) {
-                go(projector, seen.atNanos());
+                go(seeker, seen.atNanos());
 
                 Seen shown = replayed.at(seen.atNanos());
                 assertThat(shown.keys()).isEqualTo(seen.keys());
@@ -77,17 +77,17 @@ class StoreSeekerTest {
         }
     }
 
-    private static void go(StoreSeeker projector, long nanos) {
+    private static void go(StoreSeeker seeker, long nanos) {
         boolean hasArrived = false;
         while (!hasArrived) {
-            hasArrived = projector.goTowards(nanos, 100);
+            hasArrived = seeker.goTowards(nanos, 100);
         }
     }
 
     /** Some minutes, and what was seen at some instants of them. */
     private List<Seen> record(long seed) throws IOException {
         List<Seen> seen = new ArrayList<>();
-        try (LiveLook live = new LiveLook(seed, folder.resolve("a.rec"))) {
+        try (RecordedCluster live = new RecordedCluster(seed, folder.resolve("a.rec"))) {
             live.begin();
             for (int i = 0; i < STEPS; i++) {
                 live.step();

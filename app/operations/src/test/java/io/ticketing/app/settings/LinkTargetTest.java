@@ -28,7 +28,7 @@ class LinkTargetTest {
         assertThat(of("PROD-EU", "off", false)).hasValueSatisfying(target -> {
             assertThat(target.observerText()).isEqualTo("db7:6000");
             assertThat(target.tls()).isEqualTo(new ClientTls.SystemRoots());
-            assertThat(target.care()).isEqualTo(new Safeguards(true, false));
+            assertThat(target.safeguards()).isEqualTo(new Safeguards(true, false));
         });
     }
 
@@ -39,7 +39,7 @@ class LinkTargetTest {
 
     @Test
     void aLinkMayAddReadOnly() {
-        assertThat(of("prod-eu", "off", true).map(Target::care)).contains(new Safeguards(true, true));
+        assertThat(of("prod-eu", "off", true).map(Target::safeguards)).contains(new Safeguards(true, true));
     }
 
     @Test

@@ -32,7 +32,7 @@ class ProfilesTest {
         Target target = target("prod", 1).with(new ClientTls.SystemRoots()).with(Optional.of(WireVersion.V0_4));
         Marks marks = new Marks(Marks.Colour.RED, true, true);
 
-        assertThat(Profile.of(target, "", marks, TokenPlace.NONE).target()).contains(target.with(marks.care()));
+        assertThat(Profile.of(target, "", marks, TokenPlace.NONE).target()).contains(target.with(marks.safeguards()));
     }
 
     @ParameterizedTest

@@ -295,9 +295,9 @@ class ClusterReducerTest {
         assertThat(state.nodes().reading()).isGreaterThan(reading);
 
         figures(1, leads(1, 6, 10));
-        assertThat(fate()).isEqualTo(new RequestStatus.Unknown(Problem.verbatim("cut")));
+        assertThat(status()).isEqualTo(new RequestStatus.Unknown(Problem.verbatim("cut")));
         observe(1, snapshot(held("k", 9, now + 60 * SECOND)));
-        assertThat(fate()).isEqualTo(new RequestStatus.Granted(9, true));
+        assertThat(status()).isEqualTo(new RequestStatus.Granted(9, true));
     }
 
     @Test
@@ -309,10 +309,10 @@ class ClusterReducerTest {
         reduce(new Action.RequestEnded(1, new RequestStatus.Unknown(Problem.verbatim("cut")), now));
         figures(1, leads(1, 6, 10));
         observe(1, snapshot(held("k", 12, now + 60 * SECOND)));
-        assertThat(fate()).isEqualTo(new RequestStatus.NotHeld());
+        assertThat(status()).isEqualTo(new RequestStatus.NotHeld());
 
         observe(1, snapshot(held("k", 9, now + 60 * SECOND)));
-        assertThat(fate()).as("told better by what comes later").isEqualTo(new RequestStatus.Granted(9, true));
+        assertThat(status()).as("told better by what comes later").isEqualTo(new RequestStatus.Granted(9, true));
     }
 
     @Test
@@ -325,10 +325,10 @@ class ClusterReducerTest {
         reduce(new Action.RequestEnded(1, new RequestStatus.Unknown(Problem.verbatim("cut")), now));
         figures(1, leads(1, 6, 10));
         observe(1, snapshot(held("k", 5, now + 60 * SECOND)));
-        assertThat(fate()).isEqualTo(new RequestStatus.StillHeld());
+        assertThat(status()).isEqualTo(new RequestStatus.StillHeld());
 
         observe(1, snapshot());
-        assertThat(fate()).isEqualTo(new RequestStatus.NoLongerHeld(new RequestStatus.After.Nobody()));
+        assertThat(status()).isEqualTo(new RequestStatus.NoLongerHeld(new RequestStatus.After.Nobody()));
     }
 
     @Test
@@ -339,7 +339,7 @@ class ClusterReducerTest {
         observe(0, snapshot(held("k", 9, now + 60 * SECOND)));
         observe(0, lost(0, now));
         observe(0, new ObserverSignal.Connected(observer(0), welcome(0, "started anew")));
-        assertThat(fate()).isEqualTo(new RequestStatus.Granted(9, true));
+        assertThat(status()).isEqualTo(new RequestStatus.Granted(9, true));
     }
 
     // ---- states that differ
@@ -435,8 +435,8 @@ class ClusterReducerTest {
         reduce(new Action.RequestStarted(RequestEntry.acquire(1, Key.of("k"), 0, 30, 9_000, now)));
     }
 
-    private RequestStatus fate() {
-        return state.requests().getFirst().fate();
+    private RequestStatus status() {
+        return state.requests().getFirst().status();
     }
 
     private void observe(int slot, ObserverSignal signal) {

@@ -56,10 +56,10 @@ class ReducerTest {
         start(RequestEntry.Kind.FORCE_RELEASE, 5);
         end(new RequestStatus.Released(new After.NotYetKnown()));
         delta(held("k", 5, SECOND));
-        assertThat(fate()).isEqualTo(new RequestStatus.Released(new After.NotYetKnown()));
+        assertThat(status()).isEqualTo(new RequestStatus.Released(new After.NotYetKnown()));
 
         delta(held("k", 6, SECOND));
-        assertThat(fate()).isEqualTo(new RequestStatus.Released(new After.HeldBy(6_000, 6, "10.0.3.6:4000")));
+        assertThat(status()).isEqualTo(new RequestStatus.Released(new After.HeldBy(6_000, 6, "10.0.3.6:4000")));
     }
 
     @Test
@@ -69,7 +69,7 @@ class ReducerTest {
         end(new RequestStatus.Released(new After.NotYetKnown()));
         gone("k");
 
-        assertThat(fate()).isEqualTo(new RequestStatus.Released(new After.Nobody()));
+        assertThat(status()).isEqualTo(new RequestStatus.Released(new After.Nobody()));
     }
 
     @Test
@@ -78,10 +78,10 @@ class ReducerTest {
         start(RequestEntry.Kind.ACQUIRE, 0);
         end(new RequestStatus.Unknown(Problem.verbatim("cut")));
         delta(held("other", 1, SECOND));
-        assertThat(fate()).isEqualTo(new RequestStatus.Unknown(Problem.verbatim("cut")));
+        assertThat(status()).isEqualTo(new RequestStatus.Unknown(Problem.verbatim("cut")));
 
         delta(held("k", 9, 60 * SECOND));
-        assertThat(fate()).isEqualTo(new RequestStatus.Granted(9, true));
+        assertThat(status()).isEqualTo(new RequestStatus.Granted(9, true));
         assertThat(state.ourTokens()).containsExactly(9L);
     }
 
@@ -109,12 +109,12 @@ class ReducerTest {
         reduce(new Action.RequestStarted(entry));
     }
 
-    private void end(RequestStatus fate) {
-        reduce(new Action.RequestEnded(1, fate, 3));
+    private void end(RequestStatus status) {
+        reduce(new Action.RequestEnded(1, status, 3));
     }
 
-    private RequestStatus fate() {
-        return state.requests().getFirst().fate();
+    private RequestStatus status() {
+        return state.requests().getFirst().status();
     }
 
     private void delta(ObservedKey key) {

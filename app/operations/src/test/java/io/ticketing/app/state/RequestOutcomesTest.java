@@ -59,16 +59,16 @@ class RequestOutcomesTest {
         act(new Action.RequestStarted(RequestEntry.release(2, kind, KEY, token, "", STARTED)));
     }
 
-    private void reply(long id, RequestStatus fate) {
-        act(new Action.RequestEnded(id, fate, 200));
+    private void reply(long id, RequestStatus status) {
+        act(new Action.RequestEnded(id, status, 200));
     }
 
-    private RequestStatus fateOf(long id) {
+    private RequestStatus statusOf(long id) {
         return state.requests().stream()
                 .filter(entry -> entry.id() == id)
                 .findFirst()
                 .orElseThrow()
-                .fate();
+                .status();
     }
 
     private static RequestStatus lost() {
@@ -92,7 +92,7 @@ class RequestOutcomesTest {
         acquire();
         reply(1, new RequestStatus.Granted(5, true));
         observe(shows(held(OTHER, 4, 1, "10.0.3.7:1")));
-        assertThat(fateOf(1)).isEqualTo(new RequestStatus.Granted(5, true));
+        assertThat(statusOf(1)).isEqualTo(new RequestStatus.Granted(5, true));
     }
 
     @Test
@@ -100,7 +100,7 @@ class RequestOutcomesTest {
         acquire();
         reply(1, new RequestStatus.Granted(5, true));
         observe(shows(held(KEY, 4, 1, "10.0.3.7:1")));
-        assertThat(fateOf(1)).isEqualTo(new RequestStatus.Granted(5, true));
+        assertThat(statusOf(1)).isEqualTo(new RequestStatus.Granted(5, true));
     }
 
     @Test
@@ -109,7 +109,7 @@ class RequestOutcomesTest {
         reply(1, new RequestStatus.Granted(5, true));
         observe(gone(KEY));
         observe(shows(held(KEY, 5, OWNER, "10.0.3.2:1")));
-        assertThat(fateOf(1)).isEqualTo(new RequestStatus.Granted(5, true));
+        assertThat(statusOf(1)).isEqualTo(new RequestStatus.Granted(5, true));
         assertThat(state.ourTokens()).containsExactly(5L);
     }
 
@@ -118,7 +118,7 @@ class RequestOutcomesTest {
         acquire();
         reply(1, new RequestStatus.Granted(5, true));
         observe(shows(held(KEY, 6, 1, "10.0.3.7:1")));
-        assertThat(fateOf(1)).isEqualTo(new RequestStatus.Granted(5, false));
+        assertThat(statusOf(1)).isEqualTo(new RequestStatus.Granted(5, false));
         assertThat(state.ourTokens()).isEmpty();
     }
 
@@ -127,7 +127,7 @@ class RequestOutcomesTest {
         acquire();
         reply(1, new RequestStatus.Granted(Long.MAX_VALUE, true));
         observe(shows(held(KEY, Long.MIN_VALUE, 1, "10.0.3.7:1")));
-        assertThat(fateOf(1)).isEqualTo(new RequestStatus.Granted(Long.MAX_VALUE, false));
+        assertThat(statusOf(1)).isEqualTo(new RequestStatus.Granted(Long.MAX_VALUE, false));
     }
 
     @Test
@@ -135,7 +135,7 @@ class RequestOutcomesTest {
         acquire();
         reply(1, new RequestStatus.Granted(5, true));
         observe(tells(ended(ObservedEvent.Kind.EXPIRED, KEY, 5, OWNER, 900)));
-        assertThat(fateOf(1)).isEqualTo(new RequestStatus.Granted(5, false));
+        assertThat(statusOf(1)).isEqualTo(new RequestStatus.Granted(5, false));
     }
 
     @Test
@@ -144,7 +144,7 @@ class RequestOutcomesTest {
         reply(1, new RequestStatus.Granted(5, true));
         release(Kind.RELEASE, 5);
         reply(2, released(notYetKnown()));
-        assertThat(fateOf(1)).isEqualTo(new RequestStatus.Granted(5, false));
+        assertThat(statusOf(1)).isEqualTo(new RequestStatus.Granted(5, false));
     }
 
     @Test
@@ -152,7 +152,7 @@ class RequestOutcomesTest {
         acquire();
         reply(1, lost());
         observe(shows(held(KEY, 9, 1, "10.0.3.7:1")));
-        assertThat(fateOf(1)).isEqualTo(lost());
+        assertThat(statusOf(1)).isEqualTo(lost());
     }
 
     @Test
@@ -164,16 +164,16 @@ class RequestOutcomesTest {
                 new io.ticketing.observer.ObservedHolder(
                         8, OWNER, 1, "10.0.3.2:1", 30_000, 0, 150, io.ticketing.protocol.WireVersion.V0_3),
                 java.util.List.of())));
-        assertThat(fateOf(1)).isEqualTo(new RequestStatus.Granted(8, true));
+        assertThat(statusOf(1)).isEqualTo(new RequestStatus.Granted(8, true));
     }
 
     @Test
     void anEventThatCameBeforeTheLossTellsTheOutcome() {
         acquire();
         observe(tells(granted(KEY, 8, 0, OWNER, 150)));
-        assertThat(fateOf(1)).isEqualTo(new RequestStatus.Running());
+        assertThat(statusOf(1)).isEqualTo(new RequestStatus.Running());
         reply(1, lost());
-        assertThat(fateOf(1)).isEqualTo(new RequestStatus.Granted(8, true));
+        assertThat(statusOf(1)).isEqualTo(new RequestStatus.Granted(8, true));
     }
 
     @Test
@@ -181,7 +181,7 @@ class RequestOutcomesTest {
         acquire();
         reply(1, lost());
         observe(tells(ended(ObservedEvent.Kind.TIMED_OUT, KEY, 0, OWNER, 150)));
-        assertThat(fateOf(1)).isEqualTo(new RequestStatus.TimedOut());
+        assertThat(statusOf(1)).isEqualTo(new RequestStatus.TimedOut());
     }
 
     @Test
@@ -189,7 +189,7 @@ class RequestOutcomesTest {
         acquire();
         observe(tells(granted(KEY, 8, 0, OWNER, 150), ended(ObservedEvent.Kind.GRANT_RETURNED, KEY, 8, OWNER, 160)));
         reply(1, lost());
-        assertThat(fateOf(1)).isEqualTo(new RequestStatus.Granted(8, false));
+        assertThat(statusOf(1)).isEqualTo(new RequestStatus.Granted(8, false));
     }
 
     @Test
@@ -197,7 +197,7 @@ class RequestOutcomesTest {
         acquire();
         observe(tells(granted(KEY, 8, 0, OWNER, STARTED - 1)));
         reply(1, lost());
-        assertThat(fateOf(1)).isEqualTo(lost());
+        assertThat(statusOf(1)).isEqualTo(lost());
     }
 
     @Test
@@ -205,9 +205,9 @@ class RequestOutcomesTest {
         observe(shows(held(KEY, 5, 1, "10.0.3.7:1")));
         release(Kind.FORCE_RELEASE, 5);
         reply(2, released(notYetKnown()));
-        assertThat(fateOf(2)).isEqualTo(released(notYetKnown()));
+        assertThat(statusOf(2)).isEqualTo(released(notYetKnown()));
         observe(tells(releasedEvent(KEY, 5, MatrixRow.R1), granted(KEY, 6, 5, 77, 250)));
-        assertThat(fateOf(2)).isEqualTo(released(by(77, 6, "10.0.3.8:40000")));
+        assertThat(statusOf(2)).isEqualTo(released(by(77, 6, "10.0.3.8:40000")));
     }
 
     @Test
@@ -216,7 +216,7 @@ class RequestOutcomesTest {
         release(Kind.FORCE_RELEASE, 5);
         reply(2, released(notYetKnown()));
         observe(shows(held(KEY, 6, 77, "10.0.3.8:1")));
-        assertThat(fateOf(2)).isEqualTo(released(by(77, 6, "10.0.3.8:1")));
+        assertThat(statusOf(2)).isEqualTo(released(by(77, 6, "10.0.3.8:1")));
     }
 
     @Test
@@ -226,7 +226,7 @@ class RequestOutcomesTest {
         reply(2, released(notYetKnown()));
         observe(shows(held(KEY, 7, 78, "10.0.3.9:1")));
         observe(tells(releasedEvent(KEY, 5, MatrixRow.R1), granted(KEY, 6, 5, 77, 250), granted(KEY, 7, 6, 78, 260)));
-        assertThat(fateOf(2)).isEqualTo(released(by(77, 6, "10.0.3.8:40000")));
+        assertThat(statusOf(2)).isEqualTo(released(by(77, 6, "10.0.3.8:40000")));
     }
 
     @Test
@@ -235,7 +235,7 @@ class RequestOutcomesTest {
         release(Kind.FORCE_RELEASE, 5);
         observe(tells(releasedEvent(KEY, 5, MatrixRow.R2)));
         reply(2, released(notYetKnown()));
-        assertThat(fateOf(2)).isEqualTo(released(new After.Nobody()));
+        assertThat(statusOf(2)).isEqualTo(released(new After.Nobody()));
     }
 
     @Test
@@ -243,7 +243,7 @@ class RequestOutcomesTest {
         release(Kind.RELEASE, 5);
         reply(2, released(notYetKnown()));
         observe(shows(held(OTHER, 4, 1, "10.0.3.7:1")));
-        assertThat(fateOf(2)).isEqualTo(released(notYetKnown()));
+        assertThat(statusOf(2)).isEqualTo(released(notYetKnown()));
     }
 
     @Test
@@ -251,7 +251,7 @@ class RequestOutcomesTest {
         observe(shows(held(KEY, 6, 77, "10.0.3.8:1")));
         release(Kind.FORCE_RELEASE, 5);
         reply(2, new RequestStatus.NotCurrent(notYetKnown()));
-        assertThat(fateOf(2)).isEqualTo(new RequestStatus.NotCurrent(by(77, 6, "10.0.3.8:1")));
+        assertThat(statusOf(2)).isEqualTo(new RequestStatus.NotCurrent(by(77, 6, "10.0.3.8:1")));
     }
 
     @Test
@@ -259,9 +259,9 @@ class RequestOutcomesTest {
         observe(shows(held(KEY, 5, 1, "10.0.3.7:1")));
         release(Kind.FORCE_RELEASE, 5);
         reply(2, new RequestStatus.NotCurrent(notYetKnown()));
-        assertThat(fateOf(2)).isEqualTo(new RequestStatus.NotCurrent(notYetKnown()));
+        assertThat(statusOf(2)).isEqualTo(new RequestStatus.NotCurrent(notYetKnown()));
         observe(shows(held(KEY, 6, 77, "10.0.3.8:1")));
-        assertThat(fateOf(2)).isEqualTo(new RequestStatus.NotCurrent(by(77, 6, "10.0.3.8:1")));
+        assertThat(statusOf(2)).isEqualTo(new RequestStatus.NotCurrent(by(77, 6, "10.0.3.8:1")));
     }
 
     @Test
@@ -269,7 +269,7 @@ class RequestOutcomesTest {
         release(Kind.RELEASE, 5);
         reply(2, new RequestStatus.NotCurrent(notYetKnown()));
         observe(tells(notCurrent(KEY, 5, 0)));
-        assertThat(fateOf(2)).isEqualTo(new RequestStatus.NotCurrent(new After.Nobody()));
+        assertThat(statusOf(2)).isEqualTo(new RequestStatus.NotCurrent(new After.Nobody()));
     }
 
     @Test
@@ -279,7 +279,7 @@ class RequestOutcomesTest {
         observe(shows(held(KEY, 6, 77, "10.0.3.8:1")));
         observe(tells(granted(KEY, 6, 0, 77, 150), notCurrent(KEY, 5, 6)));
         reply(2, new RequestStatus.NotCurrent(notYetKnown()));
-        assertThat(fateOf(2)).isEqualTo(new RequestStatus.NotCurrent(by(77, 6, "10.0.3.8:1")));
+        assertThat(statusOf(2)).isEqualTo(new RequestStatus.NotCurrent(by(77, 6, "10.0.3.8:1")));
     }
 
     @Test
@@ -288,7 +288,7 @@ class RequestOutcomesTest {
         release(Kind.FORCE_RELEASE, 5);
         reply(2, released(notYetKnown()));
         observe(tells(releasedEvent(KEY, 5, MatrixRow.R2), notCurrent(KEY, 5, 0)));
-        assertThat(fateOf(2)).isEqualTo(released(new After.Nobody()));
+        assertThat(statusOf(2)).isEqualTo(released(new After.Nobody()));
     }
 
     @Test
@@ -296,9 +296,9 @@ class RequestOutcomesTest {
         observe(shows(held(KEY, 5, 1, "10.0.3.7:1")));
         release(Kind.FORCE_RELEASE, 5);
         reply(2, lost());
-        assertThat(fateOf(2)).isEqualTo(lost());
+        assertThat(statusOf(2)).isEqualTo(lost());
         observe(shows(held(KEY, 6, 77, "10.0.3.8:1")));
-        assertThat(fateOf(2)).isEqualTo(new RequestStatus.NoLongerHeld(by(77, 6, "10.0.3.8:1")));
+        assertThat(statusOf(2)).isEqualTo(new RequestStatus.NoLongerHeld(by(77, 6, "10.0.3.8:1")));
     }
 
     @Test
@@ -306,7 +306,7 @@ class RequestOutcomesTest {
         release(Kind.RELEASE, 5);
         reply(2, lost());
         observe(shows(held(KEY, 5, 1, "10.0.3.7:1")));
-        assertThat(fateOf(2)).isEqualTo(lost());
+        assertThat(statusOf(2)).isEqualTo(lost());
     }
 
     @Test
@@ -315,7 +315,7 @@ class RequestOutcomesTest {
         acquire();
         reply(1, new RequestStatus.Granted(5, true));
         observe(welcome("second"));
-        assertThat(fateOf(1)).isEqualTo(new RequestStatus.Granted(5, false));
+        assertThat(statusOf(1)).isEqualTo(new RequestStatus.Granted(5, false));
     }
 
     @Test
@@ -324,7 +324,7 @@ class RequestOutcomesTest {
         acquire();
         reply(1, new RequestStatus.Granted(5, true));
         observe(welcome("first"));
-        assertThat(fateOf(1)).isEqualTo(new RequestStatus.Granted(5, true));
+        assertThat(statusOf(1)).isEqualTo(new RequestStatus.Granted(5, true));
     }
 
     private static ObserverSignal welcome(String serverId) {
@@ -339,7 +339,7 @@ class RequestOutcomesTest {
         choose(next);
         reply(1, new RequestStatus.Granted(5, true));
         act(new Action.Observed(next, tells(granted(KEY, 5, 0, OWNER, 150))));
-        assertThat(fateOf(1)).isEqualTo(new RequestStatus.Left());
+        assertThat(statusOf(1)).isEqualTo(new RequestStatus.Left());
     }
 
     @Test
@@ -363,7 +363,7 @@ class RequestOutcomesTest {
         acquire();
         reply(1, new RequestStatus.Granted(5, true));
         act(new Action.TargetLeft());
-        assertThat(fateOf(1)).isEqualTo(new RequestStatus.Granted(5, true));
+        assertThat(statusOf(1)).isEqualTo(new RequestStatus.Granted(5, true));
     }
 
     @Test

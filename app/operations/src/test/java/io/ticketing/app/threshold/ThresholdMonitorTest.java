@@ -18,11 +18,11 @@ class ThresholdMonitorTest {
     private final WatchedServer server = new WatchedServer();
 
     private List<Alarm> current() {
-        return server.watchman.snapshot().current();
+        return server.monitor.snapshot().current();
     }
 
     private List<Alarm> ended() {
-        return server.watchman.snapshot().ended();
+        return server.monitor.snapshot().ended();
     }
 
     // ---- keys
@@ -69,16 +69,16 @@ class ThresholdMonitorTest {
     }
 
     @Test
-    void whatComesAndGoesBetweenTwoLooksIsSeen() {
+    void whatComesAndGoesBetweenTwoEvaluationsIsSeen() {
         server.watch("waiters>2", "wait>5s");
         server.single();
-        server.look();
+        server.evaluate();
         server.change(server.waitedFor("k", 3));
         server.change(server.waitedFor("k", 0));
-        server.happen().handed(MatrixRow.R1, 4, 9, 8, 5_001, "k");
+        server.script().handed(MatrixRow.R1, 4, 9, 8, 5_001, "k");
         server.seen(0);
 
-        assertThat(server.look()).extracting(Alarm::worst).containsExactlyInAnyOrder(3.0, 5_001 * MILLION);
+        assertThat(server.evaluate()).extracting(Alarm::worst).containsExactlyInAnyOrder(3.0, 5_001 * MILLION);
         assertThat(server.looks(1)).isEmpty();
     }
 
@@ -98,7 +98,7 @@ class ThresholdMonitorTest {
     void keysThatDoNotPassTheFilterDoNotCount() {
         server.watch("waiters>0", "wait>1s", "expiries>0/min", "timeout-rate>0/s");
         server.single(server.waitedFor("other:k", 9));
-        server.happen().expired(1, 5, 30_000, "other:k").timedOut(2, 9_000, "other:k");
+        server.script().expired(1, 5, 30_000, "other:k").timedOut(2, 9_000, "other:k");
         server.seen(0);
         assertThat(server.looks(3)).isEmpty();
     }
@@ -110,25 +110,25 @@ class ThresholdMonitorTest {
                 .mapToObj(i -> server.waitedFor("k" + i, 1))
                 .toArray(ObservedKey[]::new));
 
-        assertThat(server.look()).hasSize(AlarmBook.MAX_CURRENT);
-        assertThat(server.watchman.snapshot().standing()).isEqualTo(1_000);
-        assertThat(server.look()).isEmpty();
+        assertThat(server.evaluate()).hasSize(AlarmTracker.MAX_CURRENT);
+        assertThat(server.monitor.snapshot().standing()).isEqualTo(1_000);
+        assertThat(server.evaluate()).isEmpty();
     }
 
     @Test
     void thoseThatEndedAreABoundedNumberNewestFirst() {
         server.watch("waiters>0");
         server.single();
-        for (int i = 0; i < AlarmBook.MAX_ENDED + 20; i++) {
+        for (int i = 0; i < AlarmTracker.MAX_ENDED + 20; i++) {
             server.change(server.waitedFor("k" + i, 1));
-            server.look();
+            server.evaluate();
             server.gone("k" + i);
-            server.look();
-            server.pass(11).look();
+            server.evaluate();
+            server.pass(11).evaluate();
         }
-        assertThat(ended()).hasSize(AlarmBook.MAX_ENDED);
+        assertThat(ended()).hasSize(AlarmTracker.MAX_ENDED);
         assertThat(ended().getFirst().about())
-                .isEqualTo(new AlarmSubject.OfKey(Key.of("k" + (AlarmBook.MAX_ENDED + 19))));
+                .isEqualTo(new AlarmSubject.OfKey(Key.of("k" + (AlarmTracker.MAX_ENDED + 19))));
     }
 
     // ---- events
@@ -137,17 +137,17 @@ class ThresholdMonitorTest {
     void aShareOfRefusalsNeedsTenAnswersAndSlidesOutOfItsMinute() {
         server.watch("busy-rate>10%");
         server.single();
-        server.happen().busy(1, "k").busy(2, "k");
+        server.script().busy(1, "k").busy(2, "k");
         server.seen(0);
         assertThat(server.looks(1)).as("two of two").isEmpty();
 
-        IntStream.range(0, 8).forEach(i -> server.happen().granted(i, 100 + i, "k" + i));
+        IntStream.range(0, 8).forEach(i -> server.script().granted(i, 100 + i, "k" + i));
         server.seen(0);
         assertThat(server.looks(1)).singleElement().satisfies(alarm -> {
             assertThat(alarm.about()).isEqualTo(new AlarmSubject.OfServer());
             assertThat(alarm.worst()).isEqualTo(20);
         });
-        IntStream.range(0, 11).forEach(i -> server.happen().granted(i, 200 + i, "k" + i));
+        IntStream.range(0, 11).forEach(i -> server.script().granted(i, 200 + i, "k" + i));
         server.seen(0);
         assertThat(server.looks(11)).extracting(Alarm::stands).containsExactly(false);
     }
@@ -156,11 +156,11 @@ class ThresholdMonitorTest {
     void aRateIsAnAverageOverTenSeconds() {
         server.watch("timeout-rate>1/s");
         server.single();
-        IntStream.range(0, 10).forEach(i -> server.happen().timedOut(i, 0, "k"));
+        IntStream.range(0, 10).forEach(i -> server.script().timedOut(i, 0, "k"));
         server.seen(0);
         assertThat(server.looks(1)).isEmpty();
 
-        server.happen().timedOut(11, 0, "k");
+        server.script().timedOut(11, 0, "k");
         server.seen(0);
         assertThat(server.looks(1)).extracting(Alarm::worst).containsExactly(1.1);
         assertThat(server.looks(20.5)).extracting(Alarm::stands).containsExactly(false);
@@ -171,7 +171,7 @@ class ThresholdMonitorTest {
         server.watch("expiries>2/min");
         server.single();
         for (int i = 0; i < 3; i++) {
-            server.happen().expired(1, 5 + i, 30_000, "k" + i);
+            server.script().expired(1, 5 + i, 30_000, "k" + i);
             server.seen(0);
             server.looks(15);
         }
@@ -184,7 +184,7 @@ class ThresholdMonitorTest {
     @Test
     void whatHappenedBeforeTheServerWasChosenDoesNotCount() {
         server.watch("expiries>0/min");
-        server.happen().expired(1, 5, 30_000, "k");
+        server.script().expired(1, 5, 30_000, "k");
         server.pass(5).single();
         server.seen(0);
         assertThat(server.looks(1)).isEmpty();
@@ -194,11 +194,11 @@ class ThresholdMonitorTest {
     void eventsThatWereMissedAreCountedButNotThoseBeforeTheFirst() {
         server.watch("expiries>0/min");
         server.single();
-        server.happen().granted(1, 5, "k");
+        server.script().granted(1, 5, "k");
         server.seen(400);
-        server.happen().granted(1, 6, "k");
+        server.script().granted(1, 6, "k");
         server.seen(17);
-        assertThat(server.watchman.snapshot().missedEvents()).isEqualTo(17);
+        assertThat(server.monitor.snapshot().missedEvents()).isEqualTo(17);
     }
 
     // ---- time
@@ -207,7 +207,7 @@ class ThresholdMonitorTest {
     void aClockThatJumpsByAnHourEndsWhatSlidesAndIsNoTrouble() {
         server.watch("expiries>0/min", "waiters>0", "wait>5s");
         server.single(server.waitedFor("k", 1));
-        server.happen().expired(1, 5, 30_000, "x");
+        server.script().expired(1, 5, 30_000, "x");
         server.seen(0);
         server.looks(1);
         assertThat(current()).hasSize(2);
@@ -289,21 +289,21 @@ class ThresholdMonitorTest {
     void anotherServerBeginsWithoutAlarms() {
         server.watch("waiters>0");
         server.single(server.waitedFor("k", 1));
-        server.look();
+        server.evaluate();
         server.leave();
-        assertThat(server.look()).isEmpty();
-        assertThat(server.watchman.snapshot()).isEqualTo(AlarmsSnapshot.NONE);
+        assertThat(server.evaluate()).isEmpty();
+        assertThat(server.monitor.snapshot()).isEqualTo(AlarmsSnapshot.NONE);
     }
 
     @Test
     void anAlarmOfAThresholdThatIsWatchedNoMoreEndsAndTheOthersGoOn() {
         server.watch("waiters>0", "waiters>1");
         server.single(server.waitedFor("k", 2));
-        server.look();
+        server.evaluate();
         server.watch("waiters>1", "wait>1h");
 
         assertThat(current()).extracting(alarm -> alarm.threshold().text()).containsExactly("waiters>1");
         assertThat(ended()).extracting(alarm -> alarm.threshold().text()).containsExactly("waiters>0");
-        assertThat(server.look()).isEmpty();
+        assertThat(server.evaluate()).isEmpty();
     }
 }

@@ -2,7 +2,7 @@ package io.ticketing.app.threshold;
 
 import static io.ticketing.app.Observed.SECOND;
 
-import io.ticketing.app.Happenings;
+import io.ticketing.app.EventScript;
 import io.ticketing.app.Observed;
 import io.ticketing.app.state.Action;
 import io.ticketing.app.state.ClusterObservations;
@@ -19,19 +19,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 
-/** A server or a cluster of three as a store sees it, on virtual time, with a watchman beside it. */
+/** A server or a cluster of three as a store sees it, on virtual time, with a monitor beside it. */
 public final class WatchedServer {
     public static final HostPort CLIENT = new HostPort("10.0.3.1", 5225);
     private static final Target SINGLE = Target.at(CLIENT);
 
-    public final ThresholdMonitor watchman =
+    public final ThresholdMonitor monitor =
             new ThresholdMonitor(key -> !key.text().startsWith("other:"));
     public long now = 100 * SECOND;
     private final Steps steps = new Steps(() -> now);
-    private final Happenings happen = new Happenings(now);
+    private final EventScript script = new EventScript(now);
 
     public void watch(String... thresholds) {
-        watchman.watch(Thresholds.of(thresholds), moment());
+        monitor.watch(Thresholds.of(thresholds), moment());
     }
 
     public Moment moment() {
@@ -44,7 +44,7 @@ public final class WatchedServer {
 
     private void reduce(Action action) {
         steps.reduce(action);
-        watchman.accept(steps.state(), steps.changes(), now);
+        monitor.accept(steps.state(), steps.changes(), now);
     }
 
     /** A single server that shows these keys. */
@@ -90,14 +90,14 @@ public final class WatchedServer {
     }
 
     /** What happens next, at the present instant. */
-    public Happenings happen() {
-        happen.now = now;
-        return happen;
+    public EventScript script() {
+        script.now = now;
+        return script;
     }
 
     /** Lets what happened be seen, after this many that were missed. */
     public void seen(long missed) {
-        say(new ObserverSignal.Events(happen.take(), missed));
+        say(new ObserverSignal.Events(script.take(), missed));
     }
 
     private void say(ObserverSignal signal) {
@@ -137,7 +137,7 @@ public final class WatchedServer {
         reduce(new Action.Observed(ClusterObservations.cluster(), ClusterObservations.observer(slot), signal));
     }
 
-    /** Time passes without a look. */
+    /** Time passes without an evaluation. */
     public WatchedServer pass(double seconds) {
         now += Math.round(seconds * SECOND);
         return this;
@@ -146,16 +146,16 @@ public final class WatchedServer {
     /** Time passes with four looks a second; what they said. */
     public List<Alarm> looks(double seconds) {
         long end = now + Math.round(seconds * SECOND);
-        List<Alarm> news = new ArrayList<>(look());
+        List<Alarm> news = new ArrayList<>(evaluate());
         while (now < end) {
             now = Math.min(end, now + SECOND / 4);
-            news.addAll(look());
+            news.addAll(evaluate());
         }
         return news;
     }
 
-    public List<Alarm> look() {
-        return watchman.look(moment());
+    public List<Alarm> evaluate() {
+        return monitor.evaluate(moment());
     }
 
     /** A key with as many waiters since now. */

@@ -29,7 +29,7 @@ public final class ContentionViewModel {
     private final Insights insights;
     private final ObservableList<LiveRow<Figures>> shown = FXCollections.observableArrayList();
     private final ContentionColumns columns =
-            new ContentionColumns(() -> newest().look().window());
+            new ContentionColumns(() -> newest().query().window());
     private final ObjectProperty<Grouping> grouping = new SimpleObjectProperty<>(Grouping.KEY);
     private final ObjectProperty<Window> window = new SimpleObjectProperty<>(Window.FIVE_MINUTES);
     private InsightSnapshot newest = InsightSnapshot.NONE;
@@ -42,8 +42,8 @@ public final class ContentionViewModel {
     /** An empty table. */
     public ContentionViewModel(Insights insights) {
         this.insights = insights;
-        grouping.addListener((_, _, next) -> insights.look(look -> look.by(next)));
-        window.addListener((_, _, next) -> insights.look(look -> look.over(next)));
+        grouping.addListener((_, _, next) -> insights.query(query -> query.by(next)));
+        window.addListener((_, _, next) -> insights.query(query -> query.over(next)));
     }
 
     /** The rows in their order. */
@@ -88,9 +88,9 @@ public final class ContentionViewModel {
         isHeld = isHeld && nowNanos - heldUntilNanos < 0;
         InsightSnapshot next = insights.newest();
         boolean answers =
-                next.look().grouping() == grouping.get() && next.look().window() == window.get();
+                next.query().grouping() == grouping.get() && next.query().window() == window.get();
         boolean anew = next.figuresNanos() != newest.figuresNanos()
-                || next.look().grouping() != newest.look().grouping();
+                || next.query().grouping() != newest.query().grouping();
         if (answers && anew) {
             newest = next;
             take(next.rows());

@@ -76,9 +76,9 @@ record DrillForm(Place place, Fault fault, String workers, String keys, String s
             case DrillTarget.Nothing _ -> Optional.of("problem.unconnected");
             case DrillTarget.Single _ -> Optional.of("problem.single");
             case DrillTarget.Cluster(DrillOrder.Running place)
-            when place.care().readOnly() -> Optional.of("problem.readonly");
+            when place.safeguards().readOnly() -> Optional.of("problem.readonly");
             case DrillTarget.Cluster(DrillOrder.Running place)
-            when place.care().production() -> Optional.of("problem.production");
+            when place.safeguards().production() -> Optional.of("problem.production");
             case DrillTarget.Cluster _ ->
                 fault == Fault.TRANSFER || fault == Fault.BY_HAND ? Optional.empty() : Optional.of("problem.theirs");
         };

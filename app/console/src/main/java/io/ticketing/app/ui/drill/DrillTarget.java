@@ -40,6 +40,6 @@ sealed interface DrillTarget {
                 .withClientToken(target.tokens().client())
                 .withIdentity(identity)
                 .withTls(target.tls());
-        return new DrillOrder.Running(clients, observers, target.tokens().observer(), target.care());
+        return new DrillOrder.Running(clients, observers, target.tokens().observer(), target.safeguards());
     }
 }

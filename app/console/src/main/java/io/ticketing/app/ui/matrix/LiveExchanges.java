@@ -67,7 +67,7 @@ final class LiveExchanges {
                 state("before.", event),
                 state("after.", event),
                 outcomeOf(event)
-                        .map(outcome -> words.reply(happening(event, row, outcome, keys)))
+                        .map(outcome -> words.reply(effect(event, row, outcome, keys)))
                         .orElse(texts.text("reply.none")),
                 frames(event, row, keys, asked),
                 false);
@@ -85,13 +85,13 @@ final class LiveExchanges {
         for (WireVersion wire : List.of(WireVersion.V0_3, WireVersion.V0_4)) {
             asked.flatMap(request -> WireBytes.request(wire, request)).ifPresent(frames::add);
             outcomeOf(event)
-                    .flatMap(outcome -> WireBytes.reply(wire, happening(event, row, outcome, keys), 0))
+                    .flatMap(outcome -> WireBytes.reply(wire, effect(event, row, outcome, keys), 0))
                     .ifPresent(frames::add);
         }
         return List.copyOf(frames);
     }
 
-    private static StepEffect happening(ObservedEvent event, MatrixRow row, StepOutcome outcome, KeySet keys) {
+    private static StepEffect effect(ObservedEvent event, MatrixRow row, StepOutcome outcome, KeySet keys) {
         return new StepEffect(row, outcome, event.address(), null, keys, event.owner(), event.fencingToken());
     }
 

@@ -44,11 +44,9 @@ final class MatrixWords {
         return texts.text("request.none");
     }
 
-    String reply(StepEffect happening) {
+    String reply(StepEffect effect) {
         return texts.text(
-                "reply." + happening.outcome(),
-                Formats.unsigned(happening.fencingToken()),
-                Formats.unsigned(happening.owner()));
+                "reply." + effect.outcome(), Formats.unsigned(effect.fencingToken()), Formats.unsigned(effect.owner()));
     }
 
     /** What the keys look like, one line each. */
@@ -93,14 +91,14 @@ final class MatrixWords {
     }
 
     /** What came of a step, in one line. */
-    String outcome(StepEffect happening) {
-        String row = happening.row() == null ? "" : happening.row().name();
-        return texts.text("outcome." + happening.outcome(), row, happening.actor(), token(happening));
+    String outcome(StepEffect effect) {
+        String row = effect.row() == null ? "" : effect.row().name();
+        return texts.text("outcome." + effect.outcome(), row, effect.actor(), token(effect));
     }
 
-    private static String token(StepEffect happening) {
-        return happening.outcome() == StepOutcome.GRANTED || happening.outcome() == StepOutcome.EXPIRED
-                ? Formats.unsigned(happening.fencingToken())
+    private static String token(StepEffect effect) {
+        return effect.outcome() == StepOutcome.GRANTED || effect.outcome() == StepOutcome.EXPIRED
+                ? Formats.unsigned(effect.fencingToken())
                 : "";
     }
 }

@@ -114,9 +114,9 @@ public final class ScenarioViewModel {
     /** The row that the latest step's own request fired. */
     private Optional<MatrixRow> ownRow() {
         StepReport latest = reports.getLast();
-        return latest.happenings().stream()
-                .filter(happening -> happening.asked() != null && happening.asked() == latest.asked())
-                .flatMap(happening -> Stream.ofNullable(happening.row()))
+        return latest.effects().stream()
+                .filter(effect -> effect.asked() != null && effect.asked() == latest.asked())
+                .flatMap(effect -> Stream.ofNullable(effect.row()))
                 .findFirst();
     }
 
@@ -192,8 +192,8 @@ public final class ScenarioViewModel {
     /** The rows that the latest step fired. */
     List<MatrixRow> fired() {
         return latest().stream()
-                .flatMap(report -> report.happenings().stream())
-                .flatMap(happening -> Stream.ofNullable(happening.row()))
+                .flatMap(report -> report.effects().stream())
+                .flatMap(effect -> Stream.ofNullable(effect.row()))
                 .distinct()
                 .toList();
     }
@@ -205,35 +205,35 @@ public final class ScenarioViewModel {
     /** What the latest step brought about, explained. */
     List<Exchange> exchanges() {
         return latest().stream()
-                .flatMap(report -> report.happenings().stream().flatMap(happening -> explain(report, happening)))
+                .flatMap(report -> report.effects().stream().flatMap(effect -> explain(report, effect)))
                 .toList();
     }
 
-    private Stream<Exchange> explain(StepReport report, StepEffect happening) {
-        MatrixRow row = happening.row();
+    private Stream<Exchange> explain(StepReport report, StepEffect effect) {
+        MatrixRow row = effect.row();
         if (row == null) {
             return Stream.empty();
         }
-        SentRequest asked = happening.asked();
+        SentRequest asked = effect.asked();
         return Stream.of(new Exchange(
                 row,
-                happening.actor() + ", " + words.keys(happening.keys()),
+                effect.actor() + ", " + words.keys(effect.keys()),
                 asked == null ? words.noRequest() : words.request(asked),
                 words.state(report.before()),
                 words.state(report.after()),
-                words.reply(happening),
-                frames(happening, asked),
+                words.reply(effect),
+                frames(effect, asked),
                 true));
     }
 
-    private static List<Frame> frames(StepEffect happening, @Nullable SentRequest asked) {
+    private static List<Frame> frames(StepEffect effect, @Nullable SentRequest asked) {
         List<Frame> frames = new ArrayList<>();
         long requestId = asked == null ? 0 : asked.requestId();
         for (WireVersion wire : List.of(WireVersion.V0_3, WireVersion.V0_4)) {
             Optional.ofNullable(asked)
                     .flatMap(request -> WireBytes.request(wire, request))
                     .ifPresent(frames::add);
-            WireBytes.reply(wire, happening, requestId).ifPresent(frames::add);
+            WireBytes.reply(wire, effect, requestId).ifPresent(frames::add);
         }
         return List.copyOf(frames);
     }

@@ -34,7 +34,7 @@ final class StepList extends ScrollPane {
 
     private void addDone(StepReport report, boolean isOpen) {
         add("▪ " + Formats.seconds(report.atNanos()) + "  " + words.step(report.step()), "scenario-done");
-        report.happenings().forEach(happening -> add(words.outcome(happening), "scenario-outcome"));
+        report.effects().forEach(effect -> add(words.outcome(effect), "scenario-outcome"));
         if (report.step() instanceof Step.Write write && report.mismatch().isEmpty()) {
             add(
                     texts.text(write.accepted() ? "write.accepted" : "write.rejected", write.resource()),

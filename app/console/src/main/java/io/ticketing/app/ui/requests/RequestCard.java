@@ -61,8 +61,8 @@ final class RequestCard extends VBox {
         entry = next;
         what.setText(String.join("  ", texts.text("kind." + entry.kind()), KeyText.escaped(entry.key())));
         asked.setText(askedOf(entry));
-        status.setText(words.of(entry.fate()));
-        status.getStyleClass().setAll("label", words.styleOf(entry.fate()));
+        status.setText(words.of(entry.status()));
+        status.getStyleClass().setAll("label", words.styleOf(entry.status()));
         giveBack.setVisible(isHeld());
         if (!entry.frames().equals(shownFrames)) {
             shownFrames = entry.frames();
@@ -90,7 +90,7 @@ final class RequestCard extends VBox {
     }
 
     private boolean isHeld() {
-        return entry.fate() instanceof RequestStatus.Granted granted && granted.held();
+        return entry.status() instanceof RequestStatus.Granted granted && granted.held();
     }
 
     private Label noBytes() {

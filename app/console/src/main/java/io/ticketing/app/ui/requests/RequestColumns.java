@@ -17,7 +17,7 @@ final class RequestColumns extends Columns<RequestEntry> {
         field("leaseSeconds", request -> seconds(request, request.leaseSeconds()));
         field("owner", request -> Cell.unsigned(request.owner()));
         field("fencingToken", request -> Cell.unsigned(request.fencingToken()));
-        field("outcome", request -> new Cell.Text(outcome(request.fate())));
+        field("outcome", request -> new Cell.Text(outcome(request.status())));
         field("reason", request -> Cell.text(request.reason()));
     }
 

@@ -86,7 +86,7 @@ final class KeyActions {
     }
 
     private Safeguards safeguards() {
-        return state.get().target().map(Target::care).orElse(Safeguards.USUAL);
+        return state.get().target().map(Target::safeguards).orElse(Safeguards.USUAL);
     }
 
     private boolean isLive() {

@@ -77,13 +77,13 @@ final class Notices {
         }
         before.requests().stream().filter(entry -> isTold(entry, nowNanos)).forEach(entry -> {
             heldBack.remove(entry.id());
-            say(texts.text("notice.request", KeyText.escaped(entry.key()), words.of(entry.fate())));
+            say(texts.text("notice.request", KeyText.escaped(entry.key()), words.of(entry.status())));
         });
     }
 
     private boolean isTold(RequestEntry entry, long nowNanos) {
         Long until = heldBack.get(entry.id());
-        return until != null && (!entry.fate().isIncomplete() || nowNanos - until >= 0);
+        return until != null && (!entry.status().isIncomplete() || nowNanos - until >= 0);
     }
 
     private void refusalNotice(Link was, Link is) {

@@ -33,7 +33,7 @@ final class SafeguardsBanner extends VBox {
     }
 
     void show(ConsoleState state) {
-        Safeguards safeguards = state.target().map(Target::care).orElse(Safeguards.USUAL);
+        Safeguards safeguards = state.target().map(Target::safeguards).orElse(Safeguards.USUAL);
         String name = state.target().map(Target::name).orElse("");
         production.setText(texts.text("safeguards.production", name));
         readOnly.setText(texts.text("safeguards.readonly", name));

@@ -38,7 +38,7 @@ public final class TimeLineViewModel {
     public void show(Subject next) {
         subject = Optional.of(next);
         following.set(true);
-        insights.look(look -> look.at(next));
+        insights.query(query -> query.at(next));
     }
 
     /** Shows what was typed: a key, or with this an owner. Returns what is wrong with it, or nothing. */

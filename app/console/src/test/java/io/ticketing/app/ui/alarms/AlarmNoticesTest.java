@@ -62,7 +62,7 @@ class AlarmNoticesTest {
     private void follow(WatchedServer server, int seconds, List<Integer> told) {
         for (int i = 0; i < seconds; i++) {
             server.looks(1);
-            List<Alarm> due = notices.due(server.watchman.snapshot(), server.now);
+            List<Alarm> due = notices.due(server.monitor.snapshot(), server.now);
             if (!due.isEmpty()) {
                 told.add(due.size());
             }

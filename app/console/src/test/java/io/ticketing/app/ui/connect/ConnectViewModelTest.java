@@ -323,8 +323,8 @@ class ConnectViewModelTest {
         model.connectToShown(form);
 
         assertThat(settings.now().profiles().all()).containsExactly(marked.usedAt(NOW));
-        assertThat(((Intent.Connect) intents.getLast()).target().care())
-                .isEqualTo(marked.marks().care());
+        assertThat(((Intent.Connect) intents.getLast()).target().safeguards())
+                .isEqualTo(marked.marks().safeguards());
 
         model.edit(marked);
         model.save(form, Tokens.NONE);

@@ -100,7 +100,7 @@ class ContentionViewModelTest {
     void figuresOfAnotherTimeThanTheOneChosenAreNotShown() {
         show(figures("a", 1, 0));
         model.windowProperty().set(Window.HOUR);
-        assertThat(insights.look().window()).isEqualTo(Window.HOUR);
+        assertThat(insights.query().window()).isEqualTo(Window.HOUR);
         insights.say(snapshot(Grouping.KEY, Window.FIVE_MINUTES, figures("b", 1, 0)));
         model.tick(now);
         assertThat(model.shown())
@@ -140,7 +140,7 @@ class ContentionViewModelTest {
         assertThat(words.leftOut(new InsightSnapshot(
                         0,
                         0,
-                        of.look(),
+                        of.query(),
                         List.of(),
                         9,
                         17,

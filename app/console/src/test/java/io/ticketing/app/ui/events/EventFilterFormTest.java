@@ -2,7 +2,7 @@ package io.ticketing.app.ui.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.Happenings;
+import io.ticketing.app.EventScript;
 import io.ticketing.app.Observed;
 import io.ticketing.app.archive.EventLine;
 import io.ticketing.app.time.TimeText;
@@ -47,8 +47,10 @@ class EventFilterFormTest {
 
     @Test
     void aClientIsFoundByTheNameThatItsWaitsAreCountedUnder() {
-        ObservedEvent ofClient =
-                new Happenings(0).granted(0xC3C2_5506_0000_0007L, 5, "k").take().getFirst();
+        ObservedEvent ofClient = new EventScript(0)
+                .granted(0xC3C2_5506_0000_0007L, 5, "k")
+                .take()
+                .getFirst();
         form.typed(Field.TEXT).set("#c3c25506…");
         assertThat(passes()).isFalse();
         assertThat(form.filterProperty().get().test(new EventLine.Happened(ofClient, "n2")))

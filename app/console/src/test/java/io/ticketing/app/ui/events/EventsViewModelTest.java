@@ -28,7 +28,7 @@ class EventsViewModelTest {
 
     @Test
     void newEventsStandAtTheEnd() {
-        happen(0, Observed.granted(1, "a", 1), Observed.granted(2, "b", 2));
+        script(0, Observed.granted(1, "a", 1), Observed.granted(2, "b", 2));
 
         assertThat(model.shown()).hasSize(2);
         assertThat(model.shown().getLast()).isEqualTo(happened(Observed.granted(2, "b", 2)));
@@ -36,9 +36,9 @@ class EventsViewModelTest {
 
     @Test
     void aPauseHoldsTheListAndCountsWhatComes() {
-        happen(0, Observed.granted(1, "a", 1));
+        script(0, Observed.granted(1, "a", 1));
         model.pausedProperty().set(true);
-        happen(0, Observed.granted(2, "a", 2), Observed.granted(3, "a", 3));
+        script(0, Observed.granted(2, "a", 2), Observed.granted(3, "a", 3));
 
         assertThat(model.shown()).hasSize(1);
         assertThat(model.heldBackProperty().get()).isEqualTo(2);
@@ -51,14 +51,14 @@ class EventsViewModelTest {
     @Test
     void missedEventsAreShownAsAGapOfTheirSize() {
         ObservedEvent next = Observed.granted(30, "a", 1);
-        happen(17, next);
+        script(17, next);
 
         assertThat(model.shown().getFirst()).isEqualTo(new EventLine.Gap(17, next.wallMillis()));
     }
 
     @Test
     void theFilterKeepsGaps() {
-        happen(3, Observed.granted(1, "order", 1), Observed.granted(2, "stock", 2));
+        script(3, Observed.granted(1, "order", 1), Observed.granted(2, "stock", 2));
         model.filterProperty().set("STOCK");
 
         assertThat(model.shown())
@@ -69,20 +69,20 @@ class EventsViewModelTest {
 
     @Test
     void aRowKeepsItsOwnEventsAlone() {
-        happen(0, Observed.granted(1, "r1", 1));
+        script(0, Observed.granted(1, "r1", 1));
         model.rowProperty().set(MatrixRow.R1);
         assertThat(model.shown()).isEmpty();
 
         model.rowProperty().set(MatrixRow.A1);
         assertThat(model.shown()).hasSize(1);
-        happen(0, Observed.granted(2, "b", 2));
+        script(0, Observed.granted(2, "b", 2));
         assertThat(model.shown()).hasSize(2);
     }
 
     @Test
     void whatIsKeptAndShownIsBoundedHoweverMuchHappens() {
         model.keep(20_000);
-        happen(
+        script(
                 0,
                 LongStream.rangeClosed(1, 50_000)
                         .mapToObj(i -> Observed.granted(i, "a", i))
@@ -114,12 +114,12 @@ class EventsViewModelTest {
 
     @Test
     void theLastEventsOfAKeyComeNewestFirstAndGoOn() {
-        happen(0, Observed.granted(1, "a", 1), Observed.granted(2, "b", 2), Observed.granted(3, "a", 3));
+        script(0, Observed.granted(1, "a", 1), Observed.granted(2, "b", 2), Observed.granted(3, "a", 3));
         assertThat(model.lastOf(Key.of("a")))
                 .extracting(ObservedEvent::sequence)
                 .containsExactly(3L, 1L);
 
-        happen(0, Observed.granted(4, "b", 4), Observed.granted(5, "a", 5));
+        script(0, Observed.granted(4, "b", 4), Observed.granted(5, "a", 5));
         assertThat(model.lastOf(Key.of("a")))
                 .extracting(ObservedEvent::sequence)
                 .containsExactly(5L, 3L, 1L);
@@ -130,7 +130,7 @@ class EventsViewModelTest {
 
     @Test
     void anotherServerHasAHistoryOfItsOwn() {
-        happen(0, Observed.granted(1, "a", 1));
+        script(0, Observed.granted(1, "a", 1));
         model.accept(new Frame(ConsoleState.EMPTY, false, true, Map.of(), List.of(), 0));
 
         assertThat(model.shown()).isEmpty();
@@ -139,7 +139,7 @@ class EventsViewModelTest {
 
     @Test
     void whereTheLeaderChangesTheNextOneIsNamed() {
-        happen(0, Observed.granted(1, "a", 1));
+        script(0, Observed.granted(1, "a", 1));
         ObservedEvent before = Observed.granted(2, "a", 2);
         ObservedEvent after = Observed.granted(1, "a", 3);
         model.accept(new Frame(
@@ -158,7 +158,7 @@ class EventsViewModelTest {
                         new EventLine.Happened(after, "n2"));
     }
 
-    private void happen(long missed, ObservedEvent... events) {
+    private void script(long missed, ObservedEvent... events) {
         model.accept(frame(missed, events));
     }
 

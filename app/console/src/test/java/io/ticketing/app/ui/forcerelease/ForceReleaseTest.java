@@ -31,7 +31,7 @@ class ForceReleaseTest {
     void itCarriesTheTokenThatWasSeen() {
         assertThat(opened.isAllowed()).isTrue();
         assertThat(opened.intent("  holder is dead  ", ""))
-                .isEqualTo(new Intent.ForceRelease(KEY, 5012, "holder is dead"));
+                .isEqualTo(new Intent.ForceRelease(KEY, KeySet.of(KEY), 5012, "holder is dead", ""));
     }
 
     @Test
@@ -48,7 +48,7 @@ class ForceReleaseTest {
         ForceRelease later = opened.with(held(KEY, 5013, 2, "10.0.3.8:1"), true);
         assertThat(later.standing()).isEqualTo(new Standing.HeldByOther(Observations.holder(5013, 2, "10.0.3.8:1")));
         assertThat(later.isAllowed()).isFalse();
-        assertThat(later.intent("", "")).isEqualTo(new Intent.ForceRelease(KEY, 5012, ""));
+        assertThat(later.intent("", "")).isEqualTo(new Intent.ForceRelease(KEY, KeySet.of(KEY), 5012, "", ""));
     }
 
     @Test

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class MatrixViewModelTest {
     private final MatrixViewModel model = new MatrixViewModel();
 
-    private void happen(ObservedEvent... events) {
+    private void script(ObservedEvent... events) {
         model.accept(Happened.frame(false, 0, events));
     }
 
@@ -32,7 +32,7 @@ class MatrixViewModelTest {
 
     @Test
     void outcomesCountForTheirRowAndRequestsForNone() {
-        happen(
+        script(
                 Happened.event(Kind.ACQUIRE_REQUESTED, null, 0),
                 Happened.event(Kind.GRANTED, MatrixRow.A1, 5),
                 Happened.event(Kind.GRANTED, MatrixRow.A1, 6),
@@ -46,8 +46,8 @@ class MatrixViewModelTest {
 
     @Test
     void aRowIsLitForTheFrameInWhichItFired() {
-        happen(Happened.event(Kind.GRANTED, MatrixRow.A1, 5));
-        happen();
+        script(Happened.event(Kind.GRANTED, MatrixRow.A1, 5));
+        script();
 
         assertThat(model.fired()).isEmpty();
         assertThat(model.count(MatrixRow.A1)).isEqualTo(1);
@@ -55,7 +55,7 @@ class MatrixViewModelTest {
 
     @Test
     void anotherServerCountsFromTheBeginning() {
-        happen(Happened.event(Kind.GRANTED, MatrixRow.A1, 5));
+        script(Happened.event(Kind.GRANTED, MatrixRow.A1, 5));
         model.accept(Happened.frame(true, 3));
 
         assertThat(model.count(MatrixRow.A1)).isZero();
@@ -66,7 +66,7 @@ class MatrixViewModelTest {
 
     @Test
     void anOutcomeIsExplainedWithItsRequestAndTheBytesOfBothWires() {
-        happen(Happened.event(Kind.ACQUIRE_REQUESTED, null, 0), Happened.event(Kind.GRANTED, MatrixRow.A1, 5));
+        script(Happened.event(Kind.ACQUIRE_REQUESTED, null, 0), Happened.event(Kind.GRANTED, MatrixRow.A1, 5));
         Exchange exchange = lastOf(MatrixRow.A1);
 
         assertThat(exchange.request()).contains("acquire k", "wait 10 s", "lease 30 s");
@@ -81,7 +81,7 @@ class MatrixViewModelTest {
 
     @Test
     void anOutcomeWhoseRequestCameBeforeSaysSo() {
-        happen(Happened.event(Kind.RELEASED, MatrixRow.R1, 5));
+        script(Happened.event(Kind.RELEASED, MatrixRow.R1, 5));
 
         assertThat(lastOf(MatrixRow.R1).request()).startsWith("not seen");
         assertThat(bytes(lastOf(MatrixRow.R1), WireVersion.V0_3)).containsExactly("5200000000000000056b0a");
@@ -89,9 +89,9 @@ class MatrixViewModelTest {
 
     @Test
     void aQueuedRequestIsKnownAgainWhenItIsAnswered() {
-        happen(Happened.event(Kind.ACQUIRE_REQUESTED, null, 0), Happened.event(Kind.QUEUED, MatrixRow.A4, 0));
+        script(Happened.event(Kind.ACQUIRE_REQUESTED, null, 0), Happened.event(Kind.QUEUED, MatrixRow.A4, 0));
         assertThat(lastOf(MatrixRow.A4).reply()).startsWith("none yet");
-        happen(Happened.event(Kind.TIMED_OUT, MatrixRow.A4, 0));
+        script(Happened.event(Kind.TIMED_OUT, MatrixRow.A4, 0));
 
         assertThat(lastOf(MatrixRow.A4).request()).contains("acquire k");
         assertThat(bytes(lastOf(MatrixRow.A4), WireVersion.V0_3)).last().isEqualTo("5401020304050607086b0a");
@@ -115,7 +115,7 @@ class MatrixViewModelTest {
         "GRANT_RETURNED, DISCONNECT"
     })
     void everyOutcomeHasItsWords(Kind kind, MatrixRow row) {
-        happen(Happened.event(kind, row, 5));
+        script(Happened.event(kind, row, 5));
 
         assertThat(lastOf(row).before()).isNotBlank();
         assertThat(lastOf(row).after()).isNotBlank();
@@ -124,11 +124,11 @@ class MatrixViewModelTest {
 
     @Test
     void manyRequestsWithoutOutcomeAreForgottenOldestFirst() {
-        happen(Happened.event(Kind.RELEASE_REQUESTED, null, 1));
+        script(Happened.event(Kind.RELEASE_REQUESTED, null, 1));
         for (long token = 2; token <= 3_000; token++) {
-            happen(Happened.event(Kind.RELEASE_REQUESTED, null, token));
+            script(Happened.event(Kind.RELEASE_REQUESTED, null, token));
         }
-        happen(Happened.event(Kind.RELEASED, MatrixRow.R1, 1), Happened.event(Kind.RELEASED, MatrixRow.R2, 3_000));
+        script(Happened.event(Kind.RELEASED, MatrixRow.R1, 1), Happened.event(Kind.RELEASED, MatrixRow.R2, 3_000));
 
         assertThat(lastOf(MatrixRow.R1).request()).startsWith("not seen");
         assertThat(lastOf(MatrixRow.R2).request()).isEqualTo("release k with token 3000");

@@ -2,7 +2,7 @@ package io.ticketing.app.ui.shell;
 
 import static io.ticketing.app.Observed.SECOND;
 
-import io.ticketing.app.Happenings;
+import io.ticketing.app.EventScript;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObserverSignal;
@@ -19,7 +19,7 @@ final class BusyServer {
 
     private final FakeNetwork network;
     private final long endNanos;
-    private final Happenings happen;
+    private final EventScript script;
     private final Random random = new Random(7);
     private long token = 5_000;
     private long who = 10;
@@ -27,7 +27,7 @@ final class BusyServer {
     BusyServer(FakeNetwork network, long endNanos) {
         this.network = network;
         this.endNanos = endNanos;
-        this.happen = new Happenings(endNanos - PAST_SECONDS * SECOND);
+        this.script = new EventScript(endNanos - PAST_SECONDS * SECOND);
     }
 
     void tell() {
@@ -46,31 +46,31 @@ final class BusyServer {
     }
 
     private void tellOf(long missed) {
-        network.say(new ObserverSignal.Events(happen.take(), missed));
+        network.say(new ObserverSignal.Events(script.take(), missed));
     }
 
     /** Handed on from one to the next for the whole time, with this many in the queue. */
     private void queueOn(String key, int meanHoldMillis, int depth) {
-        happen.now = endNanos - PAST_SECONDS * SECOND;
+        script.now = endNanos - PAST_SECONDS * SECOND;
         long holder = next();
         long held = ++token;
-        happen.granted(holder, held, key);
-        while (endNanos - happen.now > 62 * SECOND) {
+        script.granted(holder, held, key);
+        while (endNanos - script.now > 62 * SECOND) {
             long[] waiting = new long[depth];
-            long since = happen.now;
+            long since = script.now;
             for (int i = 0; i < depth; i++) {
                 waiting[i] = next();
-                happen.queued(waiting[i], key);
+                script.queued(waiting[i], key);
             }
             for (long waiter : waiting) {
                 long hold = meanHoldMillis / 2 + random.nextInt(meanHoldMillis);
-                happen.after(hold * MILLI).released(MatrixRow.R1, holder, held, hold, key);
-                happen.handed(MatrixRow.R1, waiter, ++token, held, (happen.now - since) / MILLI, key);
+                script.after(hold * MILLI).released(MatrixRow.R1, holder, held, hold, key);
+                script.handed(MatrixRow.R1, waiter, ++token, held, (script.now - since) / MILLI, key);
                 holder = waiter;
                 held = token;
             }
         }
-        happen.after(MILLI).released(MatrixRow.R2, holder, held, 1, key);
+        script.after(MILLI).released(MatrixRow.R2, holder, held, 1, key);
     }
 
     private long next() {
@@ -79,31 +79,31 @@ final class BusyServer {
     }
 
     private void refused() {
-        happen.now = endNanos - 100 * SECOND;
-        happen.granted(45, ++token, "job:nightly");
+        script.now = endNanos - 100 * SECOND;
+        script.granted(45, ++token, "job:nightly");
         for (int i = 0; i < 30; i++) {
-            happen.after(300 * MILLI).timedOut(next(), 0, "job:nightly");
+            script.after(300 * MILLI).timedOut(next(), 0, "job:nightly");
         }
-        happen.busy(46, "job:nightly").after(10 * SECOND).expired(45, token, 19_000, "job:nightly");
+        script.busy(46, "job:nightly").after(10 * SECOND).expired(45, token, 19_000, "job:nightly");
     }
 
     /** What stands now: a queue, one that was overtaken, and two that wait for each other. */
     private void lastMinute() {
-        happen.now = endNanos - 20 * SECOND;
-        happen.granted(41, 8_001, "stock:A").after(300 * MILLI).granted(51, 8_002, "order:2026-1042");
-        happen.after(400 * MILLI)
+        script.now = endNanos - 20 * SECOND;
+        script.granted(41, 8_001, "stock:A").after(300 * MILLI).granted(51, 8_002, "order:2026-1042");
+        script.after(400 * MILLI)
                 .granted(62, 8_000, "job:nightly")
                 .queued(63, "job:nightly")
                 .queued(61, "job:nightly");
-        happen.after(2 * SECOND).released(MatrixRow.R1, 62, 8_000, 2_000, "job:nightly");
-        happen.handed(MatrixRow.R1, 61, 8_003, 8_000, 2_000, "job:nightly");
-        happen.after(SECOND).granted(71, 8_004, "payment:77");
-        happen.queued(51, "stock:A").after(900 * MILLI).queued(41, "order:2026-1042");
-        happen.after(2 * SECOND).queued(72, "stock:A").after(SECOND).queued(73, "stock:A");
+        script.after(2 * SECOND).released(MatrixRow.R1, 62, 8_000, 2_000, "job:nightly");
+        script.handed(MatrixRow.R1, 61, 8_003, 8_000, 2_000, "job:nightly");
+        script.after(SECOND).granted(71, 8_004, "payment:77");
+        script.queued(51, "stock:A").after(900 * MILLI).queued(41, "order:2026-1042");
+        script.after(2 * SECOND).queued(72, "stock:A").after(SECOND).queued(73, "stock:A");
     }
 
     private ObservedKey held(String key, long fencingToken, long owner, long leaseSeconds, int waiters) {
-        long connection = Happenings.connectionOf(owner);
+        long connection = EventScript.connectionOf(owner);
         ObservedHolder holder = new ObservedHolder(
                 fencingToken,
                 owner,

@@ -203,7 +203,7 @@ class ComfortUiTest {
                 held("order:2026-1042", 5_012, now + 17 * SECOND, List.of(waiter(8, now - 2 * SECOND), waiter(9, now))),
                 held("stock:A", 5_013, now + 28 * SECOND, List.of(waiter(11, now - 9 * SECOND))),
                 held("payment:77", -2, now + 25 * SECOND));
-        console.network.happen(granted(1, "order:2026-1042", 5_012), granted(2, "stock:A", 5_013));
+        console.network.script(granted(1, "order:2026-1042", 5_012), granted(2, "stock:A", 5_013));
         console.network.figures(13, 1_204);
         await().until(() -> onFx(() -> console.window.keys().shown().size()) == 3);
         onFx(() -> {

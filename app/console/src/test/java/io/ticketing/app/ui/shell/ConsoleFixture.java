@@ -16,7 +16,7 @@ import io.ticketing.app.intent.IntentRunner;
 import io.ticketing.app.intent.Sandbox;
 import io.ticketing.app.intent.TappedNetwork;
 import io.ticketing.app.keyring.FakeKeyRing;
-import io.ticketing.app.recording.RecordingDesk;
+import io.ticketing.app.recording.BackgroundRecorder;
 import io.ticketing.app.settings.Settings;
 import io.ticketing.app.settings.SettingsFile;
 import io.ticketing.app.settings.SettingsKeeper;
@@ -52,7 +52,7 @@ final class ConsoleFixture {
     final FakeDrills drills = new FakeDrills();
     final FakeKeyRing ring = new FakeKeyRing();
     final ConnectViewModel servers;
-    final RecordingDesk recorder = new RecordingDesk(System::nanoTime, InstantSource.system());
+    final BackgroundRecorder recorder = new BackgroundRecorder(System::nanoTime, InstantSource.system());
     final ReplayWindow recordings;
     final ConsoleWindow window;
     final Scene scene;

@@ -250,10 +250,10 @@ class ConsoleUiTest {
     @Test
     void aPauseHoldsTheEvents() {
         showKeys();
-        network.happen(Observed.granted(1, "order:1", 1));
+        network.script(Observed.granted(1, "order:1", 1));
         await().until(() -> isShown(robot, "granted"));
         robot.clickOn("#pause-events");
-        network.happen(Observed.granted(2, "order:1", 2));
+        network.script(Observed.granted(2, "order:1", 2));
 
         await().until(() -> isShown(robot, "1 new"));
     }

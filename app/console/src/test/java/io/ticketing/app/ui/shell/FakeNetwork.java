@@ -100,7 +100,7 @@ final class FakeNetwork implements Network {
         say(new ObserverSignal.Delta(List.of(), List.of(Key.of(key)), 0, 1, System.nanoTime()));
     }
 
-    void happen(ObservedEvent... events) {
+    void script(ObservedEvent... events) {
         say(new ObserverSignal.Events(List.of(events), 0));
     }
 

@@ -57,7 +57,7 @@ class HistoryUiTest {
         robot.clickOn("#rail-events");
         choose(robot, "#events-kept-disk", 1);
         for (long i = 1; i <= 40; i++) {
-            console.network.happen(granted(i, i % 2 == 0 ? "order" : "stock", i));
+            console.network.script(granted(i, i % 2 == 0 ? "order" : "stock", i));
         }
         await().until(() -> rows(robot, ".event-search .events-table") == 40);
         robot.clickOn("#event-key").write("stock");

@@ -50,7 +50,7 @@ class LanguageUiTest {
         console.network.snapshot(
                 held("order:1", 12, now + 60 * SECOND, List.of(waiter(8, now - SECOND))),
                 held("stock:A", 1_234_567, now + 60 * SECOND));
-        console.network.happen(granted(1, "order:1", 12), granted(2, "stock:A", 1_234_567));
+        console.network.script(granted(1, "order:1", 12), granted(2, "stock:A", 1_234_567));
         console.network.figures(13, 1_204);
         await().until(() -> onFx(() -> console.window.keys().shown().size()) == 2);
     }

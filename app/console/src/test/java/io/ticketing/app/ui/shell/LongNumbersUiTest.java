@@ -52,7 +52,7 @@ class LongNumbersUiTest {
         console.connect();
         await().until(() -> !console.network.subscriptions.isEmpty());
         console.network.snapshot(held("order:1", NUMBER, System.nanoTime() + 60 * SECOND));
-        console.network.happen(granted(1, "order:1", NUMBER));
+        console.network.script(granted(1, "order:1", NUMBER));
         awaitWholeIn(".keys-table");
         asyncFx(() -> console.window.keys().selectedKeyProperty().set(Key.of("order:1")))
                 .get();

@@ -69,7 +69,7 @@ class MatrixUiTest {
                 () -> robot.lookup("#row-A1").query().getPseudoClassStates().addListener((SetChangeListener<
                                 PseudoClass>)
                         change -> change.getSet().forEach(state -> states.add(state.getPseudoClassName()))));
-        console.network.happen(granted(1, "order:1", 12));
+        console.network.script(granted(1, "order:1", 12));
         await().until(() -> states.contains("lit"));
         assertThat(isLit(robot, "A2")).isFalse();
         await().until(() -> shownEvents(robot) == 1);

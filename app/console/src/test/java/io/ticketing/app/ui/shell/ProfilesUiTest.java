@@ -97,7 +97,7 @@ class ProfilesUiTest {
         robot.type(KeyCode.ENTER);
         connectedTo(1);
         assertThat(console.network.targets.getFirst().name()).isEqualTo("orders");
-        assertThat(console.network.targets.getFirst().care().production()).isTrue();
+        assertThat(console.network.targets.getFirst().safeguards().production()).isTrue();
 
         robot.clickOn("#rail-connect").clickOn("orders").type(KeyCode.DELETE);
         Screenshots.take("forget", robot.lookup("#saved-servers").query());

@@ -64,7 +64,7 @@ class RefusedIntentsTest {
     }
 
     private void isRefused(RequestEntry entry, String because) {
-        assertThat(entry.fate()).isInstanceOfSatisfying(RequestStatus.Refused.class, refused -> assertThat(
+        assertThat(entry.status()).isInstanceOfSatisfying(RequestStatus.Refused.class, refused -> assertThat(
                         refused.problem().toString())
                 .contains(because, "Nothing was sent"));
         assertThat(network.releases).isEmpty();
@@ -88,7 +88,7 @@ class RefusedIntentsTest {
         runner = runner(true);
         isRefused(ended(Safeguards.USUAL, force("order:1")), "--read-only");
         assertThat(store.state().target())
-                .hasValueSatisfying(target -> assertThat(target.care().readOnly())
+                .hasValueSatisfying(target -> assertThat(target.safeguards().readOnly())
                         .as("what banner and buttons go by")
                         .isTrue());
     }
@@ -100,7 +100,7 @@ class RefusedIntentsTest {
 
     @Test
     void productionIsForcedWithTheNameOfTheKey() {
-        assertThat(ended(new Safeguards(true, false), force("order:1")).fate())
+        assertThat(ended(new Safeguards(true, false), force("order:1")).status())
                 .isInstanceOf(RequestStatus.Released.class);
         assertThat(network.releases).hasSize(1);
     }
@@ -118,7 +118,7 @@ class RefusedIntentsTest {
     @Test
     void whatIsMeantForTheServerThatIsConnectedIsSent() {
         assertThat(ended(Safeguards.USUAL, force("").to(Optional.of(ConsoleFixture.TARGET)))
-                        .fate())
+                        .status())
                 .isInstanceOf(RequestStatus.Released.class);
     }
 
@@ -130,7 +130,7 @@ class RefusedIntentsTest {
 
     @Test
     void whatIsSentStandsInTheTrailWithItsOutcome() {
-        assertThat(ended(Safeguards.USUAL, force("")).fate()).isInstanceOf(RequestStatus.Released.class);
+        assertThat(ended(Safeguards.USUAL, force("")).status()).isInstanceOf(RequestStatus.Released.class);
 
         await().untilAsserted(
                         () -> assertThat(written).extracting(AuditLine::outcome).startsWith("", "released"));

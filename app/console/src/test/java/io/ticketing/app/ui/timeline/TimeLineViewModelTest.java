@@ -4,13 +4,13 @@ import static io.ticketing.app.Observed.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.ticketing.app.Happenings;
+import io.ticketing.app.EventScript;
 import io.ticketing.app.drawing.Mark;
 import io.ticketing.app.drawing.Sketch;
 import io.ticketing.app.export.Rows;
 import io.ticketing.app.export.Written;
 import io.ticketing.app.insight.Bar;
-import io.ticketing.app.insight.Scene;
+import io.ticketing.app.insight.InsightFixture;
 import io.ticketing.app.insight.Subject;
 import io.ticketing.app.ui.FakeInsights;
 import io.ticketing.app.words.Texts;
@@ -26,8 +26,8 @@ class TimeLineViewModelTest {
 
     private final FakeInsights insights = new FakeInsights();
     private final TimeLineViewModel model = new TimeLineViewModel(insights);
-    private final Scene scene = new Scene();
-    private final Happenings happen = new Happenings(START);
+    private final InsightFixture scene = new InsightFixture();
+    private final EventScript script = new EventScript(START);
 
     @BeforeEach
     void english() {
@@ -46,7 +46,7 @@ class TimeLineViewModelTest {
 
     @Test
     void anOwnerHasALaneForEachKey() {
-        happen.granted(2, 5, "a").after(SECOND).granted(2, 6, "b").after(SECOND);
+        script.granted(2, 5, "a").after(SECOND).granted(2, 6, "b").after(SECOND);
         assertThat(model.showTyped("2", true)).isEmpty();
         show();
         assertThat(model.lanes().names()).containsExactly("a", "b");
@@ -71,10 +71,10 @@ class TimeLineViewModelTest {
         model.showTyped("k", false);
         show();
         model.zoom(0.5, 0.2);
-        assertThat(model.span()).isEqualTo(new Span(happen.now, 30 * SECOND));
-        happen.after(SECOND);
+        assertThat(model.span()).isEqualTo(new Span(script.now, 30 * SECOND));
+        script.after(SECOND);
         show();
-        assertThat(model.span().endNanos()).isEqualTo(happen.now);
+        assertThat(model.span().endNanos()).isEqualTo(script.now);
     }
 
     @Test
@@ -85,7 +85,7 @@ class TimeLineViewModelTest {
         model.move(-0.5);
         assertThat(model.followingProperty().get()).isFalse();
         Span stopped = model.span();
-        happen.after(5 * SECOND);
+        script.after(5 * SECOND);
         show();
         assertThat(model.span()).isEqualTo(stopped);
         long pointedAt = stopped.at(0.25);
@@ -99,9 +99,9 @@ class TimeLineViewModelTest {
         model.showTyped("k", false);
         show();
         model.move(3);
-        assertThat(model.span().endNanos()).isEqualTo(happen.now);
+        assertThat(model.span().endNanos()).isEqualTo(script.now);
         model.zoom(2, 0.5);
-        assertThat(model.span().endNanos()).isEqualTo(happen.now);
+        assertThat(model.span().endNanos()).isEqualTo(script.now);
         for (int i = 0; i < 100; i++) {
             model.zoom(0.1, 0.5);
         }
@@ -118,17 +118,17 @@ class TimeLineViewModelTest {
         model.showTyped("k", false);
         show();
         model.show(new Subject.OfKey(Key.of("other")));
-        model.tick(happen.now);
+        model.tick(script.now);
         assertThat(model.lanes().bars()).isEmpty();
     }
 
     @Test
     void twoHundredWaitersAreDrawnAsFarAsThereAreLanesAndTheOthersCounted() {
-        happen.granted(1, 5, "k");
+        script.granted(1, 5, "k");
         for (int i = 0; i < 200; i++) {
-            happen.queued(100 + i, "k");
+            script.queued(100 + i, "k");
         }
-        happen.after(SECOND);
+        script.after(SECOND);
         model.showTyped("k", false);
         show();
         assertThat(model.lanes().count()).isEqualTo(120);
@@ -139,16 +139,16 @@ class TimeLineViewModelTest {
 
     @Test
     void aClockThatWasSetIsToldAsLongAsTimesOfBeforeAreShown() {
-        happen.granted(1, 5, "k");
+        script.granted(1, 5, "k");
         model.showTyped("k", false);
         show();
-        happen.setClock(-3_600_000).after(SECOND).released(MatrixRow.R2, 1, 5, 1_000, "k");
+        script.setClock(-3_600_000).after(SECOND).released(MatrixRow.R2, 1, 5, 1_000, "k");
         show();
         TimeLineWords words = new TimeLineWords(Texts.beside(TimeLineView.class));
         assertThat(words.leftOut(model.line(), model.lanes(), model.span()))
                 .startsWith("times before ")
                 .contains("60 min 00 s early");
-        happen.after(120 * SECOND);
+        script.after(120 * SECOND);
         show();
         assertThat(words.leftOut(model.line(), model.lanes(), model.span())).isEmpty();
     }
@@ -168,7 +168,7 @@ class TimeLineViewModelTest {
 
     @Test
     void aBarTooShortForItsTokenShowsTheLastDigits() {
-        happen.granted(1, 30_931_200_005_012L, "k").after(SECOND);
+        script.granted(1, 30_931_200_005_012L, "k").after(SECOND);
         model.showTyped("k", false);
         show();
         TimeLineWords words = new TimeLineWords(Texts.beside(TimeLineView.class));
@@ -208,13 +208,13 @@ class TimeLineViewModelTest {
     }
 
     private void handOn() {
-        happen.granted(1, 5, "k").after(SECOND).queued(2, "k").after(SECOND).queued(3, "k");
-        happen.after(SECOND).released(MatrixRow.R1, 1, 5, 3_000, "k").handed(MatrixRow.R1, 2, 6, 5, 2_000, "k");
-        happen.after(SECOND);
+        script.granted(1, 5, "k").after(SECOND).queued(2, "k").after(SECOND).queued(3, "k");
+        script.after(SECOND).released(MatrixRow.R1, 1, 5, 3_000, "k").handed(MatrixRow.R1, 2, 6, 5, 2_000, "k");
+        script.after(SECOND);
     }
 
     private void show() {
-        insights.say(scene.see(happen).at(insights.look(), happen.now));
-        model.tick(happen.now);
+        insights.say(scene.see(script).at(insights.query(), script.now));
+        model.tick(script.now);
     }
 }

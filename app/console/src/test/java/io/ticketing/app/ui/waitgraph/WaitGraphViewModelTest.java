@@ -3,12 +3,12 @@ package io.ticketing.app.ui.waitgraph;
 import static io.ticketing.app.Observed.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.Happenings;
+import io.ticketing.app.EventScript;
 import io.ticketing.app.drawing.Drawing;
 import io.ticketing.app.drawing.Mark;
 import io.ticketing.app.drawing.Sketch;
+import io.ticketing.app.insight.InsightFixture;
 import io.ticketing.app.insight.InsightQuery;
-import io.ticketing.app.insight.Scene;
 import io.ticketing.app.insight.WaitLink;
 import io.ticketing.app.ui.FakeInsights;
 import io.ticketing.app.words.Texts;
@@ -27,8 +27,8 @@ class WaitGraphViewModelTest {
 
     private final FakeInsights insights = new FakeInsights();
     private final WaitGraphViewModel model = new WaitGraphViewModel(insights);
-    private final Scene scene = new Scene();
-    private final Happenings happen = new Happenings(START);
+    private final InsightFixture scene = new InsightFixture();
+    private final EventScript script = new EventScript(START);
     private WaitWords words = new WaitWords(Texts.beside(WaitGraphView.class));
 
     @BeforeEach
@@ -40,13 +40,13 @@ class WaitGraphViewModelTest {
     @Test
     void aCircleIsMarkedInTheTableAndSaysWhatEndsIt() {
         scene.keys(START, held("a", 1, 5, 30), held("b", 2, 6, 9));
-        happen.queued(1, "b").queued(2, "a").queued(3, "a");
+        script.queued(1, "b").queued(2, "a").queued(3, "a");
         show();
-        happen.after(SECOND / 4);
+        script.after(SECOND / 4);
         show();
         assertThat(model.cycles()).hasSize(1);
         assertThat(words.heading(model.cycles().getFirst())).isEqualTo("Deadlock");
-        assertThat(words.end(model.cycles().getFirst(), happen.now))
+        assertThat(words.end(model.cycles().getFirst(), script.now))
                 .isEqualTo("The lease of b (token 6) ends soonest, in 8.8 s.");
         assertThat(model.links()).filteredOn(model::isOnCycle).hasSize(2);
         assertThat(model.links()).hasSize(3);
@@ -55,9 +55,9 @@ class WaitGraphViewModelTest {
     @Test
     void thePictureHasABoxForEachPartyAndKeyAndRedArrowsAroundTheCircle() {
         scene.keys(START, held("a", 1, 5, 30), held("b", 2, 6, 9));
-        happen.queued(1, "b").queued(2, "a").queued(3, "a");
+        script.queued(1, "b").queued(2, "a").queued(3, "a");
         show();
-        happen.after(SECOND / 4);
+        script.after(SECOND / 4);
         show();
         GraphPlan plan = GraphPlan.of(model.links(), model::isOnCycle);
 
@@ -71,13 +71,13 @@ class WaitGraphViewModelTest {
     @Test
     void inThePictureOfABusyServerEveryNameCanBeRead() {
         scene.keys(START, held("a", 1, 5, 30), held("b", 2, 6, 30), held("c", 3, 7, 30), held("d", 2, 8, 30));
-        happen.queued(4, "a")
+        script.queued(4, "a")
                 .queued(4, "b")
                 .queued(5, "a")
                 .queued(5, "c")
                 .queued(2, "c")
                 .queued(6, "d");
-        happen.queued(1, "c").queued(3, "c").queued(7, "a");
+        script.queued(1, "c").queued(3, "c").queued(7, "a");
         show();
         Drawing picture = picture();
         List<Mark.Text> texts = texts(picture);
@@ -117,9 +117,9 @@ class WaitGraphViewModelTest {
     @Test
     void whatOnlySharesConnectionsIsSaidToBePossible() {
         scene.keys(START, held("a", 71, 5, 30), held("b", 81, 6, 30));
-        happen.queued(72, "b").queued(82, "a");
+        script.queued(72, "b").queued(82, "a");
         show();
-        happen.after(SECOND / 4);
+        script.after(SECOND / 4);
         show();
         assertThat(words.heading(model.cycles().getFirst())).isEqualTo("Possible deadlock");
         assertThat(words.party(model.links().getFirst().waiter())).isEqualTo("10.0.3.7:4000, 2 owners");
@@ -128,14 +128,14 @@ class WaitGraphViewModelTest {
     @Test
     void rowsStayWhileSomebodyPointsAtThem() {
         scene.keys(START, held("a", 1, 5, 30));
-        happen.queued(2, "a");
+        script.queued(2, "a");
         show();
         List<WaitLink> before = List.copyOf(model.links());
-        model.touch(happen.now);
-        happen.after(SECOND / 2).queued(3, "a");
+        model.touch(script.now);
+        script.after(SECOND / 2).queued(3, "a");
         show();
         assertThat(model.links()).isEqualTo(before);
-        happen.after(2 * SECOND);
+        script.after(2 * SECOND);
         show();
         assertThat(model.links()).hasSize(2);
     }
@@ -143,15 +143,15 @@ class WaitGraphViewModelTest {
     @Test
     void aLeaseThatHasEndedIsNotCountedBelowNothing() {
         scene.keys(START, held("a", 1, 5, 1));
-        happen.queued(2, "a").after(SECOND);
+        script.queued(2, "a").after(SECOND);
         show();
-        assertThat(words.leaseEnds(model.links().getFirst(), happen.now)).isEqualTo("ended");
+        assertThat(words.leaseEnds(model.links().getFirst(), script.now)).isEqualTo("ended");
     }
 
     @Test
     void anOvertakingNamesBothRequests() {
-        happen.granted(1, 5, "a").queued(2, "a").queued(3, "a");
-        happen.released(MatrixRow.R1, 1, 5, 0, "a").handed(MatrixRow.R1, 3, 6, 5, 0, "a");
+        script.granted(1, 5, "a").queued(2, "a").queued(3, "a");
+        script.released(MatrixRow.R1, 1, 5, 0, "a").handed(MatrixRow.R1, 3, 6, 5, 0, "a");
         show();
         assertThat(words.verdict(model.fairness())).startsWith("No: 1 of 2 grants");
         assertThat(words.error(model.errors().getFirst()))
@@ -173,12 +173,12 @@ class WaitGraphViewModelTest {
     }
 
     private void show() {
-        insights.say(scene.see(happen).at(InsightQuery.FIRST, happen.now));
-        model.tick(happen.now);
+        insights.say(scene.see(script).at(InsightQuery.FIRST, script.now));
+        model.tick(script.now);
     }
 
     private static ObservedKey held(String key, long owner, long token, long leaseSeconds) {
-        long connection = Happenings.connectionOf(owner);
+        long connection = EventScript.connectionOf(owner);
         ObservedHolder holder = new ObservedHolder(
                 token,
                 owner,

@@ -11,7 +11,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Writes what a server tells of requests, one event after the other, at the instants of a clock that the test moves. */
-public final class Happenings {
+public final class EventScript {
     private static final long NANOS_PER_MILLI = 1_000_000L;
     /** Longer than a test takes. */
     private static final int WAIT_SECONDS = 600;
@@ -24,7 +24,7 @@ public final class Happenings {
     /** Local monotonic instant of the next event. */
     public long now;
 
-    public Happenings(long now) {
+    public EventScript(long now) {
         this.now = now;
     }
 
@@ -35,59 +35,59 @@ public final class Happenings {
         return taken;
     }
 
-    public Happenings after(long nanos) {
+    public EventScript after(long nanos) {
         now += nanos;
         return this;
     }
 
     /** The server's wall clock is set by this much. */
-    public Happenings setClock(long byMillis) {
+    public EventScript setClock(long byMillis) {
         setByMillis += byMillis;
         return this;
     }
 
-    public Happenings queued(long who, String... keys) {
+    public EventScript queued(long who, String... keys) {
         return add(Kind.QUEUED, MatrixRow.A4, null, who, 0, 0, 0, 0, keys);
     }
 
     /** At once. */
-    public Happenings granted(long who, long token, String... keys) {
+    public EventScript granted(long who, long token, String... keys) {
         return add(Kind.GRANTED, MatrixRow.A1, null, who, token, 0, 0, 0, keys);
     }
 
     /** An expired key, taken over in place. */
-    public Happenings takenOver(long who, long token, long before, String... keys) {
+    public EventScript takenOver(long who, long token, long before, String... keys) {
         return add(Kind.GRANTED, MatrixRow.A2, null, who, token, before, 0, 0, keys);
     }
 
     /** From the queue. */
-    public Happenings handed(MatrixRow cause, long who, long token, long before, long waitedMillis, String... keys) {
+    public EventScript handed(MatrixRow cause, long who, long token, long before, long waitedMillis, String... keys) {
         return add(Kind.GRANTED, MatrixRow.A4, cause, who, token, before, waitedMillis, 0, keys);
     }
 
-    public Happenings released(MatrixRow row, long who, long token, long heldMillis, String... keys) {
+    public EventScript released(MatrixRow row, long who, long token, long heldMillis, String... keys) {
         return add(Kind.RELEASED, row, null, who, token, 0, 0, heldMillis, keys);
     }
 
     /** Nobody asked for it: the event has no connection. */
-    public Happenings expired(long who, long token, long heldMillis, String... keys) {
+    public EventScript expired(long who, long token, long heldMillis, String... keys) {
         return add(Kind.EXPIRED, MatrixRow.EXPIRY, null, who, token, 0, 0, heldMillis, keys);
     }
 
-    public Happenings timedOut(long who, long waitedMillis, String... keys) {
+    public EventScript timedOut(long who, long waitedMillis, String... keys) {
         MatrixRow row = waitedMillis == 0 ? MatrixRow.A3 : MatrixRow.A4;
         return add(Kind.TIMED_OUT, row, null, who, 0, 0, waitedMillis, 0, keys);
     }
 
-    public Happenings busy(long who, String... keys) {
+    public EventScript busy(long who, String... keys) {
         return add(Kind.BUSY, MatrixRow.A5, null, who, 0, 0, 0, 0, keys);
     }
 
-    public Happenings dropped(long who, long waitedMillis, String... keys) {
+    public EventScript dropped(long who, long waitedMillis, String... keys) {
         return add(Kind.WAITER_DROPPED, MatrixRow.DISCONNECT, null, who, 0, 0, waitedMillis, 0, keys);
     }
 
-    private Happenings add(
+    private EventScript add(
             Kind kind,
             MatrixRow row,
             @Nullable MatrixRow cause,

@@ -3,10 +3,10 @@ package io.ticketing.app.insight;
 import io.ticketing.observer.ObservedEvent;
 
 /** What a server tells whose wall clock was set. */
-final class Jump {
+final class ClockJump {
     private static final long HOUR_MILLIS = 3_600_000;
 
-    private Jump() {}
+    private ClockJump() {}
 
     static ObservedEvent byAnHour(ObservedEvent event) {
         return new ObservedEvent(

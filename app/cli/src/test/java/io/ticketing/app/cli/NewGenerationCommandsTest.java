@@ -60,7 +60,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@code members found} and {@code members recover} say, ask and write. */
-final class NewHistoryCommandsTest {
+final class NewGenerationCommandsTest {
     private static final KeySet PAIR = KeySet.of(Key.of("a"), Key.of("b"));
     private static final long USED_NANOS = TimeUnit.SECONDS.toNanos(50);
 

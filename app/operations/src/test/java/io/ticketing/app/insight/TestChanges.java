@@ -8,8 +8,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /** Changes as the store tells of them. */
-final class Seen {
-    private Seen() {}
+final class TestChanges {
+    private TestChanges() {}
 
     static Changes events(List<ObservedEvent> events) {
         return new Changes(false, false, List.of(), List.of(), events, 0, "");

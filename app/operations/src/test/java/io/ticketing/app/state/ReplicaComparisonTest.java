@@ -21,7 +21,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class ReplicaBookTest {
+class ReplicaComparisonTest {
     private long now = 100 * SECOND;
     private final Reducer reducer = new Reducer(() -> now);
     private ConsoleState state = ConsoleState.EMPTY;
@@ -66,7 +66,7 @@ class ReplicaBookTest {
         observe(1, snapshot(key("a", 1), key("b", 7), key("c", 3)));
         figures(12, 12);
         assertThat(replica().differing()).as("it has had no time to show it").isZero();
-        now += ReplicaBook.SETTLE_NANOS;
+        now += ReplicaComparison.SETTLE_NANOS;
         figures(12, 12);
         assertThat(replica().differing()).isEqualTo(2);
         assertThat(replica().rows())
@@ -146,7 +146,7 @@ class ReplicaBookTest {
 
     private void settle() {
         figures(12, 12);
-        now += ReplicaBook.SETTLE_NANOS;
+        now += ReplicaComparison.SETTLE_NANOS;
         figures(12, 12);
     }
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** On real processes, which must not outlive their drill. */
-final class DrillDeskTest {
+final class DrillRunnerTest {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private final Notes notes = new Notes();
@@ -49,13 +49,13 @@ final class DrillDeskTest {
     @Test
     @Tag("clusters")
     void closingDuringADrillStopsTheNodesThatItStarted() {
-        try (DrillDesk desk = new DrillDesk()) {
-            desk.start(new DrillOrder(new DrillOrder.Own(3), Fault.BY_HAND, 2, 2, 1), notes);
+        try (DrillRunner runner = new DrillRunner()) {
+            runner.start(new DrillOrder(new DrillOrder.Own(3), Fault.BY_HAND, 2, 2, 1), notes);
             await().atMost(PATIENCE).until(() -> !notes.asked.isEmpty() && notes.reached(DrillPhase.WAITING));
             assertThat(children()).isEqualTo(3);
 
             Notes second = new Notes();
-            desk.start(new DrillOrder(new DrillOrder.Own(3), Fault.SIGKILL, 2, 2, 1), second);
+            runner.start(new DrillOrder(new DrillOrder.Own(3), Fault.SIGKILL, 2, 2, 1), second);
             assertThat(second.ends).singleElement().isInstanceOf(DrillEnd.Failed.class);
         }
         assertThat(notes.ends).containsExactly(new DrillEnd.Stopped());
@@ -78,8 +78,8 @@ final class DrillDeskTest {
         HostPort nobody = TestPorts.next();
         DrillOrder.Place theirs =
                 new DrillOrder.Running(ClientOptions.to(nobody), List.of(nobody), ObserverToken.NONE, Safeguards.USUAL);
-        try (DrillDesk desk = new DrillDesk()) {
-            desk.start(new DrillOrder(theirs, Fault.CUT, 2, 2, 1), notes);
+        try (DrillRunner runner = new DrillRunner()) {
+            runner.start(new DrillOrder(theirs, Fault.CUT, 2, 2, 1), notes);
             await().until(() -> !notes.ends.isEmpty());
         }
         assertThat(notes.ends).singleElement().asString().contains("cannot be stopped or cut off from here");
@@ -90,8 +90,8 @@ final class DrillDeskTest {
         HostPort nobody = TestPorts.next();
         DrillOrder.Place theirs = new DrillOrder.Running(
                 ClientOptions.to(nobody), List.of(nobody), ObserverToken.NONE, new Safeguards(false, true));
-        try (DrillDesk desk = new DrillDesk()) {
-            desk.start(new DrillOrder(theirs, Fault.BY_HAND, 2, 2, 1), notes);
+        try (DrillRunner runner = new DrillRunner()) {
+            runner.start(new DrillOrder(theirs, Fault.BY_HAND, 2, 2, 1), notes);
             await().until(() -> !notes.ends.isEmpty());
         }
         assertThat(notes.ends).singleElement().asString().contains("read-only. Nothing was sent.");

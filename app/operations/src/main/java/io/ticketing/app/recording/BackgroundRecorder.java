@@ -20,8 +20,8 @@ import org.slf4j.LoggerFactory;
  * Records what the console sees, on a thread of its own. While the disk takes nothing it is asked again every second, and what
  * comes is kept, up to a limit.
  */
-public final class RecordingDesk implements Recorders, AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(RecordingDesk.class);
+public final class BackgroundRecorder implements Recorders, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(BackgroundRecorder.class);
     /** Keys and events that wait for the disk: some 100 MB at most. */
     private static final int MOST_WAITING = 200_000;
 
@@ -38,7 +38,7 @@ public final class RecordingDesk implements Recorders, AutoCloseable {
     private volatile RecordingStatus status = new RecordingStatus.Off();
     private @Nullable Running running;
 
-    /** What is being written; on the desk's thread only. */
+    /** What is being written; on the recorder's thread only. */
     private static final class Running {
         private final Path file;
         private final Recorder recorder;
@@ -60,14 +60,14 @@ public final class RecordingDesk implements Recorders, AutoCloseable {
     }
 
     /** Nothing is recorded yet. */
-    public RecordingDesk(LongSupplier nanoTime, InstantSource wall) {
+    public BackgroundRecorder(LongSupplier nanoTime, InstantSource wall) {
         this(nanoTime, wall, Appender::onDisk, MOST_WAITING);
         var _ = thread.scheduleWithFixedDelay(
                 this::stepOrEnd, WRITE_EVERY_MILLIS, WRITE_EVERY_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** One that writes only when a test has it {@link #step}. */
-    RecordingDesk(LongSupplier nanoTime, InstantSource wall, Appender.Opener opener, int mostWaiting) {
+    BackgroundRecorder(LongSupplier nanoTime, InstantSource wall, Appender.Opener opener, int mostWaiting) {
         this.nanoTime = nanoTime;
         this.wall = wall;
         this.opener = opener;

@@ -20,7 +20,7 @@ import java.util.TreeMap;
  * instant. So a difference is only taken for one once the follower has applied all that the leader had applied when the
  * difference was seen, and has had time to show it. On the state thread only.
  */
-final class ReplicaBook {
+final class ReplicaComparison {
     /** Deltas come every 40 ms and figures every 250 ms; twice that is time enough to be told. */
     static final long SETTLE_NANOS = 500_000_000L;
 
@@ -52,7 +52,7 @@ final class ReplicaBook {
     }
 
     /** @param leader kept up to date by its owner, before this is told of the same step */
-    ReplicaBook(KeyMirror leader) {
+    ReplicaComparison(KeyMirror leader) {
         this.leader = leader;
     }
 

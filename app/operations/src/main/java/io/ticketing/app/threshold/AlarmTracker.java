@@ -11,10 +11,10 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When alarms start and end. One starts at the first look at which its threshold is passed. It ends when the threshold was
- * not passed at any look for ten seconds, and then it ended when those began: what comes and goes is one alarm. Bounded.
+ * When alarms start and end. One starts at the first evaluation at which its threshold is passed. It ends when the threshold was
+ * not passed at any evaluation for ten seconds, and then it ended when those began: what comes and goes is one alarm. Bounded.
  */
-final class AlarmBook {
+final class AlarmTracker {
     static final long QUIET_NANOS = 10_000_000_000L;
     static final int MAX_CURRENT = 200;
     static final int MAX_ENDED = 500;
@@ -38,12 +38,12 @@ final class AlarmBook {
     }
 
     /**
-     * Takes what a look found, and says which alarms started and ended by it.
+     * Takes what an evaluation found, and says which alarms started and ended by it.
      *
      * @param passed the thresholds that are passed, with their figures
      * @param judged which thresholds could be judged; the alarms of others stand as they are
      */
-    List<Alarm> look(Map<Cause, Double> passed, Predicate<Threshold> judged, Moment now) {
+    List<Alarm> evaluate(Map<Cause, Double> passed, Predicate<Threshold> judged, Moment now) {
         List<Alarm> news = new ArrayList<>();
         current.forEach((cause, standing) -> note(standing, Optional.ofNullable(passed.get(cause)), judged, now));
         List<Cause> over = current.entrySet().stream()

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What commands see of scripted nodes, in virtual time. */
-class ClusterLookTest {
+class ObservedClusterTest {
     private static final Key KEY = Key.of("order:42");
     private static final ObservedKey COPY = Observations.held(KEY, 7, 1, "a:1");
     private static final ObservedKey CONTENDED = Observations.held(KEY, 7, 1, "a:1", Observations.waiter(2, "b:1"));
@@ -46,7 +46,7 @@ class ClusterLookTest {
     private final StringWriter err = new StringWriter();
     private final LinkNotices notices = new LinkNotices(new Printer(new PrintWriter(err), false));
     private long nowNanos = 1;
-    private final ObservedTable look = new ObservedTable(cluster(), ORDERS, this::observe, () -> nowNanos);
+    private final ObservedTable observed = new ObservedTable(cluster(), ORDERS, this::observe, () -> nowNanos);
 
     private ObserverSession observe(HostPort node, ObserverSubscription first, Consumer<ObserverSignal> signals) {
         asked.put(node, first);
@@ -69,13 +69,13 @@ class ClusterLookTest {
 
     @AfterEach
     void close() {
-        look.close();
+        observed.close();
     }
 
     private Optional<ObservedTable.Told> report(int slot, ObserverSignal signal) throws InterruptedException {
         Objects.requireNonNull(sessions.get(observer(slot))).accept(signal);
-        Optional<ObservedTable.Told> told = look.next(0);
-        notices.tell(look.nodes());
+        Optional<ObservedTable.Told> told = observed.next(0);
+        notices.tell(observed.nodes());
         return told;
     }
 
@@ -93,17 +93,17 @@ class ClusterLookTest {
     void aFollowerThatAnswersFirstIsNotTakenForTheCluster() throws InterruptedException {
         join(0, follows(1, 1, 5));
         report(0, Observations.snapshot(COPY));
-        assertThat(look.keys()).isEmpty();
+        assertThat(observed.keys()).isEmpty();
 
         join(1, leads(1, 1, 5));
         answerWith(1, CONTENDED);
 
-        assertThat(look.snapshot(0)).contains(List.of(CONTENDED));
+        assertThat(observed.snapshot(0)).contains(List.of(CONTENDED));
         assertThat(asked.values())
                 .filteredOn(ObserverSubscription::keys)
                 .extracting(ObserverSubscription::keyPrefix)
                 .containsExactly("order:");
-        assertThat(look.problem() + err).isEmpty();
+        assertThat(observed.problem() + err).isEmpty();
     }
 
     @Test
@@ -122,18 +122,18 @@ class ClusterLookTest {
         join(0, follows(2, 1, 4));
         join(1, follows(2, 1, 5));
         report(2, lost(2, nowNanos));
-        assertThat(look.isCopy()).isFalse();
+        assertThat(observed.isCopy()).isFalse();
 
         nowNanos += TimeUnit.SECONDS.toNanos(5);
         report(2, lost(2, nowNanos));
         answerWith(1, COPY);
-        assertThat(look.snapshot(0)).contains(List.of(COPY));
-        assertThat(look.problem()).contains("copy of n1", "shows no waiters", "The leader n2 cannot be observed");
+        assertThat(observed.snapshot(0)).contains(List.of(COPY));
+        assertThat(observed.problem()).contains("copy of n1", "shows no waiters", "The leader n2 cannot be observed");
 
         join(2, leads(2, 1, 5));
         answerWith(2, CONTENDED);
-        assertThat(look.keys()).containsExactly(CONTENDED);
-        assertThat(look.problem()).isEmpty();
+        assertThat(observed.keys()).containsExactly(CONTENDED);
+        assertThat(observed.problem()).isEmpty();
         assertThat(err.toString().lines()).hasSize(2).endsWith("ticketing: n2 leads now.");
     }
 
@@ -144,9 +144,9 @@ class ClusterLookTest {
         List.of(Observations.gone(KEY), says(leads(1, 1, 6), nowNanos), Observations.shows(CONTENDED))
                 .forEach(Objects.requireNonNull(sessions.get(observer(1))));
 
-        look.catchUp();
+        observed.catchUp();
 
-        assertThat(look.keys()).containsExactly(CONTENDED);
+        assertThat(observed.keys()).containsExactly(CONTENDED);
     }
 
     @Test
@@ -155,8 +155,8 @@ class ClusterLookTest {
             report(slot, lost(slot, nowNanos));
         }
 
-        assertThat(look.snapshot(0)).isEmpty();
-        assertThat(look.problem())
+        assertThat(observed.snapshot(0)).isEmpty();
+        assertThat(observed.problem())
                 .contains(
                         observer(0).toString(),
                         observer(1).toString(),

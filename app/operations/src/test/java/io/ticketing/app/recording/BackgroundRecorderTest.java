@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class RecordingDeskTest {
+class BackgroundRecorderTest {
     private static final long SECOND = Observed.SECOND;
     private static final long LIMIT = 1_000_000;
     private static final Target SERVER = Target.at(new HostPort("10.0.0.1", 5225));
@@ -31,8 +31,8 @@ class RecordingDeskTest {
     private Path file = Path.of("");
     private long nowNanos = 7 * SECOND;
     private final FailingDisk disk = new FailingDisk();
-    private final RecordingDesk desk =
-            new RecordingDesk(() -> nowNanos, () -> Instant.ofEpochMilli(1_764_590_400_000L), disk, 20);
+    private final BackgroundRecorder recorder =
+            new BackgroundRecorder(() -> nowNanos, () -> Instant.ofEpochMilli(1_764_590_400_000L), disk, 20);
 
     @BeforeEach
     void name() {
@@ -44,13 +44,13 @@ class RecordingDeskTest {
         look(SERVER);
         hear(snapshot("before"));
         nowNanos += 60 * SECOND;
-        desk.begin(file, LIMIT);
+        recorder.begin(file, LIMIT);
         nowNanos += SECOND;
         hear(new ObserverSignal.Heard());
-        desk.end(new RecordingStatus.Reason.Stopped());
+        recorder.end(new RecordingStatus.Reason.Stopped());
 
         assertThat(keysAtTheBeginning()).containsExactly("before");
-        assertThat(desk.status()).isInstanceOfSatisfying(RecordingStatus.Ended.class, ended -> {
+        assertThat(recorder.status()).isInstanceOfSatisfying(RecordingStatus.Ended.class, ended -> {
             assertThat(ended.lengthNanos()).isEqualTo(SECOND);
             assertThat(ended.bytes()).isEqualTo(file.toFile().length());
             assertThat(ended.trouble()).isEmpty();
@@ -60,16 +60,16 @@ class RecordingDeskTest {
     @Test
     void whileTheDiskIsFullWhatComesIsKeptAndWrittenLater() throws IOException {
         look(SERVER);
-        desk.begin(file, LIMIT);
+        recorder.begin(file, LIMIT);
         disk.isFull = true;
-        happenEverySecond(1, 5);
+        emitEverySecond(1, 5);
         assertThat(running().trouble()).get().asString().contains("No space");
         disk.isFull = false;
-        happenEverySecond(6, 2);
+        emitEverySecond(6, 2);
 
         assertThat(running().trouble()).isEmpty();
         assertThat(running().missedEvents()).isZero();
-        desk.end(new RecordingStatus.Reason.Stopped());
+        recorder.end(new RecordingStatus.Reason.Stopped());
         assertThat(events()).extracting(ObservedEvent::sequence).containsExactly(1L, 2L, 3L, 4L, 5L, 6L, 7L);
     }
 
@@ -77,16 +77,16 @@ class RecordingDeskTest {
     @Test
     void whatNobodyExpectedEndsTheRecordingAndIsTold() throws IOException {
         look(SERVER);
-        desk.begin(file, LIMIT);
+        recorder.begin(file, LIMIT);
         disk.fullFor = _ -> {
             throw new IllegalStateException("a bug");
         };
         hear(new ObserverSignal.Heard());
-        desk.stepOrEnd();
+        recorder.stepOrEnd();
         nowNanos += 2 * SECOND;
-        desk.stepOrEnd();
+        recorder.stepOrEnd();
 
-        assertThat(desk.status())
+        assertThat(recorder.status())
                 .isInstanceOfSatisfying(
                         RecordingStatus.Ended.class,
                         ended -> assertThat(ended.trouble()).get().asString().contains("a bug"));
@@ -96,14 +96,14 @@ class RecordingDeskTest {
     @Test
     void whatNobodyExpectedWhileItIsStoppedIsToldToo() {
         look(SERVER);
-        desk.begin(file, LIMIT);
+        recorder.begin(file, LIMIT);
         hear(new ObserverSignal.Heard());
         disk.fullFor = _ -> {
             throw new IllegalStateException("a bug");
         };
-        desk.close();
+        recorder.close();
 
-        assertThat(desk.status())
+        assertThat(recorder.status())
                 .isInstanceOfSatisfying(
                         RecordingStatus.Ended.class,
                         ended -> assertThat(ended.trouble()).get().asString().contains("a bug"));
@@ -114,14 +114,14 @@ class RecordingDeskTest {
     void moreThanThereIsRoomForIsCountedAsMissedAndTheKeysAreRightAllTheSame() throws IOException {
         look(SERVER);
         hear(snapshot("first"));
-        desk.begin(file, LIMIT);
+        recorder.begin(file, LIMIT);
         disk.isFull = true;
         hear(snapshot("second"));
-        happenEverySecond(1, 30);
+        emitEverySecond(1, 30);
         disk.isFull = false;
-        happenEverySecond(31, 2);
+        emitEverySecond(31, 2);
         long missed = running().missedEvents();
-        desk.end(new RecordingStatus.Reason.Stopped());
+        recorder.end(new RecordingStatus.Reason.Stopped());
 
         assertThat(missed).isPositive();
         assertThat(events().size() + missed).isEqualTo(32);
@@ -138,12 +138,12 @@ class RecordingDeskTest {
     void aRecordingEndsWhenTheConsoleTurnsToAnotherServer() throws IOException {
         look(SERVER);
         hear(snapshot("ours"));
-        desk.begin(file, LIMIT);
+        recorder.begin(file, LIMIT);
         look(OTHER);
-        desk.tap().heard(OTHER, OTHER.observer(), snapshot("theirs"));
-        desk.step();
+        recorder.tap().heard(OTHER, OTHER.observer(), snapshot("theirs"));
+        recorder.step();
 
-        assertThat(desk.status())
+        assertThat(recorder.status())
                 .isInstanceOfSatisfying(RecordingStatus.Ended.class, ended -> assertThat(ended.reason())
                         .isEqualTo(new RecordingStatus.Reason.OtherServer()));
         assertThat(keysAtTheBeginning()).containsExactly("ours");
@@ -153,10 +153,10 @@ class RecordingDeskTest {
     void aRecordingWhoseLimitAllKeysFillEndsAndNamesOneWithRoom() {
         look(SERVER);
         hear(snapshot("k".repeat(40)));
-        desk.begin(file, 200);
-        happenEverySecond(1, 3);
+        recorder.begin(file, 200);
+        emitEverySecond(1, 3);
 
-        assertThat(desk.status())
+        assertThat(recorder.status())
                 .isInstanceOfSatisfying(RecordingStatus.Ended.class, ended -> assertThat(ended.reason())
                         .isInstanceOfSatisfying(
                                 RecordingStatus.Reason.SmallLimit.class,
@@ -168,9 +168,9 @@ class RecordingDeskTest {
     void aFileThatIsThereIsNamedAndLeftAsItIs() throws IOException {
         look(SERVER);
         Files.writeString(file, "mine");
-        desk.begin(file, LIMIT);
+        recorder.begin(file, LIMIT);
 
-        assertThat(desk.status()).isEqualTo(new RecordingStatus.Taken(file));
+        assertThat(recorder.status()).isEqualTo(new RecordingStatus.Taken(file));
         assertThat(file).hasContent("mine");
     }
 
@@ -178,39 +178,39 @@ class RecordingDeskTest {
     void aDiskThatIsFullFromTheBeginningLeavesNoFile() {
         look(SERVER);
         disk.isFull = true;
-        desk.begin(file, LIMIT);
+        recorder.begin(file, LIMIT);
 
-        assertThat(desk.status())
+        assertThat(recorder.status())
                 .isEqualTo(new RecordingStatus.Failed(file, Problem.verbatim("No space left on device")));
         assertThat(file).doesNotExist();
     }
 
     @Test
     void withoutAServerThereIsNothingToRecord() {
-        desk.begin(file, LIMIT);
+        recorder.begin(file, LIMIT);
 
-        assertThat(desk.status()).isEqualTo(new RecordingStatus.Blind());
+        assertThat(recorder.status()).isEqualTo(new RecordingStatus.Blind());
         assertThat(file).doesNotExist();
     }
 
     private void look(Target target) {
-        desk.tap().opened(target, target.observer());
+        recorder.tap().opened(target, target.observer());
     }
 
     private void hear(ObserverSignal signal) {
-        desk.tap().heard(SERVER, SERVER.observer(), signal);
+        recorder.tap().heard(SERVER, SERVER.observer(), signal);
     }
 
-    private void happenEverySecond(int first, int count) {
+    private void emitEverySecond(int first, int count) {
         for (int i = first; i < first + count; i++) {
             hear(new ObserverSignal.Events(List.of(Observed.granted(i, "k", i)), 0));
             nowNanos += SECOND + 1;
-            desk.step();
+            recorder.step();
         }
     }
 
     private RecordingStatus.Running running() {
-        return (RecordingStatus.Running) desk.status();
+        return (RecordingStatus.Running) recorder.status();
     }
 
     private static ObserverSignal snapshot(String key) {

@@ -16,14 +16,14 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Runs drills on a thread of their own. Thread-safe. */
-public final class DrillDesk implements Drills {
+public final class DrillRunner implements Drills {
     private static final long CLOSE_SECONDS = 15;
 
     private final Semaphore signs = new Semaphore(0);
     private @Nullable Thread running;
 
     /** Nothing runs yet. */
-    public DrillDesk() {}
+    public DrillRunner() {}
 
     @Override
     public synchronized void start(DrillOrder order, DrillListener listener) {
@@ -70,7 +70,7 @@ public final class DrillDesk implements Drills {
 
     private DrillResult onTheirs(DrillOrder order, DrillOrder.Running there, DrillListener listener)
             throws IOException, InterruptedException {
-        if (!there.care().equals(Safeguards.USUAL)) {
+        if (!there.safeguards().equals(Safeguards.USUAL)) {
             throw new ProblemException(AppProblem.of("drill.spared"));
         }
         Transfers transfers = Transfers.among(there.clients().addresses());

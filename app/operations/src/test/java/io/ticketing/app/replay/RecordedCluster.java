@@ -1,6 +1,6 @@
 package io.ticketing.app.replay;
 
-import io.ticketing.app.Happenings;
+import io.ticketing.app.EventScript;
 import io.ticketing.app.Observed;
 import io.ticketing.app.insight.InsightSnapshot;
 import io.ticketing.app.insight.Subject;
@@ -34,7 +34,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 /** A console that looks at a cluster which behaves at random, while all of it is recorded. */
-final class LiveLook implements AutoCloseable {
+final class RecordedCluster implements AutoCloseable {
     private static final long STEP_NANOS = 37_000_000L;
     /** From then on the state of the last node is not that of the others. */
     private static final long DAMAGED_NANOS = 12 * Observed.SECOND;
@@ -49,7 +49,7 @@ final class LiveLook implements AutoCloseable {
                     .toList(),
             Tokens.NONE);
     private final Watched watched;
-    private final Happenings happenings;
+    private final EventScript script;
     private final Map<String, ObservedKey> held = new HashMap<>();
     private long token;
     private long term = 1;
@@ -67,7 +67,7 @@ final class LiveLook implements AutoCloseable {
         /** Looks from now on, and at the time line of one key. */
         Watched(Store store, LongSupplier nanoTime) {
             this.store = store;
-            queries.look(look -> look.at(new Subject.OfKey(Key.of("k1"))));
+            queries.query(query -> query.at(new Subject.OfKey(Key.of("k1"))));
             store.listen((_, changes) -> keys.apply(changes));
             store.listen(this::note);
             store.listen((state, changes) -> insights.accept(state, changes, nanoTime.getAsLong()));
@@ -96,13 +96,13 @@ final class LiveLook implements AutoCloseable {
             InsightSnapshot insight) {}
 
     /** Records into this new file. */
-    LiveLook(long seed, Path file) throws IOException {
+    RecordedCluster(long seed, Path file) throws IOException {
         this.random = new Random(seed);
         this.recorder =
                 Recorder.create(file, Long.MAX_VALUE, () -> nowNanos, () -> Instant.ofEpochMilli(nowNanos / 1_000_000));
         Store store = Store.ofCaller(() -> nowNanos);
         this.watched = new Watched(store, () -> nowNanos);
-        this.happenings = new Happenings(nowNanos);
+        this.script = new EventScript(nowNanos);
         store.dispatch(new Action.TargetChosen(target, false));
         store.dispatch(new Action.ClientChanged(target, new ConnectionState.Closed()));
     }
@@ -125,7 +125,7 @@ final class LiveLook implements AutoCloseable {
     /** Something happens. */
     void step() throws IOException {
         nowNanos += STEP_NANOS;
-        happenings.now = nowNanos;
+        script.now = nowNanos;
         int what = random.nextInt(100);
         if (what < 60) {
             changeKey("k" + random.nextInt(8));
@@ -140,18 +140,18 @@ final class LiveLook implements AutoCloseable {
         ObservedKey before = held.remove(key);
         if (before != null && before.holder() != null) {
             long ended = before.holder().fencingToken();
-            happenings.released(MatrixRow.R2, 1 + ended % 9, ended, 5, key);
-            hear(leader, new ObserverSignal.Events(happenings.take(), random.nextInt(40) == 0 ? 3 : 0));
+            script.released(MatrixRow.R2, 1 + ended % 9, ended, 5, key);
+            hear(leader, new ObserverSignal.Events(script.take(), random.nextInt(40) == 0 ? 3 : 0));
             hear(leader, new ObserverSignal.Delta(List.of(), List.of(Key.of(key)), held.size(), token, nowNanos));
         } else {
             token++;
             ObservedKey now = Observed.held(key, token, nowNanos + 30 * Observed.SECOND);
             held.put(key, now);
-            happenings.granted(1 + token % 9, token, key);
+            script.granted(1 + token % 9, token, key);
             if (random.nextBoolean()) {
-                happenings.queued(10 + token % 80, key);
+                script.queued(10 + token % 80, key);
             }
-            hear(leader, new ObserverSignal.Events(happenings.take(), 0));
+            hear(leader, new ObserverSignal.Events(script.take(), 0));
             hear(leader, new ObserverSignal.Delta(List.of(now), List.of(), held.size(), token, nowNanos));
         }
     }

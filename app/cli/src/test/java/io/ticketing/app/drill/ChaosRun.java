@@ -37,7 +37,7 @@ import java.util.stream.Stream;
  * Three nodes as processes, and workers on them whose every call and return is written down, for tests that do something bad to
  * nodes. At the end all that was written down is checked.
  */
-final class Ordeal implements AutoCloseable {
+final class ChaosRun implements AutoCloseable {
     static final int LEASE_SECONDS = 2;
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -65,7 +65,7 @@ final class Ordeal implements AutoCloseable {
     /** The node at this slot said that it leads. */
     record LeaderWord(int slot, long atNanos) {}
 
-    private Ordeal(Path directory, int round, UnaryOperator<ClusterPlan> change)
+    private ChaosRun(Path directory, int round, UnaryOperator<ClusterPlan> change)
             throws IOException, InterruptedException {
         random = new Random(round);
         plan = FreePorts.planOn(WireVersion.V0_4, directory, change);
@@ -81,19 +81,19 @@ final class Ordeal implements AutoCloseable {
     }
 
     /** Starts the nodes and the load, and returns when all nodes are there and locks are granted. */
-    static Ordeal begin(Path directory, int round) throws IOException, InterruptedException {
-        return begin(new Ordeal(directory, round, UnaryOperator.identity()));
+    static ChaosRun begin(Path directory, int round) throws IOException, InterruptedException {
+        return begin(new ChaosRun(directory, round, UnaryOperator.identity()));
     }
 
     /** The same with links between the nodes, and to their clients, that can be cut. */
-    static Ordeal beginWithCuts(Path directory, int round) throws IOException, InterruptedException {
-        return begin(new Ordeal(directory, round, ClusterPlan::withCuts));
+    static ChaosRun beginWithCuts(Path directory, int round) throws IOException, InterruptedException {
+        return begin(new ChaosRun(directory, round, ClusterPlan::withCuts));
     }
 
-    private static Ordeal begin(Ordeal ordeal) {
-        ordeal.load(ordeal.plan.clients(), WORKERS);
-        ordeal.awaitGrants();
-        return ordeal;
+    private static ChaosRun begin(ChaosRun chaos) {
+        chaos.load(chaos.plan.clients(), WORKERS);
+        chaos.awaitGrants();
+        return chaos;
     }
 
     /** The numbers of the repetitions that {@code -Dticketing.failures.rounds} asks for, 1 unless told otherwise. */

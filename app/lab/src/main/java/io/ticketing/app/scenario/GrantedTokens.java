@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Which tokens were granted to whom in a run, and what their requests called them. */
-final class TokenBook {
+final class GrantedTokens {
     /** Why a step cannot show a token. */
     static final Problem NONE_YET = AppProblem.of("scenario.notyet");
 
