@@ -50,7 +50,8 @@ public record Violation(Rule rule, Problem problem, List<Operation> evidence) {
         /** Each looks possible alone, but no order of these operations fits. */
         NO_ORDER(Problem.of("check.rule.no.order"));
 
-        private final Problem title;
+        @SuppressWarnings("ImmutableEnumChecker") // It is, without the annotation that says so.
+private final Problem title;
 
         Rule(Problem title) {
             this.title = title;

@@ -1,5 +1,6 @@
 package io.ticketing.problem;
 
+import java.nio.file.FileSystemException;
 import java.io.Serializable;
 import java.net.SocketException;
 import java.util.Arrays;
@@ -51,7 +52,8 @@ public final class Problem implements Serializable {
         if (failure.getCause() instanceof Carrier wrapped) {
             return wrapped.problem();
         }
-        String message = failure.getMessage() == null ? failure.toString() : failure.getMessage();
+        // That of a file system may be no more than a path.
+String message = failure.getMessage() == null || failure instanceof FileSystemException ? failure.toString() : failure.getMessage();
         return failure instanceof SocketException ? Problem.of("network", message) : verbatim(message);
     }
 

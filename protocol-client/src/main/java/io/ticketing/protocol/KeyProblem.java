@@ -10,7 +10,8 @@ public enum KeyProblem {
     LINE_BREAK(Problem.of("key.break")),
     NOT_UTF8(Problem.of("key.encoding"));
 
-    private final Problem problem;
+    @SuppressWarnings("ImmutableEnumChecker") // It is, without the annotation that says so.
+private final Problem problem;
 
     KeyProblem(Problem problem) {
         this.problem = problem;

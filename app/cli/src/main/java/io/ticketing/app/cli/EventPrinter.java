@@ -1,5 +1,6 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.words.Formats;
 import io.ticketing.app.archive.EventWords;
 import io.ticketing.app.table.EventColumns;
 import io.ticketing.observer.ObservedEvent;
@@ -60,7 +61,7 @@ final class EventPrinter {
 
     private void print(ObserverSignal.Events batch, String node) {
         if (batch.missed() > 0) {
-            out.print(batch.missed() + " events not seen", "missed", batch.missed());
+            out.print(Formats.counted(batch.missed(), "event") + " not seen", "missed", batch.missed());
         }
         batch.events().stream().filter(this::passes).forEach(event -> print(event, node));
     }

@@ -1,5 +1,6 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.words.Formats;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.threshold.Alarm;
 import io.ticketing.app.threshold.Moment;
@@ -78,7 +79,7 @@ final class FailIf {
     private ExitCode ended(ExitCode withoutAlarm) {
         long missed = monitor.snapshot().missedEvents();
         if (missed > 0) {
-            err.line("ticketing: warning: " + missed + " events were not seen, and not counted.");
+            err.line("ticketing: warning: " + Formats.counted(missed, "event") + " not seen, and not counted.");
         }
         return started > 0 ? ExitCode.ALARM : withoutAlarm;
     }

@@ -1,5 +1,6 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.words.Formats;
 import io.ticketing.app.archive.EventWords;
 import io.ticketing.app.compare.AlignedMoment;
 import io.ticketing.app.compare.Comparison;
@@ -119,7 +120,7 @@ final class ReplayCommand extends BaseCommand {
     }
 
     private void warn(Path of, List<Flaw> flaws) {
-        flaws.forEach(flaw -> warn(of + ": " + flaw.sentence()));
+        flaws.forEach(flaw -> warn(of + ": " + flaw.problem()));
     }
 
     private void compare(Recording recording, Path second) throws IOException {
@@ -190,7 +191,7 @@ final class ReplayCommand extends BaseCommand {
 
     private void print(Printer out, RecordedSignal entry, ObserverSignal.Events batch) {
         if (batch.missed() > 0) {
-            out.print(batch.missed() + " events not seen", "missed", batch.missed());
+            out.print(Formats.counted(batch.missed(), "event") + " not seen", "missed", batch.missed());
         }
         batch.events().stream().filter(this::passes).forEach(event -> {
             if (json) {

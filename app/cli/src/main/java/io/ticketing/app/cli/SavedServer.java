@@ -1,6 +1,6 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.keyring.KeyRingFailure;
+import io.ticketing.problem.Problem;
 import io.ticketing.app.keyring.TokenSafe;
 import io.ticketing.app.keyring.TokenSafe.Lookup;
 import io.ticketing.app.settings.Profile;
@@ -83,7 +83,7 @@ final class SavedServer {
     private Tokens lookUp() {
         return switch (safe.find(profile.tokens(), profile.client())) {
             case Lookup.Found(Tokens tokens) -> tokens;
-            case Lookup.Failed(KeyRingFailure trouble) -> throw noTokens(trouble);
+            case Lookup.Failed(Problem trouble) -> throw noTokens(trouble);
             case Lookup.Sealed(boolean isNew) when isNew -> Tokens.NONE;
             case Lookup.Sealed _ -> {
                 safe.open(ask("Passphrase of the file of tokens:")).ifPresent(trouble -> {
@@ -94,8 +94,8 @@ final class SavedServer {
         };
     }
 
-    private RuntimeException noTokens(KeyRingFailure trouble) {
-        return wrong.apply("The tokens of " + profile.name() + " cannot be read. " + trouble.sentence()
+    private RuntimeException noTokens(Problem trouble) {
+        return wrong.apply("The tokens of " + profile.name() + " cannot be read. " + trouble
                 + " They can also be given by TICKETING_CLIENT_TOKEN and TICKETING_OBSERVER_TOKEN.");
     }
 }

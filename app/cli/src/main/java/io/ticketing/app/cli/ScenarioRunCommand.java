@@ -1,5 +1,6 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.words.Formats;
 import io.ticketing.app.scenario.Arrangeable;
 import io.ticketing.app.scenario.ReadOutcome;
 import io.ticketing.app.scenario.Scenario;
@@ -95,7 +96,7 @@ final class ScenarioRunCommand extends BaseCommand {
                 report -> words().line("failed  " + scenario.place(report.step()) + ": "
                         + report.mismatch().orElseThrow()),
                 () -> words().line("passed  " + scenario.name() + ", "
-                        + scenario.steps().size() + " steps"));
+                        + Formats.counted(scenario.steps().size(), "step")));
         return mismatch.isEmpty();
     }
 

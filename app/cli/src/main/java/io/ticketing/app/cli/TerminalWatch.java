@@ -1,5 +1,6 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.words.Formats;
 import io.ticketing.app.table.KeyColumns;
 import io.ticketing.observer.ObservedKey;
 import java.io.IOException;
@@ -132,7 +133,7 @@ final class TerminalWatch {
 
     private String title(int shown) {
         String problem = observed.problem().isEmpty() ? "" : "   " + observed.problem();
-        return name + shown + " keys by " + filter.sortName() + filterWords() + problem
+        return name + Formats.counted(shown, "key") + " by " + filter.sortName() + filterWords() + problem
                 + "   q quit  s order  / filter";
     }
 

@@ -171,6 +171,6 @@ class FailIfTest {
         server.script().granted(1, 6, "k");
         server.seen(3);
         assertThat(steps(judge, 3)).contains(ExitCode.OK);
-        assertThat(err.toString()).contains("warning: 3 events were not seen, and not counted.");
+        assertThat(err.toString()).contains("warning: 3 events not seen, and not counted.");
     }
 }

@@ -1,10 +1,10 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.words.AppProblem;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ticketing.app.keyring.FakeKeyRing;
-import io.ticketing.app.keyring.KeyRingFailure;
 import io.ticketing.app.settings.Marks;
 import io.ticketing.app.settings.Profile;
 import io.ticketing.app.settings.TokenPlace;
@@ -85,7 +85,7 @@ class SavedServerTest {
     void whereNobodyCanBeAskedTheOtherWayIsNamed() {
         assertThatThrownBy(() -> server(TokenPlace.ASKED, Marks.NONE).clientToken())
                 .hasMessageContaining("TICKETING_CLIENT_TOKEN");
-        ring.trouble = Optional.of(new KeyRingFailure(KeyRingFailure.Kind.LOCKED, ""));
+        ring.trouble = Optional.of(AppProblem.of("keyring.locked"));
         assertThatThrownBy(() -> server(TokenPlace.KEY_RING, Marks.NONE).clientToken())
                 .hasMessageContaining("locked")
                 .hasMessageContaining("TICKETING_CLIENT_TOKEN");

@@ -11,31 +11,28 @@ final class AddressReading {
     private AddressReading() {}
 
     /** The address, or empty after a step that failed. */
-    static Optional<HostPort> read(String text, DiagnosisBuilder notes) {
+    static Optional<HostPort> read(String text, DiagnosisBuilder diagnosis) {
 
         try {
-            return usable(text, AddressText.toConnect(text, HostPort.DEFAULT), notes);
+            return usable(text, AddressText.toConnect(text, HostPort.DEFAULT), diagnosis);
         } catch (IllegalArgumentException unreadable) {
-            return wrong(notes, String.valueOf(unreadable.getMessage()), "Write HOST:PORT, such as 127.0.0.1:5225.");
+            diagnosis.failed(STEP, String.valueOf(unreadable.getMessage()), "Write HOST:PORT, such as 127.0.0.1:5225.");
+return Optional.empty();
         }
     }
 
-    private static Optional<HostPort> usable(String text, HostPort address, DiagnosisBuilder notes) {
+    private static Optional<HostPort> usable(String text, HostPort address, DiagnosisBuilder diagnosis) {
 
         boolean isBare = address.host().indexOf(':') >= 0 && !text.contains("[");
         if (isBare) {
-            notes.warned(
+            diagnosis.warned(
                     STEP,
                     "read as the IPv6 address " + address.host() + " and port " + address.port(),
                     "Write [ADDRESS]:PORT to name the port, too.");
         } else {
-            notes.passed(STEP, "host " + address.host() + ", port " + address.port());
+            diagnosis.passed(STEP, "host " + address.host() + ", port " + address.port());
         }
         return Optional.of(address);
     }
 
-    private static Optional<HostPort> wrong(DiagnosisBuilder notes, String detail, String advice) {
-        notes.failed(STEP, detail, advice);
-        return Optional.empty();
     }
-}

@@ -1,5 +1,6 @@
 package io.ticketing.app.doctor;
 
+import java.util.function.Function;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Role;
 import java.util.List;
@@ -21,17 +22,9 @@ record Agreement(List<Said> nodes) {
     /** Whether one node says that it leads, and all say that it is this one, in the same term. */
     boolean isOnLeader() {
         return leaders() == 1
-                && nodes.stream()
-                                .map(said -> said.figures().getLeaderSlot())
-                                .distinct()
-                                .count()
-                        == 1
-                && nodes.stream()
-                                .map(said -> said.figures().getTerm())
-                                .distinct()
-                                .count()
-                        == 1;
-    }
+                && allSayTheSame(NodeFigures::getLeaderSlot) && allSayTheSame(NodeFigures::getTerm); }
+
+private boolean allSayTheSame(Function<NodeFigures, Object> figure) { return nodes.stream().map(Said::figures).map(figure).distinct().count() == 1; }
 
     private long leaders() {
         return nodes.stream()

@@ -21,23 +21,23 @@ final class ClientPortChecks {
     private static final String REQUESTS = "requests";
 
     private final HostPort address;
-    private final DoctorRequest question;
-    private final DiagnosisBuilder notes;
+    private final DoctorRequest request;
+    private final DiagnosisBuilder diagnosis;
 
-    ClientPortChecks(HostPort address, DoctorRequest question, DiagnosisBuilder notes) {
+    ClientPortChecks(HostPort address, DoctorRequest request, DiagnosisBuilder diagnosis) {
         this.address = address;
-        this.question = question;
-        this.notes = notes;
+        this.request = request;
+        this.diagnosis = diagnosis;
     }
 
     /** Whether it is a Ticketing server at all. */
     boolean speak() throws InterruptedException {
         CompletableFuture<ConnectionState> settled = new CompletableFuture<>();
-        ClientOptions options = HarmlessRequests.options(question, ClientOptions.to(address))
+        ClientOptions options = HarmlessRequests.options(request, ClientOptions.to(address))
                 .withoutRetry()
                 .withOnConnection(state -> settle(state, settled));
         try (NettyTicketingClient client = NettyTicketingClient.open(options)) {
-            return heard(settled.get(2 * question.patience().toMillis(), TimeUnit.MILLISECONDS), client);
+            return heard(settled.get(2 * request.patience().toMillis(), TimeUnit.MILLISECONDS), client);
         } catch (ExecutionException | TimeoutException impossible) {
             return unknown(address + " neither greeted nor hung up.", "");
         }
@@ -50,7 +50,7 @@ final class ClientPortChecks {
     }
 
     private boolean unknown(String sentence, String advice) {
-        notes.failed(WIRE, sentence, advice);
+        diagnosis.failed(WIRE, sentence, advice);
         return false;
     }
 
@@ -65,13 +65,13 @@ final class ClientPortChecks {
     }
 
     private String whoIsIt() throws InterruptedException {
-        return question.tls() instanceof ClientTls.Off ? new OtherServiceProbe(address, question).advice() : "";
+        return request.tls() instanceof ClientTls.Off ? new OtherServiceProbe(address, request).advice() : "";
     }
 
     private boolean rejected(Refusal refusal) {
         return switch (refusal.reason()) {
             case AUTH_FAILED, BAD_REQUEST -> {
-                notes.failed(AUTHENTICATION, refusal.sentence(), tokenAdvice());
+                diagnosis.failed(AUTHENTICATION, refusal.sentence(), tokenAdvice());
                 yield true;
             }
             default -> unknown(refusal.sentence(), "");
@@ -79,29 +79,29 @@ final class ClientPortChecks {
     }
 
     private String tokenAdvice() {
-        return question.clientToken().isNone()
+        return request.clientToken().isNone()
                 ? "Set TICKETING_CLIENT_TOKEN, or name a file with --client-token-file."
                 : "Compare the token with the server's; on wire 0.4 the identity fingerprint, too.";
     }
 
     private boolean greeted(WireVersion wire, NettyTicketingClient client) throws InterruptedException {
-        notes.passed(WIRE, wire.label());
+        diagnosis.passed(WIRE, wire.label());
         if (wire == WireVersion.V0_4) {
             accepted();
         }
-        if (wire == WireVersion.V0_4 && question.identity().isPresent()) {
-            notes.skipped(REQUESTS, "asked of the cluster as a whole");
+        if (wire == WireVersion.V0_4 && request.identity().isPresent()) {
+            diagnosis.skipped(REQUESTS, "asked of the cluster as a whole");
         } else {
-            HarmlessRequests.Answer answer = new HarmlessRequests(client, question.patience()).ask();
+            HarmlessRequests.Answer answer = new HarmlessRequests(client, request.patience()).ask();
             judge(answer, wire);
         }
         return true;
     }
 
     private void accepted() {
-        notes.passed(
+        diagnosis.passed(
                 AUTHENTICATION,
-                question.clientToken().isNone() ? "the server wants no client token" : "the client token is accepted");
+                request.clientToken().isNone() ? "the server wants no client token" : "the client token is accepted");
     }
 
     /** On wire 0.3 only the first answer tells that the token was accepted. */
@@ -118,7 +118,7 @@ final class ClientPortChecks {
         if (wire == WireVersion.V0_3 && !(answer.outcome() instanceof ReleaseOutcome.Unknown)) {
             accepted();
         }
-        answer.note(REQUESTS, notes);
+        answer.note(REQUESTS, diagnosis);
     }
 
     private static boolean isAboutTheToken(Refusal refusal) {

@@ -16,23 +16,23 @@ final class ClusterChecks {
     private static final long LOOK_AGAIN_MILLIS = 100;
     private static final long MUCH_LAG = 1_000;
 
-    private final DoctorRequest question;
+    private final DoctorRequest request;
     private final List<Examined> nodes;
     private final List<HostPort> addresses;
-    private final DiagnosisBuilder notes = new DiagnosisBuilder(Diagnosis.CLUSTER);
+    private final DiagnosisBuilder diagnosis = new DiagnosisBuilder(Diagnosis.CLUSTER);
 
     /** @param nodes whose addresses can be read */
-    ClusterChecks(DoctorRequest question, List<Examined> nodes) {
-        this.question = question;
+    ClusterChecks(DoctorRequest request, List<Examined> nodes) {
+        this.request = request;
         this.nodes = nodes;
-        this.addresses = question.clients();
+        this.addresses = request.clients();
     }
 
     Diagnosis compare() throws InterruptedException {
-        new NodeListCheck(welcomes(), addresses).compare(notes);
+        new NodeListCheck(welcomes(), addresses).compare(diagnosis);
         compareStates();
         askAsAClient();
-        return notes.findings();
+        return diagnosis.findings();
     }
 
     private List<Welcome> welcomes() {
@@ -44,13 +44,13 @@ final class ClusterChecks {
     private void compareStates() throws InterruptedException {
         Agreement agreement = agreement();
         if (agreement.nodes().size() < 2) {
-            notes.skipped(LEADER, "fewer than two nodes can be observed");
+            diagnosis.skipped(LEADER, "fewer than two nodes can be observed");
             return;
         }
         if (agreement.isOnLeader()) {
-            notes.passed(LEADER, agreement.leaderWords());
+            diagnosis.passed(LEADER, agreement.leaderWords());
         } else {
-            notes.failed(
+            diagnosis.failed(
                     LEADER,
                     agreement.leaderWords(),
                     "Without a majority of nodes that reach each other nobody can lead: check the nodes' log ports.");
@@ -60,7 +60,7 @@ final class ClusterChecks {
 
     /** During an election nodes differ for a moment. */
     private Agreement agreement() throws InterruptedException {
-        long end = System.nanoTime() + question.patience().toNanos();
+        long end = System.nanoTime() + request.patience().toNanos();
         Agreement agreement = askAll();
         while (!agreement.isOnLeader() && agreement.nodes().size() > 1 && System.nanoTime() < end) {
             Thread.sleep(LOOK_AGAIN_MILLIS);
@@ -81,23 +81,23 @@ final class ClusterChecks {
 
     private void compareReplicas(Agreement agreement) {
         if (agreement.isDiverged()) {
-            notes.failed(
+            diagnosis.failed(
                     STATE,
                     "Nodes hold different states at the same index: " + agreement.indexWords() + ".",
                     "Stop the node that differs, keep its data directory, and report this.");
         } else if (agreement.lag() > MUCH_LAG) {
-            notes.warned(STATE, agreement.indexWords(), "Look at the node that is behind: its disk, its network.");
+            diagnosis.warned(STATE, agreement.indexWords(), "Look at the node that is behind: its disk, its network.");
         } else {
-            notes.passed(STATE, agreement.indexWords());
+            diagnosis.passed(STATE, agreement.indexWords());
         }
     }
 
     /** With all addresses, as applications do. */
     private void askAsAClient() throws InterruptedException {
         ClientOptions options = HarmlessRequests.options(
-                question, ClientOptions.to(addresses.getFirst()).withAddresses(addresses));
+                request, ClientOptions.to(addresses.getFirst()).withAddresses(addresses));
         try (NettyTicketingClient client = NettyTicketingClient.open(options)) {
-            new HarmlessRequests(client, question.patience()).ask().note("requests", notes);
+            new HarmlessRequests(client, request.patience()).ask().note("requests", diagnosis);
         }
     }
 }

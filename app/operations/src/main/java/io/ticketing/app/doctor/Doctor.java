@@ -1,5 +1,8 @@
 package io.ticketing.app.doctor;
 
+import io.ticketing.tls.TlsSetup;
+import java.util.Optional;
+import io.ticketing.protocol.HostPort;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,12 +14,12 @@ import java.util.stream.IntStream;
 
 /** Looks at all that a question names, at once, and then at what they say of each other. */
 public final class Doctor {
-    private final DoctorRequest question;
+    private final DoctorRequest request;
     private final InstantSource wall;
 
     /** @param wall for the ends of certificates */
-    public Doctor(DoctorRequest question, InstantSource wall) {
-        this.question = question;
+    public Doctor(DoctorRequest request, InstantSource wall) {
+        this.request = request;
         this.wall = wall;
     }
 
@@ -27,7 +30,7 @@ public final class Doctor {
             List<Diagnosis> findings =
                     new ArrayList<>(nodes.stream().map(Examined::findings).toList());
             if (nodes.size() > 1 && findings.stream().noneMatch(Diagnosis::isWrongAddress)) {
-                findings.add(new ClusterChecks(question, nodes).compare());
+                findings.add(new ClusterChecks(request, nodes).compare());
             }
             return findings;
         } finally {
@@ -36,11 +39,11 @@ public final class Doctor {
     }
 
     private List<Examined> examineEach() throws InterruptedException {
-        Examination examination = new Examination(question, wall);
+        
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<Examined>> running = IntStream.range(
-                            0, question.addresses().size())
-                    .mapToObj(index -> threads.submit(() -> examination.examine(index)))
+                            0, request.addresses().size())
+                    .mapToObj(index -> threads.submit(() -> examine(index)))
                     .toList();
             List<Examined> nodes = new ArrayList<>();
             for (Future<Examined> one : running) {
@@ -51,4 +54,31 @@ public final class Doctor {
             throw new IllegalStateException(bug.getCause());
         }
     }
+
+/** All steps of the server at this index, in the order in which one needs the other. */
+private Examined examine(int index) throws InterruptedException {
+        String text = request.addresses().get(index);
+        DiagnosisBuilder diagnosis = new DiagnosisBuilder(text);
+        Optional<HostPort> address = AddressReading.read(text, diagnosis);
+        Optional<ObserverProbe> look = Optional.empty();
+        if (address.isPresent() && isSpokenTo(address.get(), diagnosis)) {
+            look = new ObserverChecks(request, diagnosis).look(address.get(), observer(index));
+        } else {
+            diagnosis.skipped("the rest", "needs what failed");
+        }
+        return new Examined(text, diagnosis.findings(), look);
+    }
+
+    private boolean isSpokenTo(HostPort address, DiagnosisBuilder diagnosis) throws InterruptedException {
+        return new ReachabilityChecks(address, request.patience(), diagnosis).isReached()
+                && new TlsProbe(address, request.patience(), wall, diagnosis).isSecured(TlsSetup.of(request.tls()))
+                && new ClientPortChecks(address, request, diagnosis).speak();
+    }
+
+    private Optional<String> observer(int index) {
+        return request.observers().isEmpty()
+                ? Optional.empty()
+                : Optional.of(request.observers().get(index));
+    }
+
 }

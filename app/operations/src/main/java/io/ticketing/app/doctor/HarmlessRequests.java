@@ -30,18 +30,18 @@ final class HarmlessRequests {
     }
 
     /** With what the question says of tokens, TLS and times. */
-    static ClientOptions options(DoctorRequest question, ClientOptions base) {
+    static ClientOptions options(DoctorRequest request, ClientOptions base) {
         return new ClientOptions(
                 base.addresses(),
-                question.clientToken(),
-                question.identity(),
-                question.tls(),
+                request.clientToken(),
+                request.identity(),
+                request.tls(),
                 base.wire(),
                 base.retry(),
-                question.patience(),
-                question.patience(),
-                question.patience(),
-                question.patience(),
+                request.patience(),
+                request.patience(),
+                request.patience(),
+                request.patience(),
                 base.maxInFlight(),
                 base.onConnection());
     }
@@ -56,14 +56,14 @@ final class HarmlessRequests {
             return outcome instanceof ReleaseOutcome.Refused(Refusal refusal) ? Optional.of(refusal) : Optional.empty();
         }
 
-        void note(String step, DiagnosisBuilder notes) {
+        void note(String step, DiagnosisBuilder diagnosis) {
             switch (outcome) {
                 case ReleaseOutcome.NotCurrent _, ReleaseOutcome.Released _, ReleaseOutcome.OtherKeySet _ ->
-                    notes.passed(step, latency());
-                case ReleaseOutcome.Moved moved -> notes.passed(step, "sent on to the leader, " + moved.leader());
-                case ReleaseOutcome.Refused(Refusal refusal) -> notes.failed(step, refusal.sentence(), "");
+                    diagnosis.passed(step, latency());
+                case ReleaseOutcome.Moved moved -> diagnosis.passed(step, "sent on to the leader, " + moved.leader());
+                case ReleaseOutcome.Refused(Refusal refusal) -> diagnosis.failed(step, refusal.sentence(), "");
                 case ReleaseOutcome.Unknown unknown ->
-                    notes.failed(step, unknown.what(), "Look at the server's log, and whether it is overloaded.");
+                    diagnosis.failed(step, unknown.what(), "Look at the server's log, and whether it is overloaded.");
             }
         }
 

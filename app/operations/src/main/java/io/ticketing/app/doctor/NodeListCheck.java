@@ -20,15 +20,15 @@ import java.util.stream.Collectors;
 record NodeListCheck(List<Welcome> welcomes, List<HostPort> given) {
     private static final String STEP = "members";
 
-    void compare(DiagnosisBuilder notes) {
+    void compare(DiagnosisBuilder diagnosis) {
         if (welcomes.isEmpty()) {
-            notes.skipped(STEP, "no node can be observed");
+            diagnosis.skipped(STEP, "no node can be observed");
         } else if (welcomes.stream().anyMatch(welcome -> welcome.getMode() != Mode.MODE_CLUSTER)) {
-            notes.failed(STEP, "Not all of these are nodes of a cluster.", "Name the nodes of one cluster.");
+            diagnosis.failed(STEP, "Not all of these are nodes of a cluster.", "Name the nodes of one cluster.");
         } else if (welcomes.stream().map(NodeListCheck::lists).distinct().count() > 1) {
-            notes.failed(STEP, differences(), "Give all nodes the same --peers.");
+            diagnosis.failed(STEP, differences(), "Give all nodes the same --peers.");
         } else {
-            compareWithGiven(lists(welcomes.getFirst()), notes);
+            compareWithGiven(lists(welcomes.getFirst()), diagnosis);
         }
     }
 
@@ -48,12 +48,12 @@ record NodeListCheck(List<Welcome> welcomes, List<HostPort> given) {
         return lists;
     }
 
-    private void compareWithGiven(Map<String, List<String>> lists, DiagnosisBuilder notes) {
+    private void compareWithGiven(Map<String, List<String>> lists, DiagnosisBuilder diagnosis) {
         List<String> named = given.stream().map(HostPort::toString).toList();
         if (lists.containsValue(named)) {
-            notes.passed(STEP, "all nodes have these addresses in this order");
+            diagnosis.passed(STEP, "all nodes have these addresses in this order");
         } else {
-            notes.failed(
+            diagnosis.failed(
                     STEP,
                     "The nodes are " + lists + ", and " + named + " was named.",
                     "Clients must name all nodes, letter for letter and in the order of the slots.");

@@ -16,12 +16,12 @@ final class ObserverChecks {
     private static final long FAR_MILLIS = 2_000;
     private static final double NANOS_PER_MILLI = 1e6;
 
-    private final DoctorRequest question;
-    private final DiagnosisBuilder notes;
+    private final DoctorRequest request;
+    private final DiagnosisBuilder diagnosis;
 
-    ObserverChecks(DoctorRequest question, DiagnosisBuilder notes) {
-        this.question = question;
-        this.notes = notes;
+    ObserverChecks(DoctorRequest request, DiagnosisBuilder diagnosis) {
+        this.request = request;
+        this.diagnosis = diagnosis;
     }
 
     /** The look goes on, for the caller to close; empty if there is nothing to see. */
@@ -30,19 +30,12 @@ final class ObserverChecks {
         if (address.isEmpty()) {
             return Optional.empty();
         }
-        ObserverProbe observing = new ObserverProbe(address.get(), question);
-        switch (observing.greeting()) {
-            case Greeting.Welcomed(Welcome welcome) -> {
-                welcomed(address.get(), welcome);
-                noteClock(observing.trip());
-                return Optional.of(observing);
-            }
-            case Greeting.TurnedAway(String sentence) -> {
-                observing.close();
-                turnedAway(address.get(), named.isPresent(), sentence);
-                return Optional.empty();
-            }
-        }
+        ObserverProbe probe = new ObserverProbe(address.get(), request);
+        Optional<String> refusal = probe.refusal();
+if (refusal.isPresent()) { probe.close(); turnedAway(address.get(), named.isPresent(), refusal.get()); return Optional.empty(); }
+welcomed(address.get(), probe.known().orElseThrow());
+noteClock(probe.trip());
+return Optional.of(probe);
     }
 
     private Optional<HostPort> addressOf(HostPort client, Optional<String> named) {
@@ -50,13 +43,13 @@ final class ObserverChecks {
             return Optional.of(
                     named.map(text -> AddressText.observer(text, client)).orElseGet(client::observerByConvention));
         } catch (IllegalArgumentException none) {
-            notes.failed(OBSERVER, String.valueOf(none.getMessage()), "Name the observer port with --observer.");
+            diagnosis.failed(OBSERVER, String.valueOf(none.getMessage()), "Name the observer port with --observer.");
             return Optional.empty();
         }
     }
 
     private void welcomed(HostPort address, Welcome welcome) {
-        notes.passed(
+        diagnosis.passed(
                 OBSERVER,
                 address + ", server version " + welcome.getServerVersion() + ", "
                         + (welcome.getMode() == Mode.MODE_CLUSTER
@@ -67,21 +60,21 @@ final class ObserverChecks {
     /** A server need not have an observer port, nor one that is open to all machines: no failure unless it was named. */
     private void turnedAway(HostPort address, boolean isNamed, String sentence) {
         if (!isNamed
-                && PortProbe.of(new InetSocketAddress(address.host(), address.port()), question.patience())
+                && PortProbe.of(new InetSocketAddress(address.host(), address.port()), request.patience())
                         instanceof PortProbe.Closed) {
-            notes.warned(
+            diagnosis.warned(
                     OBSERVER,
                     sentence,
                     "Console, keys and watch need it. If it is elsewhere, name it with --observer; by default it"
                             + " listens on loopback only, and older servers have none.");
         } else {
-            notes.failed(OBSERVER, sentence, "");
+            diagnosis.failed(OBSERVER, sentence, "");
         }
     }
 
     private void noteClock(Optional<ObserverSignal.RoundTrip> measured) {
         if (measured.isEmpty()) {
-            notes.failed(CLOCK, "No answer to a ping came.", "Look whether the server is overloaded.");
+            diagnosis.failed(CLOCK, "No answer to a ping came.", "Look whether the server is overloaded.");
             return;
         }
         ObserverSignal.RoundTrip trip = measured.get();
@@ -92,9 +85,9 @@ final class ObserverChecks {
                 offset,
                 trip.roundTripNanos() / NANOS_PER_MILLI);
         if (Math.abs(offset) > FAR_MILLIS) {
-            notes.warned(CLOCK, detail, "Leases do not depend on it, certificates and log times do: set both by NTP.");
+            diagnosis.warned(CLOCK, detail, "Leases do not depend on it, certificates and log times do: set both by NTP.");
         } else {
-            notes.passed(CLOCK, detail);
+            diagnosis.passed(CLOCK, detail);
         }
     }
 }

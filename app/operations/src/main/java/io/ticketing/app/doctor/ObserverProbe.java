@@ -23,20 +23,21 @@ final class ObserverProbe implements AutoCloseable {
     private static final int FIGURES_EVERY_MILLIS = 100;
     private static final int TRIPS = 3;
 
-    private final CompletableFuture<Greeting> greeted = new CompletableFuture<>();
+    private final CompletableFuture<Optional<String>> greeted = new CompletableFuture<>();
     private final CompletableFuture<ObserverSignal.RoundTrip> measured = new CompletableFuture<>();
     private final CompletableFuture<NodeFigures> described = new CompletableFuture<>();
     private final AtomicInteger trips = new AtomicInteger();
     private final Duration patience;
     private final ObserverClient session;
-    private volatile @Nullable NodeFigures figures;
+    private volatile @Nullable Welcome welcome;
+private volatile @Nullable NodeFigures figures;
 
-    ObserverProbe(HostPort address, DoctorRequest question) {
-        patience = question.patience();
+    ObserverProbe(HostPort address, DoctorRequest request) {
+        patience = request.patience();
         ObserverOptions options = new ObserverOptions(
                 address,
-                question.observerToken(),
-                question.tls(),
+                request.observerToken(),
+                request.tls(),
                 "ticketing doctor",
                 patience,
                 PING_EVERY,
@@ -47,9 +48,9 @@ final class ObserverProbe implements AutoCloseable {
 
     private void happened(ObserverSignal signal) {
         switch (signal) {
-            case ObserverSignal.Connected(var _, Welcome welcome) -> greeted.complete(new Greeting.Welcomed(welcome));
-            case ObserverSignal.Refused refused -> greeted.complete(new Greeting.TurnedAway(refused.sentence()));
-            case ObserverSignal.Lost lost -> greeted.complete(new Greeting.TurnedAway(lost.reason()));
+            case ObserverSignal.Connected connected -> { welcome = connected.welcome(); greeted.complete(Optional.empty()); }
+            case ObserverSignal.Refused refused -> greeted.complete(Optional.of(refused.sentence()));
+            case ObserverSignal.Lost lost -> greeted.complete(Optional.of(lost.reason()));
             case ObserverSignal.Figures(NodeFigures newest, var _) -> {
                 figures = newest;
                 described.complete(newest);
@@ -59,21 +60,19 @@ final class ObserverProbe implements AutoCloseable {
         }
     }
 
-    /** What the server says of itself, or why it says nothing; not to be in time is a reason too. */
-    Greeting greeting() throws InterruptedException {
-        return within(greeted, patience.multipliedBy(2)).orElseGet(() -> new Greeting.TurnedAway("No welcome came."));
+    /** Why the server does not let us look, or empty if it does; not to be in time is a reason too. */
+    Optional<String> refusal() throws InterruptedException {
+        return within(greeted, patience.multipliedBy(2)).orElseGet(() -> Optional.of("No welcome came."));
     }
 
     /** Whether it answers as an observer port, with a welcome or a refusal. */
     boolean isObserverPort() throws InterruptedException {
-        return greeting() instanceof Greeting.Welcomed || session.hasAnswered();
+        return refusal().isEmpty() || session.hasAnswered();
     }
 
     /** The welcome, where there is one already. */
     Optional<Welcome> known() {
-        return greeted.getNow(new Greeting.TurnedAway("")) instanceof Greeting.Welcomed(Welcome welcome)
-                ? Optional.of(welcome)
-                : Optional.empty();
+        return Optional.ofNullable(welcome);
     }
 
     /** With the clock offset of the best round trip. */

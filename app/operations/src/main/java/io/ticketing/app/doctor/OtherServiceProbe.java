@@ -18,11 +18,11 @@ final class OtherServiceProbe {
     private static final String WEB_ANSWER = "HTTP/";
 
     private final HostPort address;
-    private final DoctorRequest question;
+    private final DoctorRequest request;
 
-    OtherServiceProbe(HostPort address, DoctorRequest question) {
+    OtherServiceProbe(HostPort address, DoctorRequest request) {
         this.address = address;
-        this.question = question;
+        this.request = request;
     }
 
     /** What it is and where to go instead, or empty if that does not show. */
@@ -48,9 +48,9 @@ final class OtherServiceProbe {
 
     private Socket dial(SocketFactory sockets) throws IOException {
         Socket socket = sockets.createSocket();
-        socket.setSoTimeout((int) question.patience().toMillis());
+        socket.setSoTimeout((int) request.patience().toMillis());
         socket.connect(new InetSocketAddress(address.host(), address.port()), (int)
-                question.patience().toMillis());
+                request.patience().toMillis());
         return socket;
     }
 
@@ -67,8 +67,8 @@ final class OtherServiceProbe {
     }
 
     private boolean isObserverPort() throws InterruptedException {
-        try (ObserverProbe observing = new ObserverProbe(address, question)) {
-            return observing.isObserverPort();
+        try (ObserverProbe probe = new ObserverProbe(address, request)) {
+            return probe.isObserverPort();
         }
     }
 }

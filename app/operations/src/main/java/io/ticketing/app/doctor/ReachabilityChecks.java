@@ -1,5 +1,7 @@
 package io.ticketing.app.doctor;
 
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.FutureTask;
 import io.ticketing.protocol.HostPort;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -22,12 +24,12 @@ final class ReachabilityChecks {
 
     private final HostPort address;
     private final Duration patience;
-    private final DiagnosisBuilder notes;
+    private final DiagnosisBuilder diagnosis;
 
-    ReachabilityChecks(HostPort address, Duration patience, DiagnosisBuilder notes) {
+    ReachabilityChecks(HostPort address, Duration patience, DiagnosisBuilder diagnosis) {
         this.address = address;
         this.patience = patience;
-        this.notes = notes;
+        this.diagnosis = diagnosis;
     }
 
     /** Whether a connection comes about, to the address that clients take. */
@@ -38,44 +40,25 @@ final class ReachabilityChecks {
 
     /** The system's look-up knows no time limit of its own. */
     private List<InetAddress> resolve() throws InterruptedException {
-        CompletableFuture<List<InetAddress>> found = new CompletableFuture<>();
-        Thread.ofVirtual().start(() -> lookUp(found));
-        try {
-            List<InetAddress> addresses = found.completeOnTimeout(List.of(), patience.toMillis(), TimeUnit.MILLISECONDS)
-                    .get();
-            noteFound(addresses);
-            return addresses;
-        } catch (ExecutionException unknown) {
-            notes.failed(NAME, address.host() + " is not known.", "Check its spelling, and this machine's DNS.");
-            return List.of();
-        }
-    }
+        FutureTask<InetAddress[]> lookUp = new FutureTask<>(() -> InetAddress.getAllByName(address.host()));
+Thread.ofVirtual().start(lookUp);
+try {
+List<InetAddress> found = List.of(lookUp.get(patience.toMillis(), TimeUnit.MILLISECONDS));
+diagnosis.passed(NAME, found.stream().map(InetAddress::getHostAddress).collect(Collectors.joining(", ")));
+return found;
+} catch (ExecutionException unknown) {
+diagnosis.failed(NAME, address.host() + " is not known.", "Check its spelling, and this machine's DNS.");
+} catch (TimeoutException silent) {
+diagnosis.failed(NAME, "The name service did not answer within " + patience.toSeconds() + " s.", "Check this machine's DNS, or name the server by its address.");
+}
+return List.of();
+}
 
-    private void lookUp(CompletableFuture<List<InetAddress>> found) {
-        try {
-            found.complete(Arrays.asList(InetAddress.getAllByName(address.host())));
-        } catch (UnknownHostException unknown) {
-            found.completeExceptionally(unknown);
-        }
-    }
-
-    private void noteFound(List<InetAddress> addresses) {
-        if (addresses.isEmpty()) {
-            notes.failed(
-                    NAME,
-                    "The name service did not answer within " + patience.toSeconds() + " s.",
-                    "Check this machine's DNS, or name the server by its address.");
-        } else {
-            notes.passed(
-                    NAME, addresses.stream().map(InetAddress::getHostAddress).collect(Collectors.joining(", ")));
-        }
-    }
-
-    private boolean connect(List<InetAddress> found) {
+private boolean connect(List<InetAddress> found) {
         PortProbe first = probe(found.getFirst());
         switch (first) {
             case PortProbe.Open(long nanos) ->
-                notes.passed(CONNECTION, String.format(Locale.ROOT, "made in %.1f ms", nanos / NANOS_PER_MILLI));
+                diagnosis.passed(CONNECTION, String.format(Locale.ROOT, "made in %.1f ms", nanos / NANOS_PER_MILLI));
             case PortProbe.Closed _ ->
                 failed(
                         found,
@@ -95,12 +78,12 @@ final class ReachabilityChecks {
                 .filter(other -> probe(other) instanceof PortProbe.Open)
                 .findFirst()
                 .ifPresentOrElse(
-                        other -> notes.failed(
+                        other -> diagnosis.failed(
                                 CONNECTION,
                                 problem,
                                 "Clients take the first address of a name; " + other.getHostAddress()
                                         + " answers: name that one, or let the server listen on both."),
-                        () -> notes.failed(CONNECTION, problem, advice));
+                        () -> diagnosis.failed(CONNECTION, problem, advice));
     }
 
     private PortProbe probe(InetAddress host) {

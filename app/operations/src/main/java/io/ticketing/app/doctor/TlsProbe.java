@@ -1,5 +1,8 @@
 package io.ticketing.app.doctor;
 
+import java.util.Objects;
+import io.netty.buffer.ByteBufAllocator;
+import io.ticketing.problem.Problem;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -33,36 +36,28 @@ import javax.net.ssl.SSLSession;
 /** A TLS handshake, and the certificates that the server shows in it. */
 final class TlsProbe {
     private static final String STEP = "TLS";
-    private static final String HUNG_UP =
-            " hung up at the TLS handshake, as a server without TLS does. Connect without TLS, or to a port that has it.";
+    
     private static final Duration SOON = Duration.ofDays(14);
 
     private final HostPort address;
     private final Duration patience;
     private final InstantSource wall;
-    private final DiagnosisBuilder notes;
+    private final DiagnosisBuilder diagnosis;
 
-    TlsProbe(HostPort address, Duration patience, InstantSource wall, DiagnosisBuilder notes) {
+    TlsProbe(HostPort address, Duration patience, InstantSource wall, DiagnosisBuilder diagnosis) {
         this.address = address;
         this.patience = patience;
         this.wall = wall;
-        this.notes = notes;
+        this.diagnosis = diagnosis;
     }
 
-    /** How a handshake ended. */
-    private sealed interface Shaken {
-        /** With a session. */
-        record Hands(SSLSession session) implements Shaken {}
-
-        /** Without; the sentence says why. */
-        record Refused(String sentence) implements Shaken {}
-    }
+    
 
     /** Whether the server can be spoken to as was chosen. */
     boolean isSecured(TlsSetup setup) throws InterruptedException {
         return switch (setup) {
             case TlsSetup.Plain _ -> {
-                notes.skipped(STEP, "not asked for");
+                diagnosis.skipped(STEP, "not asked for");
                 yield true;
             }
             case TlsSetup.Broken broken -> failed(broken.sentence(), "");
@@ -71,17 +66,24 @@ final class TlsProbe {
     }
 
     private boolean failed(String detail, String advice) {
-        notes.failed(STEP, detail, advice);
+        diagnosis.failed(STEP, detail, advice);
         return false;
     }
 
     private boolean shake(TlsSetup.Ready ready) throws InterruptedException {
         EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
-        CompletableFuture<Shaken> shaken = new CompletableFuture<>();
         try {
-            dial(group, ready, shaken);
-            return judge(shaken.get(patience.toMillis(), TimeUnit.MILLISECONDS));
-        } catch (TimeoutException | ExecutionException silent) {
+SslHandler handler = ready.context().newHandler(ByteBufAllocator.DEFAULT, address.host(), address.port());
+handler.setHandshakeTimeoutMillis(0);
+var _ = new Bootstrap().group(group).channel(NioSocketChannel.class).handler(new ChannelInitializer<>() {
+@Override
+protected void initChannel(Channel channel) { channel.pipeline().addLast(handler, new CloseOnFailure()); }
+}).connect(address.host(), address.port());
+handler.handshakeFuture().get(patience.toMillis(), TimeUnit.MILLISECONDS);
+return note(handler.engine().getSession());
+} catch (ExecutionException refused) {
+return failed(TlsFailure.problem(address, Objects.requireNonNull(refused.getCause())).orElseGet(() -> Problem.of("tls.cut", address)).toString(), "");
+} catch (TimeoutException silent) {
             return failed(
                     "The handshake did not end within " + patience.toSeconds() + " s.",
                     "Check whether this port has TLS, and whether the server is overloaded.");
@@ -90,36 +92,18 @@ final class TlsProbe {
         }
     }
 
-    private void dial(EventLoopGroup group, TlsSetup.Ready ready, CompletableFuture<Shaken> shaken) {
-        new Bootstrap()
-                .group(group)
-                .channel(NioSocketChannel.class)
-                .handler(new Shaking(ready, shaken))
-                .connect(address.host(), address.port())
-                .channel()
-                .closeFuture()
-                .addListener(_ -> shaken.complete(new Shaken.Refused(address + HUNG_UP)));
-    }
-
-    private boolean judge(Shaken shaken) {
-        return switch (shaken) {
-            case Shaken.Hands(SSLSession session) -> note(session);
-            case Shaken.Refused(String sentence) -> failed(sentence, "");
-        };
-    }
-
     private boolean note(SSLSession session) {
         List<X509Certificate> chain = chainOf(session);
         String detail = session.getProtocol() + ", " + session.getCipherSuite() + "; "
                 + chain.stream().map(TlsProbe::words).collect(Collectors.joining("; "));
         ending(chain)
                 .ifPresentOrElse(
-                        last -> notes.warned(
+                        last -> diagnosis.warned(
                                 STEP,
                                 detail,
                                 "That of " + name(last) + " ends on "
                                         + last.getNotAfter().toInstant() + ": have it renewed."),
-                        () -> notes.passed(STEP, detail));
+                        () -> diagnosis.passed(STEP, detail));
         return true;
     }
 
@@ -149,43 +133,9 @@ final class TlsProbe {
         return KeyText.escaped(certificate.getSubjectX500Principal().getName());
     }
 
-    /** Ends when the handshake has. */
-    private final class Shaking extends ChannelInitializer<Channel> {
-        private final TlsSetup.Ready ready;
-        private final CompletableFuture<Shaken> shaken;
-
-        Shaking(TlsSetup.Ready ready, CompletableFuture<Shaken> shaken) {
-            this.ready = ready;
-            this.shaken = shaken;
-        }
-
-        @Override
-        protected void initChannel(Channel channel) {
-            ready.secure(channel, address);
-            channel.pipeline().addLast(new ChannelInboundHandlerAdapter() {
-                @Override
-                public void userEventTriggered(ChannelHandlerContext context, Object event) {
-                    if (event instanceof SslHandshakeCompletionEvent ended) {
-                        ended(context, ended);
-                    }
-                }
-
-                @Override
-                public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-                    context.close();
-                }
-            });
-        }
-
-        private void ended(ChannelHandlerContext context, SslHandshakeCompletionEvent event) {
-            if (event.isSuccess()) {
-                SslHandler handler = context.pipeline().get(SslHandler.class);
-                shaken.complete(new Shaken.Hands(handler.engine().getSession()));
-            } else {
-                TlsFailure.sentence(address, (Object) event)
-                        .ifPresent(sentence -> shaken.complete(new Shaken.Refused(sentence)));
-            }
-            context.close();
-        }
-    }
+    /** The handshake tells of the failure; without this it would be logged too. */
+private static final class CloseOnFailure extends ChannelInboundHandlerAdapter {
+@Override
+public void exceptionCaught(ChannelHandlerContext context, Throwable cause) { var _ = context.close(); }
+}
 }

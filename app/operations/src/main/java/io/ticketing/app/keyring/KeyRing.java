@@ -1,16 +1,17 @@
 package io.ticketing.app.keyring;
 
+import java.io.IOException;
 import io.ticketing.secret.SecretText;
 import java.util.Optional;
 
 /** A place that keeps secrets. Calls may block for as long as somebody thinks about a password. */
 public interface KeyRing {
-    /** Looks for a secret. */
-    KeyRingLookup read(SecretId entry);
+    /** The secret; empty if none is kept. */
+    Optional<SecretText> read(SecretId entry) throws IOException;
 
-    /** Keeps a secret in place of any before it; empty, or why it is not kept. */
-    Optional<KeyRingFailure> write(SecretId entry, SecretText secret);
+    /** Keeps a secret in place of any before it. */
+    void write(SecretId entry, SecretText secret) throws IOException;
 
-    /** Forgets a secret, if there is one; empty, or why it may still be there. */
-    Optional<KeyRingFailure> remove(SecretId entry);
+    /** Forgets a secret, if there is one. */
+    void remove(SecretId entry) throws IOException;
 }

@@ -1,5 +1,7 @@
 package io.ticketing.app.keyring;
 
+import io.ticketing.app.words.AppProblem;
+import java.io.IOException;
 import static java.lang.foreign.MemorySegment.NULL;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
@@ -44,18 +46,17 @@ final class MacKeychain implements KeyRing {
     }
 
     @Override
-    public KeyRingLookup read(SecretId entry) {
+    public Optional<SecretText> read(SecretId entry) throws IOException {
         try (Arena memory = Arena.ofConfined()) {
             MemorySegment length = memory.allocate(JAVA_INT);
             MemorySegment content = memory.allocate(ADDRESS);
             int status = find(entry, memory, length, content, NULL);
-            if (status != DONE) {
-                return status == NOT_FOUND ? new KeyRingLookup.Nothing() : new KeyRingLookup.Failed(trouble(status));
-            }
+            if (status == NOT_FOUND) { return Optional.empty(); }
+check(status);
             MemorySegment secret = content.get(ADDRESS, 0);
             String text = ForeignLibrary.text(secret, length.get(JAVA_INT, 0));
             freeContent.call(NULL, secret);
-            return new KeyRingLookup.Found(SecretText.of(text));
+            return Optional.of(SecretText.of(text));
         }
     }
 
@@ -66,16 +67,13 @@ final class MacKeychain implements KeyRing {
     }
 
     @Override
-    public Optional<KeyRingFailure> write(SecretId entry, SecretText secret) {
-        Optional<KeyRingFailure> stuck = remove(entry);
-        if (stuck.isPresent()) {
-            return stuck;
-        }
+    public void write(SecretId entry, SecretText secret) throws IOException {
+        remove(entry);
         try (Arena memory = Arena.ofConfined()) {
             Bytes service = Bytes.of(service(entry), memory);
             Bytes account = Bytes.of(entry.server(), memory);
             Bytes content = Bytes.of(secret.reveal(), memory);
-            return outcome(add.number(
+            check(add.number(
                     NULL,
                     service.count(),
                     service.at(),
@@ -88,27 +86,21 @@ final class MacKeychain implements KeyRing {
     }
 
     @Override
-    public Optional<KeyRingFailure> remove(SecretId entry) {
+    public void remove(SecretId entry) throws IOException {
         try (Arena memory = Arena.ofConfined()) {
             MemorySegment item = memory.allocate(ADDRESS);
             int status = find(entry, memory, NULL, NULL, item);
-            if (status != DONE) {
-                return status == NOT_FOUND ? Optional.empty() : outcome(status);
-            }
+            if (status == NOT_FOUND) { return; }
+check(status);
             int deleted = delete.number(item.get(ADDRESS, 0));
             release.call(item.get(ADDRESS, 0));
-            return outcome(deleted);
+            check(deleted);
         }
     }
 
-    private static Optional<KeyRingFailure> outcome(int status) {
-        return status == DONE ? Optional.empty() : Optional.of(trouble(status));
-    }
-
-    private static KeyRingFailure trouble(int status) {
-        return switch (status) {
-            case CANCELLED, NOT_ALLOWED, NO_WINDOW -> new KeyRingFailure(KeyRingFailure.Kind.LOCKED);
-            default -> new KeyRingFailure(KeyRingFailure.Kind.REFUSED, "OSStatus " + status);
-        };
-    }
+    private static void check(int status) throws KeyRingFailure { switch (status) {
+case DONE -> {}
+case CANCELLED, NOT_ALLOWED, NO_WINDOW -> throw new KeyRingFailure(AppProblem.of("keyring.locked"));
+default -> throw new KeyRingFailure(AppProblem.of("keyring.refused", "OSStatus " + status));
+} }
 }

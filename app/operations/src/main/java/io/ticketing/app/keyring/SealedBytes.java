@@ -51,14 +51,7 @@ record SealedBytes(Sealing sealing, byte[] nonce, byte[] sealed) {
         if (end < HEADER_BYTES || !MessageDigest.isEqual(sum(Arrays.copyOf(file, end)), tail(file, end))) {
             return Optional.empty();
         }
-        try {
-            return parsed(ByteBuffer.wrap(file, 0, end));
-        } catch (BufferUnderflowException cut) {
-            return Optional.empty();
-        }
-    }
-
-    private static Optional<SealedBytes> parsed(ByteBuffer in) {
+        ByteBuffer in = ByteBuffer.wrap(file, 0, end);
         boolean ours = Arrays.equals(Sealing.bytes(in, MAGIC.length), MAGIC) && in.get() == VERSION;
         if (!ours) {
             return Optional.empty();

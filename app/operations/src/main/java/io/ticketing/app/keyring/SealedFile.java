@@ -1,5 +1,7 @@
 package io.ticketing.app.keyring;
 
+import java.util.Objects;
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.app.settings.UpdateLock;
 import io.ticketing.file.WholeFile;
 import io.ticketing.secret.SecretText;
@@ -31,12 +33,7 @@ public final class SealedFile implements KeyRing {
     /** The key that opens the file, and what it follows from. */
     private record Opened(Sealing sealing, SecretKeySpec key) {}
 
-    /** What the passphrase of this file opens, or what is wrong. */
-    private sealed interface Content {
-        record Tokens(Map<String, String> byName) implements Content {}
-
-        record Unknown(KeyRingFailure trouble) implements Content {}
-    }
+    
 
     /** The file there, which need not exist. */
     public SealedFile(Path path, SecureRandom random) {
@@ -59,127 +56,69 @@ public final class SealedFile implements KeyRing {
         return opened != null;
     }
 
-    /** Opens the file, or makes one; empty, or why it stays closed. The passphrase is wiped. */
-    public synchronized Optional<KeyRingFailure> open(char[] passphrase) {
-        try {
-            return exists() ? openExisting(passphrase) : UpdateLock.locked(path, () -> begin(passphrase));
-        } catch (IOException unreadable) {
-            return Optional.of(disk(unreadable));
-        } finally {
-            Arrays.fill(passphrase, '\0');
-        }
-    }
+    /** Opens the file, or makes one. The passphrase is wiped. */
+synchronized void open(char[] passphrase) throws IOException {
+try {
+opened = exists() ? openExisting(passphrase) : UpdateLock.locked(path, () -> begin(passphrase));
+} finally { Arrays.fill(passphrase, '\0'); }
+}
 
-    private Optional<KeyRingFailure> begin(char[] passphrase) throws IOException {
-        if (exists()) {
-            // Another console was quicker.
-            return openExisting(passphrase);
-        }
-        Sealing sealing = sealings.apply(fresh(Sealing.SALT_BYTES));
-        Opened first = new Opened(sealing, sealing.key(passphrase));
-        Optional<KeyRingFailure> stuck = write(first, Map.of());
-        if (stuck.isEmpty()) {
-            opened = first;
-        }
-        return stuck;
-    }
+private Opened begin(char[] passphrase) throws IOException {
+if (exists()) {
+// Another console was quicker.
+return openExisting(passphrase);
+}
+Sealing sealing = sealings.apply(fresh(Sealing.SALT_BYTES));
+Opened first = new Opened(sealing, sealing.key(passphrase));
+store(first, Map.of());
+return first;
+}
 
-    private Optional<KeyRingFailure> openExisting(char[] passphrase) throws IOException {
-        Optional<SealedBytes> file = SealedBytes.read(Files.readAllBytes(path));
-        if (file.isEmpty()) {
-            return Optional.of(new KeyRingFailure(KeyRingFailure.Kind.DAMAGED, path.toString()));
-        }
-        Sealing sealing = file.get().sealing();
-        SecretKeySpec key = sealing.key(passphrase);
-        if (file.get().open(key).isEmpty()) {
-            return Optional.of(new KeyRingFailure(KeyRingFailure.Kind.WRONG_PASSPHRASE));
-        }
-        opened = new Opened(sealing, key);
-        return Optional.empty();
-    }
+private Opened openExisting(char[] passphrase) throws IOException {
+SealedBytes file = stored();
+SecretKeySpec key = file.sealing().key(passphrase);
+if (file.open(key).isEmpty()) { throw new KeyRingFailure(AppProblem.of("keyring.passphrase")); }
+return new Opened(file.sealing(), key);
+}
 
-    @Override
-    public synchronized KeyRingLookup read(SecretId entry) {
-        return switch (content()) {
-            case Content.Unknown(KeyRingFailure trouble) -> new KeyRingLookup.Failed(trouble);
-            case Content.Tokens(Map<String, String> byName) -> {
-                String secret = byName.get(name(entry));
-                yield secret == null ? new KeyRingLookup.Nothing() : new KeyRingLookup.Found(SecretText.of(secret));
-            }
-        };
-    }
+@Override
+public synchronized Optional<SecretText> read(SecretId entry) throws IOException { return Optional.ofNullable(tokens().get(name(entry))).map(SecretText::of); }
 
-    @Override
-    public synchronized Optional<KeyRingFailure> write(SecretId entry, SecretText secret) {
-        return change(tokens -> tokens.put(name(entry), secret.reveal()));
-    }
+@Override
+public synchronized void write(SecretId entry, SecretText secret) throws IOException { change(tokens -> tokens.put(name(entry), secret.reveal())); }
 
-    @Override
-    public synchronized Optional<KeyRingFailure> remove(SecretId entry) {
-        return change(tokens -> tokens.remove(name(entry)));
-    }
+@Override
+public synchronized void remove(SecretId entry) throws IOException { change(tokens -> tokens.remove(name(entry))); }
 
-    private Optional<KeyRingFailure> change(Consumer<Map<String, String>> change) {
-        try {
-            return UpdateLock.locked(path, () -> readAndWrite(change));
-        } catch (IOException failed) {
-            return Optional.of(disk(failed));
-        }
-    }
+private void change(Consumer<Map<String, String>> change) throws IOException {
+UpdateLock.locked(path, () -> {
+Map<String, String> before = tokens();
+Map<String, String> next = new TreeMap<>(before);
+change.accept(next);
+if (!next.equals(before)) { store(Objects.requireNonNull(opened), next); }
+return next;
+});
+}
 
-    private Optional<KeyRingFailure> readAndWrite(Consumer<Map<String, String>> change) {
-        Opened now = opened;
-        return switch (content()) {
-            case Content.Unknown(KeyRingFailure trouble) -> Optional.of(trouble);
-            case Content.Tokens(Map<String, String> byName) -> {
-                Map<String, String> next = new TreeMap<>(byName);
-                change.accept(next);
-                yield now == null || next.equals(byName) ? Optional.empty() : write(now, next);
-            }
-        };
-    }
+private Map<String, String> tokens() throws IOException {
+Optional<byte[]> plain = opened == null ? Optional.empty() : stored().open(opened.key());
+if (plain.isEmpty()) {
+// Somebody may have put another file in its place since it was opened.
+opened = null;
+throw new KeyRingFailure(AppProblem.of("keyring.sealed"));
+}
+return parsed(new String(plain.get(), StandardCharsets.UTF_8));
+}
 
-    private Content content() {
-        Opened now = opened;
-        if (now == null) {
-            return new Content.Unknown(new KeyRingFailure(KeyRingFailure.Kind.SEALED));
-        }
-        try {
-            return SealedBytes.read(Files.readAllBytes(path))
-                    .map(file -> content(file, now))
-                    .orElseGet(() ->
-                            new Content.Unknown(new KeyRingFailure(KeyRingFailure.Kind.DAMAGED, path.toString())));
-        } catch (IOException unreadable) {
-            return new Content.Unknown(disk(unreadable));
-        }
-    }
+private SealedBytes stored() throws IOException { return SealedBytes.read(Files.readAllBytes(path)).orElseThrow(() -> new KeyRingFailure(AppProblem.of("keyring.damaged", path))); }
 
-    /** Somebody may have put another file in its place since. */
-    private Content content(SealedBytes file, Opened now) {
-        return file.open(now.key())
-                .<Content>map(plain -> new Content.Tokens(parsed(new String(plain, StandardCharsets.UTF_8))))
-                .orElseGet(() -> {
-                    opened = null;
-                    return new Content.Unknown(new KeyRingFailure(KeyRingFailure.Kind.SEALED));
-                });
-    }
+private void store(Opened now, Map<String, String> tokens) throws IOException {
+byte[] plain = text(tokens).getBytes(StandardCharsets.UTF_8);
+SealedBytes file = SealedBytes.of(now.sealing(), now.key(), fresh(Sealing.NONCE_BYTES), plain);
+WholeFile.writeWithBackup(path, file.written(), WholeFile.Readers.OWNER);
+}
 
-    private Optional<KeyRingFailure> write(Opened now, Map<String, String> tokens) {
-        byte[] plain = text(tokens).getBytes(StandardCharsets.UTF_8);
-        SealedBytes file = SealedBytes.of(now.sealing(), now.key(), fresh(Sealing.NONCE_BYTES), plain);
-        try {
-            WholeFile.writeWithBackup(path, file.written(), WholeFile.Readers.OWNER);
-            return Optional.empty();
-        } catch (IOException failed) {
-            return Optional.of(disk(failed));
-        }
-    }
-
-    private static KeyRingFailure disk(IOException failed) {
-        return new KeyRingFailure(KeyRingFailure.Kind.DISK, failed.toString());
-    }
-
-    private byte[] fresh(int count) {
+private byte[] fresh(int count) {
         byte[] bytes = new byte[count];
         random.nextBytes(bytes);
         return bytes;

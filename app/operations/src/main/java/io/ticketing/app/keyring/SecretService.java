@@ -1,5 +1,8 @@
 package io.ticketing.app.keyring;
 
+import io.ticketing.app.words.AppProblem;
+import java.io.IOException;
+import io.ticketing.problem.Problem;
 import static java.lang.foreign.MemorySegment.NULL;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
@@ -65,17 +68,17 @@ final class SecretService implements KeyRing {
             return memory.allocateFrom(text);
         }
 
-        Optional<KeyRingFailure> trouble() {
+        void check() throws KeyRingFailure {
             MemorySegment raised = error.get(ADDRESS, 0);
             if (ForeignLibrary.isNull(raised)) {
-                return Optional.empty();
+                return;
             }
             MemorySegment fields = raised.reinterpret(ERROR_BYTES);
             String domain = ForeignLibrary.text(domainName.address(fields.get(JAVA_INT, 0)));
             String message = ForeignLibrary.text(fields.get(ADDRESS, 8));
-            KeyRingFailure trouble = new KeyRingFailure(kind(domain, fields.get(JAVA_INT, 4)), message);
-            freeError.call(raised);
-            return Optional.of(trouble);
+            Problem problem = problem(domain, fields.get(JAVA_INT, 4), message);
+freeError.call(raised);
+throw new KeyRingFailure(problem);
         }
 
         @Override
@@ -86,44 +89,41 @@ final class SecretService implements KeyRing {
     }
 
     /** Source: SecretError of libsecret; GDBusError and GIOErrorEnum of GLib, which say so when no bus or no service is there. */
-    private static KeyRingFailure.Kind kind(String domain, int code) {
+    private static Problem problem(String domain, int code, String message) {
         boolean locked = domain.startsWith("secret") && code == 2;
         boolean noService = domain.startsWith("g-dbus") && code == 2;
         boolean noBus = domain.startsWith("g-io") && code == 0;
         if (locked) {
-            return KeyRingFailure.Kind.LOCKED;
+            return AppProblem.of("keyring.locked");
         }
-        return noService || noBus ? KeyRingFailure.Kind.MISSING : KeyRingFailure.Kind.REFUSED;
+        return noService || noBus ? AppProblem.of("keyring.missing", message) : AppProblem.of("keyring.refused", message);
     }
 
     @Override
-    public KeyRingLookup read(SecretId entry) {
+    public Optional<SecretText> read(SecretId entry) throws IOException {
         try (Call call = new Call(entry)) {
             MemorySegment found = lookup.address(schema, call.attributes, NULL, call.error);
             if (ForeignLibrary.isNull(found)) {
-                return call.trouble()
-                        .or(() -> stillLocked(call))
-                        .<KeyRingLookup>map(KeyRingLookup.Failed::new)
-                        .orElseGet(KeyRingLookup.Nothing::new);
+                call.check();
+checkUnlocked(call);
+return Optional.empty();
             }
-            KeyRingLookup secret = new KeyRingLookup.Found(SecretText.of(ForeignLibrary.text(found)));
+            Optional<SecretText> secret = Optional.of(SecretText.of(ForeignLibrary.text(found)));
             freePassword.call(found);
             return secret;
         }
     }
 
     /** What is locked is passed over without an error, as if it were not there; that it is there can be seen all the same. */
-    private Optional<KeyRingFailure> stillLocked(Call call) {
+    private void checkUnlocked(Call call) throws KeyRingFailure {
         MemorySegment items = search.address(NULL, schema, call.attributes, 0, NULL, NULL);
-        if (ForeignLibrary.isNull(items)) {
-            return Optional.empty();
-        }
+        if (!ForeignLibrary.isNull(items)) {
         freeList.call(items, library.symbol("g_object_unref"));
-        return Optional.of(new KeyRingFailure(KeyRingFailure.Kind.LOCKED));
+        throw new KeyRingFailure(AppProblem.of("keyring.locked")); }
     }
 
     @Override
-    public Optional<KeyRingFailure> write(SecretId entry, SecretText secret) {
+    public void write(SecretId entry, SecretText secret) throws IOException {
         try (Call call = new Call(entry)) {
             store.call(
                     schema,
@@ -133,15 +133,15 @@ final class SecretService implements KeyRing {
                     call.text(secret.reveal()),
                     NULL,
                     call.error);
-            return call.trouble();
+            call.check();
         }
     }
 
     @Override
-    public Optional<KeyRingFailure> remove(SecretId entry) {
+    public void remove(SecretId entry) throws IOException {
         try (Call call = new Call(entry)) {
             clear.call(schema, call.attributes, NULL, call.error);
-            return call.trouble();
+            call.check();
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.ticketing.app.keyring;
 
+import io.ticketing.app.words.AppProblem;
+import io.ticketing.problem.Problem;
 import io.ticketing.secret.SecretText;
 import java.time.Duration;
 import java.util.Locale;
@@ -18,38 +20,12 @@ public final class SystemKeyRing {
         return new TimeLimitedKeyRing(() -> ofSystem(System.getProperty("os.name")), PATIENCE);
     }
 
-    private static KeyRing ofSystem(String name) {
-        String system = name.toLowerCase(Locale.ROOT);
-        if (system.startsWith("windows")) {
-            return orMissing(WindowsCredentials::new);
-        }
-        return system.startsWith("mac") ? orMissing(MacKeychain::new) : orMissing(SecretService::new);
-    }
-
     /** The system's library is looked for when the program runs: it can be missing, and everything else goes on. */
-    private static KeyRing orMissing(Supplier<KeyRing> ring) {
-        try {
-            return ring.get();
-        } catch (IllegalArgumentException | UnsupportedOperationException missing) {
-            return new Missing(new KeyRingFailure(KeyRingFailure.Kind.MISSING, String.valueOf(missing.getMessage())));
-        }
-    }
-
-    /** Where there is none. */
-    private record Missing(KeyRingFailure trouble) implements KeyRing {
-        @Override
-        public KeyRingLookup read(SecretId entry) {
-            return new KeyRingLookup.Failed(trouble);
-        }
-
-        @Override
-        public Optional<KeyRingFailure> write(SecretId entry, SecretText secret) {
-            return Optional.of(trouble);
-        }
-
-        @Override
-        public Optional<KeyRingFailure> remove(SecretId entry) {
-            return Optional.of(trouble);
-        }
-    }
+private static KeyRing ofSystem(String name) throws KeyRingFailure {
+String system = name.toLowerCase(Locale.ROOT);
+try {
+if (system.startsWith("windows")) { return new WindowsCredentials(); }
+return system.startsWith("mac") ? new MacKeychain() : new SecretService();
+} catch (IllegalArgumentException | UnsupportedOperationException missing) { throw new KeyRingFailure(AppProblem.of("keyring.missing", Problem.from(missing))); }
+}
 }

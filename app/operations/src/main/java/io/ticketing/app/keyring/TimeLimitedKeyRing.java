@@ -1,5 +1,9 @@
 package io.ticketing.app.keyring;
 
+import java.util.concurrent.Callable;
+import io.ticketing.app.words.AppProblem;
+import java.io.IOException;
+import io.ticketing.problem.Problem;
 import io.ticketing.secret.SecretText;
 import java.time.Duration;
 import java.util.Optional;
@@ -17,35 +21,35 @@ import org.jspecify.annotations.Nullable;
  * foreign library; until it does come back nothing else is asked, so that there is one such thread at most. Thread-safe.
  */
 final class TimeLimitedKeyRing implements KeyRing {
-    private final Supplier<KeyRing> opening;
+    private final Callable<KeyRing> opening;
     private final Duration patience;
     private @Nullable FutureTask<?> last;
     private volatile @Nullable KeyRing slow;
 
-    /** @param opening called once, when the key ring is first needed */
-    TimeLimitedKeyRing(Supplier<KeyRing> opening, Duration patience) {
+    /** @param opening called when the key ring is needed, until it has given one */
+    TimeLimitedKeyRing(Callable<KeyRing> opening, Duration patience) {
         this.opening = opening;
         this.patience = patience;
     }
 
     @Override
-    public KeyRingLookup read(SecretId entry) {
-        return within(slow -> slow.read(entry), KeyRingLookup.Failed::new);
+    public Optional<SecretText> read(SecretId entry) throws IOException {
+        return within(() -> ring().read(entry));
     }
 
     @Override
-    public Optional<KeyRingFailure> write(SecretId entry, SecretText secret) {
-        return within(slow -> slow.write(entry, secret), Optional::of);
+    public void write(SecretId entry, SecretText secret) throws IOException {
+        within(() -> { ring().write(entry, secret); return entry; });
     }
 
     @Override
-    public Optional<KeyRingFailure> remove(SecretId entry) {
-        return within(slow -> slow.remove(entry), Optional::of);
+    public void remove(SecretId entry) throws IOException {
+        within(() -> { ring().remove(entry); return entry; });
     }
 
     /** One call at a time comes here. */
-    private KeyRing ring() {
-        KeyRing opened = slow == null ? opening.get() : slow;
+    private KeyRing ring() throws Exception {
+        KeyRing opened = slow == null ? opening.call() : slow;
         slow = opened;
         return opened;
     }
@@ -57,21 +61,21 @@ final class TimeLimitedKeyRing implements KeyRing {
         return isFree;
     }
 
-    private <T> T within(Function<KeyRing, T> call, Function<KeyRingFailure, T> failed) {
-        FutureTask<T> task = new FutureTask<>(() -> call.apply(ring()));
+    private <T> T within(Callable<T> call) throws KeyRingFailure {
+FutureTask<T> task = new FutureTask<>(call);
         if (!isNext(task)) {
-            return failed.apply(new KeyRingFailure(KeyRingFailure.Kind.SILENT));
+            throw new KeyRingFailure(AppProblem.of("keyring.silent"));
         }
         Thread.ofPlatform().name("key-ring").daemon().start(task);
         try {
             return task.get(patience.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException silent) {
-            return failed.apply(new KeyRingFailure(KeyRingFailure.Kind.SILENT));
-        } catch (ExecutionException | CancellationException broken) {
-            return failed.apply(new KeyRingFailure(KeyRingFailure.Kind.REFUSED, String.valueOf(broken.getMessage())));
+            throw new KeyRingFailure(AppProblem.of("keyring.silent"));
+        } catch (ExecutionException  broken) {
+throw broken.getCause() instanceof KeyRingFailure failure ? failure : new KeyRingFailure(AppProblem.of("keyring.refused", Problem.from(broken)));
         } catch (InterruptedException ending) {
             Thread.currentThread().interrupt();
-            return failed.apply(new KeyRingFailure(KeyRingFailure.Kind.SILENT));
+            throw new KeyRingFailure(AppProblem.of("keyring.silent"));
         }
     }
 }

@@ -1,5 +1,8 @@
 package io.ticketing.app.keyring;
 
+import java.io.IOException;
+import io.ticketing.app.words.AppProblem;
+import io.ticketing.problem.Problem;
 import io.ticketing.app.settings.SettingsFile;
 import io.ticketing.app.settings.TokenPlace;
 import io.ticketing.app.state.Tokens;
@@ -25,7 +28,7 @@ public final class TokenSafe {
         record Sealed(boolean isNew) implements Lookup {}
 
         /** Whether there are any is not known. */
-        record Failed(KeyRingFailure trouble) implements Lookup {}
+        record Failed(Problem trouble) implements Lookup {}
     }
 
     /** These two places. */
@@ -47,55 +50,42 @@ public final class TokenSafe {
         if (place == TokenPlace.FILE && !file.isOpen()) {
             return new Lookup.Sealed(!file.exists());
         }
-        KeyRingLookup client = at(place).read(new SecretId(SecretName.CLIENT_TOKEN, server));
-        return client instanceof KeyRingLookup.Failed(KeyRingFailure trouble)
-                ? new Lookup.Failed(trouble)
-                : withObserver(text(client), at(place).read(new SecretId(SecretName.OBSERVER_TOKEN, server)));
-    }
+        try {
+return new Lookup.Found(Tokens.of(read(place, SecretName.CLIENT_TOKEN, server), read(place, SecretName.OBSERVER_TOKEN, server)));
+} catch (IOException failed) { return new Lookup.Failed(problemOf(failed)); }
+}
 
-    private static Lookup withObserver(String client, KeyRingLookup observer) {
-        return observer instanceof KeyRingLookup.Failed(KeyRingFailure trouble)
-                ? new Lookup.Failed(trouble)
-                : new Lookup.Found(Tokens.of(client, text(observer)));
-    }
-
-    private static String text(KeyRingLookup reading) {
-        return reading instanceof KeyRingLookup.Found(SecretText secret) ? secret.reveal() : "";
-    }
+private String read(TokenPlace place, SecretName name, String server) throws IOException { return at(place).read(new SecretId(name, server)).map(SecretText::reveal).orElse(""); }
 
     /** Opens the file of tokens, or makes one; empty, or why it stays closed. The passphrase is wiped. */
-    public Optional<KeyRingFailure> open(char[] passphrase) {
-        return file.open(passphrase);
+    public Optional<Problem> open(char[] passphrase) {
+        return tried(() -> file.open(passphrase));
     }
 
     /** Keeps those that there are; the other one stays as it was kept. Empty, or why they are not kept. */
-    public Optional<KeyRingFailure> keep(TokenPlace place, String server, Tokens tokens) {
-        return each(name -> {
-            SecretText secret = secret(name, tokens);
-            return secret.reveal().isEmpty() ? Optional.empty() : at(place).write(new SecretId(name, server), secret);
-        });
-    }
+    public Optional<Problem> keep(TokenPlace place, String server, Tokens tokens) {
+        return tried(() -> {
+write(place, new SecretId(SecretName.CLIENT_TOKEN, server), tokens.client().bytes());
+write(place, new SecretId(SecretName.OBSERVER_TOKEN, server), tokens.observer().bytes());
+});
+}
 
-    private static SecretText secret(SecretName name, Tokens tokens) {
-        byte[] bytes =
-                switch (name) {
-                    case CLIENT_TOKEN -> tokens.client().bytes();
-                    case OBSERVER_TOKEN -> tokens.observer().bytes();
-                };
-        return SecretText.of(new String(bytes, StandardCharsets.UTF_8));
-    }
+private void write(TokenPlace place, SecretId entry, byte[] token) throws IOException {
+if (token.length > 0) { at(place).write(entry, SecretText.of(new String(token, StandardCharsets.UTF_8))); }
+}
 
     /** Forgets those of this server; empty, or why they may still be there. */
-    public Optional<KeyRingFailure> forget(TokenPlace place, String server) {
-        return each(name -> at(place).remove(new SecretId(name, server)));
-    }
+    public Optional<Problem> forget(TokenPlace place, String server) {
+        return tried(() -> { for (SecretName name : SecretName.values()) { at(place).remove(new SecretId(name, server)); } });
+}
 
-    private static Optional<KeyRingFailure> each(Function<SecretName, Optional<KeyRingFailure>> work) {
-        return Arrays.stream(SecretName.values())
-                .map(work)
-                .flatMap(Optional::stream)
-                .findFirst();
-    }
+private interface Work { void run() throws IOException; }
+
+private static Optional<Problem> tried(Work work) {
+try { work.run(); return Optional.empty(); } catch (IOException failed) { return Optional.of(problemOf(failed)); }
+}
+
+private static Problem problemOf(IOException failed) { return failed instanceof KeyRingFailure failure ? failure.problem() : AppProblem.of("keyring.disk", Problem.from(failed)); }
 
     private KeyRing at(TokenPlace place) {
         return place == TokenPlace.FILE ? file : system;

@@ -1,5 +1,7 @@
 package io.ticketing.app.keyring;
 
+import io.ticketing.app.words.AppProblem;
+import java.io.IOException;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
@@ -51,25 +53,24 @@ final class WindowsCredentials implements KeyRing {
     }
 
     @Override
-    public KeyRingLookup read(SecretId entry) {
+    public Optional<SecretText> read(SecretId entry) throws IOException {
         try (Arena memory = Arena.ofConfined()) {
             MemorySegment error = errorPlace(memory);
             MemorySegment found = memory.allocate(ADDRESS);
             if (read.number(error, wide(entry.title(), memory), GENERIC, 0, found) == 0) {
-                return trouble(error)
-                        .<KeyRingLookup>map(KeyRingLookup.Failed::new)
-                        .orElseGet(KeyRingLookup.Nothing::new);
+                failUnlessNotFound(error);
+return Optional.empty();
             }
             MemorySegment credential = found.get(ADDRESS, 0);
             MemorySegment fields = credential.reinterpret(CREDENTIAL_BYTES);
             String text = ForeignLibrary.text(fields.get(ADDRESS, BLOB), fields.get(JAVA_INT, BLOB_SIZE));
             free.call(credential);
-            return new KeyRingLookup.Found(SecretText.of(text));
+            return Optional.of(SecretText.of(text));
         }
     }
 
     @Override
-    public Optional<KeyRingFailure> write(SecretId entry, SecretText secret) {
+    public void write(SecretId entry, SecretText secret) throws IOException {
         try (Arena memory = Arena.ofConfined()) {
             MemorySegment error = errorPlace(memory);
             byte[] utf8 = secret.reveal().getBytes(StandardCharsets.UTF_8);
@@ -80,25 +81,19 @@ final class WindowsCredentials implements KeyRing {
             credential.set(ADDRESS, BLOB, memory.allocateFrom(JAVA_BYTE, utf8));
             credential.set(JAVA_INT, PERSIST, KEPT_ON_THIS_MACHINE);
             credential.set(ADDRESS, USER, wide(entry.server(), memory));
-            return write.number(error, credential, 0) == 0 ? trouble(error) : Optional.empty();
+            if (write.number(error, credential, 0) == 0) { failUnlessNotFound(error); }
         }
     }
 
     @Override
-    public Optional<KeyRingFailure> remove(SecretId entry) {
+    public void remove(SecretId entry) throws IOException {
         try (Arena memory = Arena.ofConfined()) {
             MemorySegment error = errorPlace(memory);
-            return delete.number(error, wide(entry.title(), memory), GENERIC, 0) == 0
-                    ? trouble(error)
-                    : Optional.empty();
+            if (delete.number(error, wide(entry.title(), memory), GENERIC, 0) == 0) { failUnlessNotFound(error); }
         }
     }
 
-    /** Empty where there is no such credential. */
-    private static Optional<KeyRingFailure> trouble(MemorySegment error) {
-        int code = error.get(JAVA_INT, 0);
-        return code == NOT_FOUND
-                ? Optional.empty()
-                : Optional.of(new KeyRingFailure(KeyRingFailure.Kind.REFUSED, "Windows error " + code));
-    }
+    private static void failUnlessNotFound(MemorySegment error) throws KeyRingFailure {
+int code = error.get(JAVA_INT, 0);
+if (code != NOT_FOUND) { throw new KeyRingFailure(AppProblem.of("keyring.refused", "Windows error " + code)); } }
 }

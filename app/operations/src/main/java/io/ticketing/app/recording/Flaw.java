@@ -1,5 +1,7 @@
 package io.ticketing.app.recording;
 
+import io.ticketing.app.words.AppProblem;
+import io.ticketing.problem.Problem;
 /** What is wrong with a recording that can be read all the same. */
 public sealed interface Flaw {
     /** It breaks off after so many seconds, in bytes that are no whole block. Nothing tells how long it was. */
@@ -12,17 +14,14 @@ public sealed interface Flaw {
     record ClockSet(long seconds) implements Flaw {}
 
     /** In English, for the command line. */
-    default String sentence() {
+    default Problem problem() {
         return switch (this) {
             case Cut cut ->
-                "It is cut after " + cut.seconds + " s: its last " + cut.bytes
-                        + " bytes are left out, and how much came after them is not known. If it is a copy, copy it again.";
+                AppProblem.of("flaw.cut", cut.seconds, cut.bytes);
             case Damaged damaged ->
-                "It is damaged: " + damaged.bytes + " bytes from byte " + damaged.fromByte
-                        + " on are left out. There is a gap there.";
+                AppProblem.of("flaw.damaged", damaged.bytes, damaged.fromByte);
             case ClockSet set ->
-                "The wall clock of the recorder was set by " + set.seconds
-                        + " s during the recording. Times go on as if it had not been.";
+                AppProblem.of("flaw.clock", set.seconds);
         };
     }
 }

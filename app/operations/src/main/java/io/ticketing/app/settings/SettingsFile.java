@@ -72,10 +72,10 @@ public final class SettingsFile {
                     ? ofNewerVersion(file)
                     : new Loaded.Read(SettingsJson.read(file, Settings.class));
         } catch (SettingsJson.Malformed malformed) {
-            return setAside(freeAside(), reason(malformed));
+            return setAside(freeAside(), Problem.from(malformed));
         } catch (IOException unreadable) {
             return new Loaded.Unreadable(
-                    Settings.FIRST, AppProblem.of("settings.unreadable", path, reason(unreadable)));
+                    Settings.FIRST, AppProblem.of("settings.unreadable", path, Problem.from(unreadable)));
         }
     }
 
@@ -136,10 +136,7 @@ public final class SettingsFile {
         return SettingsJson.read(parsed, Settings.class);
     }
 
-    /** The message of a file system's failure may be no more than a path. */
-    private static Problem reason(IOException failure) {
-        return failure instanceof FileSystemException ? Problem.verbatim(failure.toString()) : Problem.from(failure);
-    }
+    
 
     /** A place where nothing stands: what was set aside before stays too. */
     private Path freeAside() {
@@ -184,7 +181,7 @@ public final class SettingsFile {
                 return Optional.empty();
             });
         } catch (IOException failed) {
-            return Optional.of(AppProblem.of("settings.unwritten", path, reason(failed)));
+            return Optional.of(AppProblem.of("settings.unwritten", path, Problem.from(failed)));
         }
     }
 }

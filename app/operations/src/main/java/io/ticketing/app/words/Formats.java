@@ -50,7 +50,10 @@ public final class Formats {
         return String.format(Locale.getDefault(), millis < 10 ? "%.2f ms" : "%.0f ms", millis);
     }
 
-    /** A count with the locale's grouping. */
+    /** An English count for the command line: "1 key", "2 keys". */
+public static String counted(long number, String noun) { return number + " " + noun + (number == 1 ? "" : "s"); }
+
+/** A count with the locale's grouping. */
     public static String count(long number) {
         return String.format(Locale.getDefault(), "%,d", number);
     }

@@ -1,19 +1,23 @@
 package io.ticketing.app.keyring;
 
-import io.ticketing.secret.SecretText;
+import java.io.IOException;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import io.ticketing.problem.Problem;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import  io.ticketing.secret.SecretText;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** A key ring in memory, which can be in trouble. */
+/** A key ring in memory, which can fail. */
 public final class FakeKeyRing implements KeyRing {
     /** What it has, by the title that people would see. */
     public final Map<String, String> kept = new ConcurrentHashMap<>();
 
     /** Why it does nothing; empty while all is well. */
-    public volatile Optional<KeyRingFailure> trouble = Optional.empty();
+    public volatile Optional<Problem> trouble = Optional.empty();
 
     /** A safe of this key ring and a file there, which costs nothing to open. */
     public TokenSafe safe(Path file) {
@@ -25,27 +29,19 @@ public final class FakeKeyRing implements KeyRing {
     }
 
     @Override
-    public KeyRingLookup read(SecretId entry) {
-        if (trouble.isPresent()) {
-            return new KeyRingLookup.Failed(trouble.get());
-        }
-        String secret = kept.get(entry.title());
-        return secret == null ? new KeyRingLookup.Nothing() : new KeyRingLookup.Found(SecretText.of(secret));
-    }
+public Optional<SecretText> read(SecretId entry) throws IOException { return Optional.ofNullable(secrets().get(entry.title())).map(SecretText::of); }
 
-    @Override
-    public Optional<KeyRingFailure> write(SecretId entry, SecretText secret) {
-        if (trouble.isEmpty()) {
-            kept.put(entry.title(), secret.reveal());
-        }
-        return trouble;
-    }
+@Override
+public void write(SecretId entry, SecretText secret) throws IOException { secrets().put(entry.title(), secret.reveal()); }
 
-    @Override
-    public Optional<KeyRingFailure> remove(SecretId entry) {
-        if (trouble.isEmpty()) {
-            kept.remove(entry.title());
-        }
-        return trouble;
-    }
+@Override
+public void remove(SecretId entry) throws IOException { secrets().remove(entry.title()); }
+
+private Map<String, String> secrets() throws IOException {
+if (trouble.isPresent()) { throw new KeyRingFailure(trouble.get()); }
+return kept;
+}
+
+/** The code of the problem that this call fails with. */
+static String codeOf(ThrowingCallable call) { return Problem.from(catchThrowable(call)).code(); }
 }

@@ -3,7 +3,6 @@ package io.ticketing.app.keyring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.ticketing.app.keyring.KeyRingFailure.Kind;
 import io.ticketing.file.WholeFile;
 import io.ticketing.secret.SecretName;
 import io.ticketing.secret.SecretText;
@@ -35,53 +34,52 @@ class SealedFileTest {
     private Path path;
 
     @BeforeEach
-    void write() {
+    void write() throws IOException {
         path = folder.resolve("tokens.sealed");
         SealedFile file = opened("right");
-        assertThat(file.write(CLIENT, SecretText.of(SECRET))).isEmpty();
-        assertThat(file.write(OBSERVER, SecretText.of("another"))).isEmpty();
+        file.write(CLIENT, SecretText.of(SECRET));
+        file.write(OBSERVER, SecretText.of("another"));
     }
 
-    private SealedFile opened(String passphrase) {
+    private SealedFile opened(String passphrase) throws IOException {
         SealedFile file = FakeKeyRing.file(path);
-        assertThat(file.open(passphrase.toCharArray())).isEmpty();
+        file.open(passphrase.toCharArray());
         return file;
     }
 
-    private static String secret(KeyRingLookup reading) {
-        return reading instanceof KeyRingLookup.Found(SecretText secret) ? secret.reveal() : reading.toString();
+    private static String secret(Optional<SecretText> read) { return read.orElseThrow().reveal();
     }
 
-    private Optional<Kind> kindOfOpening(String passphrase) {
-        return FakeKeyRing.file(path).open(passphrase.toCharArray()).map(KeyRingFailure::kind);
+    private String kindOfOpening(String passphrase) {
+        return FakeKeyRing.codeOf(() -> FakeKeyRing.file(path).open(passphrase.toCharArray()));
     }
 
     @Test
-    void whatWasKeptIsFoundInTheNextSession() {
+    void whatWasKeptIsFoundInTheNextSession() throws IOException {
         assertThat(secret(opened("right").read(CLIENT))).isEqualTo(SECRET);
         assertThat(secret(opened("right").read(OBSERVER))).isEqualTo("another");
     }
 
     @Test
-    void whatWasForgottenIsGone() {
+    void whatWasForgottenIsGone() throws IOException {
         SealedFile file = opened("right");
 
-        assertThat(file.remove(CLIENT)).isEmpty();
-        assertThat(file.read(CLIENT)).isInstanceOf(KeyRingLookup.Nothing.class);
+        file.remove(CLIENT);
+        assertThat(file.read(CLIENT)).isEmpty();
         assertThat(secret(opened("right").read(OBSERVER))).isEqualTo("another");
     }
 
     @Test
-    void withoutAPassphraseNothingIsReadOrWritten() {
+    void withoutAPassphraseNothingIsReadOrWritten() throws IOException {
         SealedFile closed = FakeKeyRing.file(path);
 
-        assertThat(closed.read(CLIENT)).isEqualTo(new KeyRingLookup.Failed(new KeyRingFailure(Kind.SEALED)));
-        assertThat(closed.write(CLIENT, SecretText.of("x"))).contains(new KeyRingFailure(Kind.SEALED));
+        assertThat(FakeKeyRing.codeOf(() -> closed.read(CLIENT))).isEqualTo("keyring.sealed");
+        assertThat(FakeKeyRing.codeOf(() -> closed.write(CLIENT, SecretText.of("x")))).isEqualTo("keyring.sealed");
     }
 
     @Test
     void aWrongPassphraseIsToldApartFromADamagedFile() throws IOException {
-        assertThat(kindOfOpening("wrong")).contains(Kind.WRONG_PASSPHRASE);
+        assertThat(kindOfOpening("wrong")).isEqualTo("keyring.passphrase");
 
         byte[] whole = Files.readAllBytes(path);
         for (int at = 0; at < whole.length; at++) {
@@ -90,7 +88,7 @@ class SealedFileTest {
             Files.write(path, damaged);
             assertThat(kindOfOpening("right"))
                     .as("a bit changed at byte %d", at)
-                    .contains(Kind.DAMAGED);
+                    .isEqualTo("keyring.damaged");
         }
     }
 
@@ -99,7 +97,7 @@ class SealedFileTest {
         byte[] whole = Files.readAllBytes(path);
         for (int length = 0; length < whole.length; length++) {
             Files.write(path, Arrays.copyOf(whole, length));
-            assertThat(kindOfOpening("right")).as("%d bytes of it", length).contains(Kind.DAMAGED);
+            assertThat(kindOfOpening("right")).as("%d bytes of it", length).isEqualTo("keyring.damaged");
         }
     }
 
@@ -108,8 +106,7 @@ class SealedFileTest {
         SealedFile file = opened("right");
         Files.writeString(path, "something else");
 
-        assertThat(file.write(CLIENT, SecretText.of("x")).map(KeyRingFailure::kind))
-                .contains(Kind.DAMAGED);
+        assertThat(FakeKeyRing.codeOf(() -> file.write(CLIENT, SecretText.of("x")))).isEqualTo("keyring.damaged");
         assertThat(Files.readString(path)).isEqualTo("something else");
     }
 
@@ -117,9 +114,9 @@ class SealedFileTest {
     void aFileUnderAnotherPassphraseThatTookItsPlaceAsksForIt() throws IOException {
         SealedFile file = opened("right");
         Files.delete(path);
-        assertThat(opened("other").write(CLIENT, SecretText.of("new"))).isEmpty();
+        opened("other").write(CLIENT, SecretText.of("new"));
 
-        assertThat(file.read(CLIENT)).isEqualTo(new KeyRingLookup.Failed(new KeyRingFailure(Kind.SEALED)));
+        assertThat(FakeKeyRing.codeOf(() -> file.read(CLIENT))).isEqualTo("keyring.sealed");
         assertThat(file.isOpen()).isFalse();
     }
 
@@ -142,9 +139,9 @@ class SealedFileTest {
     }
 
     @Test
-    void thePassphraseIsWipedOnceItIsUsed() {
+    void thePassphraseIsWipedOnceItIsUsed() throws IOException {
         char[] passphrase = "right".toCharArray();
-        assertThat(FakeKeyRing.file(path).open(passphrase)).isEmpty();
+        FakeKeyRing.file(path).open(passphrase);
         assertThat(passphrase).containsOnly('\0');
     }
 
@@ -153,26 +150,26 @@ class SealedFileTest {
     void noTwoFilesAreSealedAlike() throws IOException {
         SealedFile file = opened("right");
         byte[] before = Files.readAllBytes(path);
-        assertThat(file.remove(OBSERVER)).isEmpty();
-        assertThat(file.write(OBSERVER, SecretText.of("another"))).isEmpty();
+        file.remove(OBSERVER);
+        file.write(OBSERVER, SecretText.of("another"));
 
         assertThat(Files.readAllBytes(path)).isNotEqualTo(before);
     }
 
     /** Source: what {@link Sealing} says of RFC 9106; the others here open at no cost. */
     @Test
-    void aRealFileCostsWhoeverGuessesTimeAndMemory() {
+    void aRealFileCostsWhoeverGuessesTimeAndMemory() throws IOException {
         path = folder.resolve("real.sealed");
         SealedFile real = new SealedFile(path, new SecureRandom());
 
-        assertThat(real.open("right".toCharArray())).isEmpty();
-        assertThat(real.write(CLIENT, SecretText.of(SECRET))).isEmpty();
+        real.open("right".toCharArray());
+        real.write(CLIENT, SecretText.of(SECRET));
         assertThat(secret(opened("right").read(CLIENT))).isEqualTo(SECRET);
         assertThat(Sealing.with(new byte[16]).memoryKib()).isEqualTo(64 * 1_024);
     }
 
     @Test
-    void aHeaderThatAsksForMoreMemoryThanAnybodyHasIsNotFollowed() {
+    void aHeaderThatAsksForMoreMemoryThanAnybodyHasIsNotFollowed() throws IOException {
         byte[] salt = new byte[Sealing.SALT_BYTES];
         assertThat(new Sealing(Integer.MAX_VALUE, 3, 4, salt).isSane()).isFalse();
         assertThat(new Sealing(65_536, Integer.MAX_VALUE, 4, salt).isSane()).isFalse();
@@ -182,17 +179,14 @@ class SealedFileTest {
     }
 
     @Test
-    void tokensThatConsolesKeepAtTheSameMomentAllArrive() {
+    void tokensThatConsolesKeepAtTheSameMomentAllArrive() throws IOException {
         List<SecretId> entries = IntStream.range(1, 9)
                 .mapToObj(port -> new SecretId(SecretName.CLIENT_TOKEN, "db8:" + port))
                 .toList();
         try (ExecutorService consoles = Executors.newFixedThreadPool(entries.size())) {
-            entries.forEach(entry -> consoles.execute(() -> opened("right").write(entry, SecretText.of(SECRET))));
+            for (SecretId entry : entries) { var _ = consoles.submit(() -> { opened("right").write(entry, SecretText.of(SECRET)); return entry; }); }
         }
 
-        assertThat(entries)
-                .map(opened("right")::read)
-                .map(SealedFileTest::secret)
-                .containsOnly(SECRET);
+        for (SecretId entry : entries) { assertThat(secret(opened("right").read(entry))).isEqualTo(SECRET); }
     }
 }

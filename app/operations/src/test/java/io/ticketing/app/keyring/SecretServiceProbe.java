@@ -16,13 +16,7 @@ final class SecretServiceProbe {
     public static void main(String[] steps) throws IOException, InterruptedException {
         KeyRing ring = new SecretService();
         for (String step : steps) {
-            print(
-                    switch (step) {
-                        case "read" -> read(ring);
-                        case "forget" -> outcome(ring.remove(ENTRY), "forgotten");
-                        case "lock" -> lock();
-                        default -> outcome(ring.write(ENTRY, SecretText.of(step)), "kept");
-                    });
+            try { print(take(step, ring)); } catch (KeyRingFailure failure) { print(failure.problem().code()); }
         }
     }
 
@@ -40,17 +34,13 @@ final class SecretServiceProbe {
         return lock.waitFor() == 0 ? "locked" : "not locked";
     }
 
-    private static String read(KeyRing ring) {
-        return switch (ring.read(ENTRY)) {
-            case KeyRingLookup.Found(SecretText secret) -> secret.reveal();
-            case KeyRingLookup.Nothing _ -> "NOTHING";
-            case KeyRingLookup.Failed(KeyRingFailure trouble) -> trouble.kind().name();
-        };
-    }
-
-    private static String outcome(Optional<KeyRingFailure> trouble, String done) {
-        return trouble.map(KeyRingFailure::kind).map(Enum::name).orElse(done);
-    }
+    private static String take(String step, KeyRing ring) throws IOException, InterruptedException {
+return switch (step) {
+case "read" -> ring.read(ENTRY).map(SecretText::reveal).orElse("NOTHING");
+case "lock" -> lock();
+case "forget" -> { ring.remove(ENTRY); yield "forgotten"; }
+default -> { ring.write(ENTRY, SecretText.of(step)); yield "kept"; }
+}; }
 
     private static void print(String line) {
         byte[] utf8 = (line + "\n").getBytes(StandardCharsets.UTF_8);

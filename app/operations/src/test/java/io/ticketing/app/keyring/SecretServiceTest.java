@@ -84,6 +84,6 @@ class SecretServiceTest {
 
     @Test
     void aLockedOneThatNobodyUnlocksSaysSo() throws Exception {
-        assertThat(probe("first", "lock", "read", "second")).containsExactly("kept", "locked", "LOCKED", "LOCKED");
+        assertThat(probe("first", "lock", "read", "second")).containsExactly("kept", "locked", "keyring.locked", "keyring.locked");
     }
 }

@@ -3,7 +3,6 @@ package io.ticketing.app.keyring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.ticketing.app.keyring.KeyRingFailure.Kind;
 import io.ticketing.secret.SecretName;
 import io.ticketing.secret.SecretText;
 import java.time.Duration;
@@ -13,30 +12,30 @@ import org.junit.jupiter.api.Test;
 
 class TimeLimitedKeyRingTest {
     private static final SecretId ENTRY = new SecretId(SecretName.CLIENT_TOKEN, "db7:5225");
-    private static final KeyRingLookup SILENT = new KeyRingLookup.Failed(new KeyRingFailure(Kind.SILENT));
+    
 
     /** Answers when it is let go, like one that waits for a password. */
     private static final class Stuck implements KeyRing {
         private final CountDownLatch go = new CountDownLatch(1);
 
         @Override
-        public KeyRingLookup read(SecretId entry) {
+        public Optional<SecretText> read(SecretId entry) {
             try {
                 go.await();
             } catch (InterruptedException never) {
                 throw new IllegalStateException(never);
             }
-            return new KeyRingLookup.Nothing();
+            return Optional.empty();
         }
 
         @Override
-        public Optional<KeyRingFailure> write(SecretId entry, SecretText secret) {
+        public void write(SecretId entry, SecretText secret) {
             throw new IllegalStateException("a bug in it");
         }
 
         @Override
-        public Optional<KeyRingFailure> remove(SecretId entry) {
-            return Optional.empty();
+        public void remove(SecretId entry) {
+            
         }
     }
 
@@ -45,17 +44,16 @@ class TimeLimitedKeyRingTest {
         Stuck stuck = new Stuck();
         KeyRing patient = new TimeLimitedKeyRing(() -> stuck, Duration.ofMillis(30));
 
-        assertThat(patient.read(ENTRY)).isEqualTo(SILENT);
-        assertThat(patient.remove(ENTRY)).contains(new KeyRingFailure(Kind.SILENT));
+        assertThat(FakeKeyRing.codeOf(() -> patient.read(ENTRY))).isEqualTo("keyring.silent");
+        assertThat(FakeKeyRing.codeOf(() -> patient.remove(ENTRY))).isEqualTo("keyring.silent");
         stuck.go.countDown();
-        await().untilAsserted(() -> assertThat(patient.remove(ENTRY)).isEmpty());
+        await().ignoreException(KeyRingFailure.class).untilAsserted(() -> patient.remove(ENTRY));
     }
 
     @Test
     void oneThatFailsInAWayNobodyExpectedRefuses() {
         KeyRing patient = new TimeLimitedKeyRing(Stuck::new, Duration.ofSeconds(10));
 
-        assertThat(patient.write(ENTRY, SecretText.of("x")).map(KeyRingFailure::kind))
-                .contains(Kind.REFUSED);
+        assertThat(FakeKeyRing.codeOf(() -> patient.write(ENTRY, SecretText.of("x")))).isEqualTo("keyring.refused");
     }
 }

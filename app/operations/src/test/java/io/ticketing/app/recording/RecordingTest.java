@@ -356,7 +356,7 @@ class RecordingTest {
 
     private List<String> warnings() throws IOException {
         try (Recording recording = Recording.open(file)) {
-            return recording.flaws().stream().map(Flaw::sentence).toList();
+            return recording.flaws().stream().map(flaw -> flaw.problem().toString()).toList();
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.connect;
 
+import io.ticketing.problem.Problem;
 import io.ticketing.app.intent.Intent;
-import io.ticketing.app.keyring.KeyRingFailure;
 import io.ticketing.app.keyring.TokenSafe;
 import io.ticketing.app.keyring.TokenSafe.Lookup;
 import io.ticketing.app.settings.Profile;
@@ -64,16 +64,16 @@ public final class ConnectViewModel {
         record ForgettingAsked(Profile server) implements Standing {}
 
         /** The file of tokens needs its passphrase; a new one, if there is no file yet. */
-        record PassphraseWanted(boolean isNew, Optional<KeyRingFailure> trouble) implements Standing {}
+        record PassphraseWanted(boolean isNew, Optional<Problem> trouble) implements Standing {}
 
         /** Tokens could not be read, so that there is no connection. */
-        record NotFound(Profile server, KeyRingFailure trouble) implements Standing {}
+        record NotFound(Profile server, Problem trouble) implements Standing {}
 
         /** The tokens are used, and not kept. */
-        record NotKept(KeyRingFailure trouble) implements Standing {}
+        record NotKept(Problem trouble) implements Standing {}
 
         /** A forgotten server's tokens may still be where they were. */
-        record NotForgotten(KeyRingFailure trouble) implements Standing {}
+        record NotForgotten(Problem trouble) implements Standing {}
     }
 
     /** A connection on its way. */
@@ -256,12 +256,12 @@ public final class ConnectViewModel {
         switch (found) {
             case Lookup.Found(Tokens kept) -> proceed(now, environment.overriddenBy(kept));
             case Lookup.Sealed(boolean isNew) -> standing.set(new Standing.PassphraseWanted(isNew, Optional.empty()));
-            case Lookup.Failed(KeyRingFailure trouble) -> proceedWithout(now, trouble);
+            case Lookup.Failed(Problem trouble) -> proceedWithout(now, trouble);
         }
     }
 
     /** With what is at hand, if that is something. */
-    private void proceedWithout(Attempt now, KeyRingFailure trouble) {
+    private void proceedWithout(Attempt now, Problem trouble) {
         if (environment.overriddenBy(now.typed()).isNone()) {
             attempt = null;
             standing.set(new Standing.NotFound(now.profile(), trouble));
@@ -288,7 +288,7 @@ public final class ConnectViewModel {
         }
     }
 
-    private void tell(Supplier<Optional<KeyRingFailure>> work, Function<KeyRingFailure, Standing> words) {
+    private void tell(Supplier<Optional<Problem>> work, Function<Problem, Standing> words) {
         patient.execute(() -> work.get().ifPresent(trouble -> fx.execute(() -> standing.set(words.apply(trouble)))));
     }
 

@@ -1,6 +1,5 @@
 package io.ticketing.app.ui.connect;
 
-import io.ticketing.app.keyring.KeyRingFailure;
 import io.ticketing.app.settings.Profile;
 import io.ticketing.app.ui.connect.ConnectViewModel.Standing;
 import io.ticketing.app.words.Texts;
@@ -23,23 +22,17 @@ public final class StandingWords {
             case Standing.NotFound notFound ->
                 texts.text(
                         "standing.notfound",
-                        of(notFound.trouble()),
+                        notFound.trouble(),
                         notFound.server().name());
-            case Standing.NotKept notKept -> texts.text("standing.notkept", of(notKept.trouble()));
-            case Standing.NotForgotten left -> texts.text("standing.notforgotten", of(left.trouble()));
+            case Standing.NotKept notKept -> texts.text("standing.notkept", notKept.trouble());
+            case Standing.NotForgotten left -> texts.text("standing.notforgotten", left.trouble());
         };
     }
 
     private String ofPassphrase(Standing.PassphraseWanted wanted) {
         return wanted.trouble()
-                .map(trouble -> texts.text("standing.closed", of(trouble)))
+                .map(trouble -> texts.text("standing.closed", trouble))
                 .orElseGet(() -> texts.text(wanted.isNew() ? "standing.passphrase.new" : "standing.passphrase"));
     }
 
-    private String of(KeyRingFailure trouble) {
-        String name = "trouble." + trouble.kind().name().toLowerCase(Locale.ROOT);
-        return trouble.detail().isEmpty()
-                ? texts.text(name)
-                : texts.text("trouble.detail", texts.text(name), trouble.detail());
     }
-}

@@ -82,11 +82,6 @@ record RecordingWords(Texts texts) {
     }
 
     private String flaw(Flaw flaw) {
-        return switch (flaw) {
-            case Flaw.Cut cut -> texts.text("flaw.cut", Formats.count(cut.seconds()));
-            case Flaw.Damaged damaged ->
-                texts.text("flaw.damaged", Formats.count(damaged.bytes()), Formats.count(damaged.fromByte()));
-            case Flaw.ClockSet set -> texts.text("flaw.clock", Formats.count(set.seconds()));
-        };
+        return Texts.said(flaw.problem());
     }
 }

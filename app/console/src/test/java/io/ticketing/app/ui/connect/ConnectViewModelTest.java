@@ -1,10 +1,11 @@
 package io.ticketing.app.ui.connect;
 
+import io.ticketing.app.words.AppProblem;
+import io.ticketing.problem.Problem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.intent.Intent;
 import io.ticketing.app.keyring.FakeKeyRing;
-import io.ticketing.app.keyring.KeyRingFailure;
 import io.ticketing.app.settings.Marks;
 import io.ticketing.app.settings.Profile;
 import io.ticketing.app.settings.Settings;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ConnectViewModelTest {
     private static final Instant NOW = Instant.parse("2026-12-17T06:00:00Z");
     private static final Tokens BOTH = Tokens.of("client-secret", "observer-secret");
-    private static final KeyRingFailure SILENT = new KeyRingFailure(KeyRingFailure.Kind.SILENT, "");
+    private static final Problem SILENT = AppProblem.of("keyring.silent");
 
     @TempDir
     private Path folder;
@@ -178,7 +179,7 @@ class ConnectViewModelTest {
         unseal("wrong");
         assertThat(standing())
                 .isEqualTo(new Standing.PassphraseWanted(
-                        false, Optional.of(new KeyRingFailure(KeyRingFailure.Kind.WRONG_PASSPHRASE, ""))));
+                        false, Optional.of(AppProblem.of("keyring.passphrase"))));
         unseal("right");
         model.connect(profile(TokenPlace.FILE), Tokens.NONE);
         answer();

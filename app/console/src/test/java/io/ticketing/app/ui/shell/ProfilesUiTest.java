@@ -1,9 +1,9 @@
 package io.ticketing.app.ui.shell;
 
+import io.ticketing.app.words.AppProblem;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.ticketing.app.keyring.KeyRingFailure;
 import io.ticketing.app.settings.Marks;
 import io.ticketing.app.settings.Profile;
 import io.ticketing.app.settings.Settings;
@@ -115,7 +115,7 @@ class ProfilesUiTest {
 
     @Test
     void aKeyRingThatDoesNotAnswerIsToldAndTheConsoleGoesOn(FxRobot robot) throws Exception {
-        console.ring.trouble = Optional.of(new KeyRingFailure(KeyRingFailure.Kind.SILENT, ""));
+        console.ring.trouble = Optional.of(AppProblem.of("keyring.silent"));
         HostPort client = new HostPort("db7", 5225);
         Target target = new Target("mine", client, client.observerByConvention());
         onFx(() -> console.servers.connect(Profile.of(target, "", Marks.NONE, TokenPlace.KEY_RING), Tokens.NONE));
