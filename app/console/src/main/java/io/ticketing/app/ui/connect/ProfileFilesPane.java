@@ -1,5 +1,15 @@
 package io.ticketing.app.ui.connect;
 
+import io.ticketing.app.settings.Profile;
+import io.ticketing.app.words.AppProblem;
+import java.io.IOException;
+import java.nio.file.Path;
+import io.ticketing.file.WholeFile;
+import java.util.List;
+import io.ticketing.file.UnreadableText;
+import io.ticketing.app.settings.ProfileExchange;
+import io.ticketing.file.TextFile;
+import io.ticketing.problem.Problem;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.words.Texts;
 import java.io.File;
@@ -10,18 +20,20 @@ import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
 import javafx.stage.FileChooser;
 
-/** Profiles as files: to hand on, and to take in. */
+/** Profiles as files: to hand on, and to take in. The disk is left to a worker. */
 final class ProfileFilesPane extends VBox {
     private final Texts texts;
     private final ConnectViewModel model;
-    private final ProfileFiles files;
+    private final Executor worker;
+private final Executor fx;
     private final Label note = Labels.paragraph("");
 
     ProfileFilesPane(Texts texts, ConnectViewModel model, Executor worker, Executor fx) {
         super(6);
         this.texts = texts;
         this.model = model;
-        this.files = new ProfileFiles(worker, fx);
+        this.worker = worker;
+this.fx = fx;
         Button take = new Button(texts.text("saved.import"));
         take.setOnAction(_ -> take());
         Button give = new Button(texts.text("saved.export"));
@@ -34,28 +46,33 @@ final class ProfileFilesPane extends VBox {
         chooser.setInitialFileName("ticketing-profiles.json");
         File to = chooser.showSaveDialog(getScene().getWindow());
         if (to != null) {
-            files.export(model.profilesProperty().get().all(), to.toPath(), this::told);
+            List<Profile> profiles = model.profilesProperty().get().all();
+worker.execute(() -> write(profiles, to.toPath()));
         }
     }
 
     private void take() {
         File from = new FileChooser().showOpenDialog(getScene().getWindow());
         if (from != null) {
-            files.read(from.toPath(), this::told);
+            worker.execute(() -> read(from.toPath()));
         }
     }
 
-    private void told(ProfileFiles.Done done) {
-        note.setText(
-                switch (done) {
-                    case ProfileFiles.Done.Exported exported -> texts.text("saved.exported", exported.to());
-                    case ProfileFiles.Done.NoProfiles none ->
-                        texts.text("saved.unreadable", none.file(), none.problem());
-                    case ProfileFiles.Done.Failed failed -> texts.text("saved.failed", failed.cause());
-                    case ProfileFiles.Done.Imported imported -> {
-                        model.take(imported.profiles());
-                        yield texts.text("saved.imported", imported.profiles().size());
-                    }
-                });
-    }
+    private void write(List<Profile> profiles, Path to) {
+try {
+WholeFile.writeDocument(to, out -> out.write(ProfileExchange.write(profiles)));
+tell(texts.text("saved.exported", to));
+} catch (IOException failed) { tell(texts.text("saved.failed", AppProblem.ofWriting(failed))); }
+}
+
+private void read(Path from) {
+try {
+switch (ProfileExchange.read(TextFile.bytes(from, ProfileExchange.MAX_BYTES))) {
+case ProfileExchange.Read.Found(List<Profile> profiles) -> { fx.execute(() -> model.take(profiles)); tell(texts.text("saved.imported", profiles.size())); }
+case ProfileExchange.Read.Unreadable(Problem why) -> tell(texts.text("saved.unreadable", from, why));
+}
+} catch (UnreadableText unreadable) { tell(texts.text("saved.unreadable", from, unreadable.problem())); }
+}
+
+private void tell(String words) { fx.execute(() -> note.setText(words)); }
 }
