@@ -51,7 +51,7 @@ public record Violation(Rule rule, Problem problem, List<Operation> evidence) {
         NO_ORDER(Problem.of("check.rule.no.order"));
 
         @SuppressWarnings("ImmutableEnumChecker") // It is, without the annotation that says so.
-private final Problem title;
+        private final Problem title;
 
         Rule(Problem title) {
             this.title = title;

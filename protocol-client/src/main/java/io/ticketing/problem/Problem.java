@@ -1,8 +1,8 @@
 package io.ticketing.problem;
 
-import java.nio.file.FileSystemException;
 import java.io.Serializable;
 import java.net.SocketException;
+import java.nio.file.FileSystemException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -53,7 +53,9 @@ public final class Problem implements Serializable {
             return wrapped.problem();
         }
         // That of a file system may be no more than a path.
-String message = failure.getMessage() == null || failure instanceof FileSystemException ? failure.toString() : failure.getMessage();
+        String message = failure.getMessage() == null || failure instanceof FileSystemException
+                ? failure.toString()
+                : failure.getMessage();
         return failure instanceof SocketException ? Problem.of("network", message) : verbatim(message);
     }
 

@@ -11,7 +11,7 @@ public enum KeyProblem {
     NOT_UTF8(Problem.of("key.encoding"));
 
     @SuppressWarnings("ImmutableEnumChecker") // It is, without the annotation that says so.
-private final Problem problem;
+    private final Problem problem;
 
     KeyProblem(Problem problem) {
         this.problem = problem;

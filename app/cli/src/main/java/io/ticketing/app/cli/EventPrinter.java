@@ -1,8 +1,8 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.words.Formats;
 import io.ticketing.app.archive.EventWords;
 import io.ticketing.app.table.EventColumns;
+import io.ticketing.app.words.Formats;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.protocol.Key;

@@ -1,11 +1,11 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.words.Formats;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.threshold.Alarm;
 import io.ticketing.app.threshold.Moment;
 import io.ticketing.app.threshold.Threshold;
 import io.ticketing.app.threshold.ThresholdMonitor;
+import io.ticketing.app.words.Formats;
 import java.util.List;
 import java.util.Optional;
 

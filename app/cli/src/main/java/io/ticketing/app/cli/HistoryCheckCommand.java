@@ -1,7 +1,7 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.words.Formats;
 import io.ticketing.app.drill.HistoryFile;
+import io.ticketing.app.words.Formats;
 import io.ticketing.file.UnreadableText;
 import io.ticketing.history.History;
 import io.ticketing.history.HistoryChecker;
@@ -68,7 +68,8 @@ final class HistoryCheckCommand extends BaseCommand {
     }
 
     private ExitCode possible(Verdict.Possible possible) {
-        words().line(Formats.counted(possible.operations(), "operation") + ": a correct lock service could have answered so.");
+        words().line(Formats.counted(possible.operations(), "operation")
+                + ": a correct lock service could have answered so.");
         return ExitCode.OK;
     }
 

@@ -1,6 +1,5 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.words.Formats;
 import io.ticketing.app.archive.EventWords;
 import io.ticketing.app.compare.AlignedMoment;
 import io.ticketing.app.compare.Comparison;
@@ -15,6 +14,7 @@ import io.ticketing.app.replay.StoreSeeker;
 import io.ticketing.app.table.EventColumns;
 import io.ticketing.app.table.KeyColumns;
 import io.ticketing.app.time.TimeText;
+import io.ticketing.app.words.Formats;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObserverSignal;

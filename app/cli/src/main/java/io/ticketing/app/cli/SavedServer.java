@@ -1,6 +1,5 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.problem.Problem;
 import io.ticketing.app.keyring.TokenSafe;
 import io.ticketing.app.keyring.TokenSafe.Lookup;
 import io.ticketing.app.settings.Profile;
@@ -8,6 +7,7 @@ import io.ticketing.app.settings.TokenPlace;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.state.Tokens;
 import io.ticketing.observer.ObserverToken;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.ClientToken;
 import java.io.Console;
 import java.util.Optional;
@@ -83,19 +83,19 @@ final class SavedServer {
     private Tokens lookUp() {
         return switch (safe.find(profile.tokens(), profile.client())) {
             case Lookup.Found(Tokens tokens) -> tokens;
-            case Lookup.Failed(Problem trouble) -> throw noTokens(trouble);
+            case Lookup.Failed(Problem problem) -> throw noTokens(problem);
             case Lookup.Sealed(boolean isNew) when isNew -> Tokens.NONE;
             case Lookup.Sealed _ -> {
-                safe.open(ask("Passphrase of the file of tokens:")).ifPresent(trouble -> {
-                    throw noTokens(trouble);
+                safe.open(ask("Passphrase of the file of tokens:")).ifPresent(problem -> {
+                    throw noTokens(problem);
                 });
                 yield lookUp();
             }
         };
     }
 
-    private RuntimeException noTokens(Problem trouble) {
-        return wrong.apply("The tokens of " + profile.name() + " cannot be read. " + trouble
+    private RuntimeException noTokens(Problem problem) {
+        return wrong.apply("The tokens of " + profile.name() + " cannot be read. " + problem
                 + " They can also be given by TICKETING_CLIENT_TOKEN and TICKETING_OBSERVER_TOKEN.");
     }
 }

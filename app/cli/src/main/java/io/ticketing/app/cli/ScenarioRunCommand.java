@@ -1,6 +1,5 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.words.Formats;
 import io.ticketing.app.scenario.Arrangeable;
 import io.ticketing.app.scenario.ReadOutcome;
 import io.ticketing.app.scenario.Scenario;
@@ -11,6 +10,7 @@ import io.ticketing.app.scenario.ScenarioRun;
 import io.ticketing.app.scenario.ServerRun;
 import io.ticketing.app.scenario.StepReport;
 import io.ticketing.app.words.AppProblem;
+import io.ticketing.app.words.Formats;
 import io.ticketing.file.PathText;
 import java.nio.file.InvalidPathException;
 import java.security.SecureRandom;

@@ -1,7 +1,7 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.words.Formats;
 import io.ticketing.app.table.KeyColumns;
+import io.ticketing.app.words.Formats;
 import io.ticketing.observer.ObservedKey;
 import java.io.IOException;
 import java.util.ArrayList;

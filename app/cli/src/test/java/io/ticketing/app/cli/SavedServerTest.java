@@ -1,6 +1,5 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.words.AppProblem;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +9,7 @@ import io.ticketing.app.settings.Profile;
 import io.ticketing.app.settings.TokenPlace;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.state.Tokens;
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.HostPort;
@@ -85,7 +85,7 @@ class SavedServerTest {
     void whereNobodyCanBeAskedTheOtherWayIsNamed() {
         assertThatThrownBy(() -> server(TokenPlace.ASKED, Marks.NONE).clientToken())
                 .hasMessageContaining("TICKETING_CLIENT_TOKEN");
-        ring.trouble = Optional.of(AppProblem.of("keyring.locked"));
+        ring.problem = Optional.of(AppProblem.of("keyring.locked"));
         assertThatThrownBy(() -> server(TokenPlace.KEY_RING, Marks.NONE).clientToken())
                 .hasMessageContaining("locked")
                 .hasMessageContaining("TICKETING_CLIENT_TOKEN");

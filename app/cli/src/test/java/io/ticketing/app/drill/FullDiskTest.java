@@ -51,7 +51,7 @@ final class FullDiskTest {
             for (int slot = 0; slot < 3; slot++) {
                 fault.begin(chaos, slot);
             }
-            // The length of the trouble: several election time-outs.
+            // The length of the problem: several election time-outs.
             TimeUnit.SECONDS.sleep(3);
             chaos.node(leader).resume();
             for (int slot = 0; slot < 3; slot++) {

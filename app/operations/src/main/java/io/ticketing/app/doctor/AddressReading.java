@@ -17,7 +17,7 @@ final class AddressReading {
             return usable(text, AddressText.toConnect(text, HostPort.DEFAULT), diagnosis);
         } catch (IllegalArgumentException unreadable) {
             diagnosis.failed(STEP, String.valueOf(unreadable.getMessage()), "Write HOST:PORT, such as 127.0.0.1:5225.");
-return Optional.empty();
+            return Optional.empty();
         }
     }
 
@@ -34,5 +34,4 @@ return Optional.empty();
         }
         return Optional.of(address);
     }
-
-    }
+}

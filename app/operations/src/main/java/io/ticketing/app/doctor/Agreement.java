@@ -1,9 +1,9 @@
 package io.ticketing.app.doctor;
 
-import java.util.function.Function;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Role;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -21,10 +21,12 @@ record Agreement(List<Said> nodes) {
 
     /** Whether one node says that it leads, and all say that it is this one, in the same term. */
     boolean isOnLeader() {
-        return leaders() == 1
-                && allSayTheSame(NodeFigures::getLeaderSlot) && allSayTheSame(NodeFigures::getTerm); }
+        return leaders() == 1 && allSayTheSame(NodeFigures::getLeaderSlot) && allSayTheSame(NodeFigures::getTerm);
+    }
 
-private boolean allSayTheSame(Function<NodeFigures, Object> figure) { return nodes.stream().map(Said::figures).map(figure).distinct().count() == 1; }
+    private boolean allSayTheSame(Function<NodeFigures, Object> figure) {
+        return nodes.stream().map(Said::figures).map(figure).distinct().count() == 1;
+    }
 
     private long leaders() {
         return nodes.stream()

@@ -1,11 +1,11 @@
 package io.ticketing.app.doctor;
 
-import io.ticketing.tls.TlsSetup;
-import java.util.Optional;
 import io.ticketing.protocol.HostPort;
+import io.ticketing.tls.TlsSetup;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -39,7 +39,7 @@ public final class Doctor {
     }
 
     private List<Examined> examineEach() throws InterruptedException {
-        
+
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<Examined>> running = IntStream.range(
                             0, request.addresses().size())
@@ -55,8 +55,8 @@ public final class Doctor {
         }
     }
 
-/** All steps of the server at this index, in the order in which one needs the other. */
-private Examined examine(int index) throws InterruptedException {
+    /** All steps of the server at this index, in the order in which one needs the other. */
+    private Examined examine(int index) throws InterruptedException {
         String text = request.addresses().get(index);
         DiagnosisBuilder diagnosis = new DiagnosisBuilder(text);
         Optional<HostPort> address = AddressReading.read(text, diagnosis);
@@ -80,5 +80,4 @@ private Examined examine(int index) throws InterruptedException {
                 ? Optional.empty()
                 : Optional.of(request.observers().get(index));
     }
-
 }

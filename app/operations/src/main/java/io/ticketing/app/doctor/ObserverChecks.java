@@ -32,10 +32,14 @@ final class ObserverChecks {
         }
         ObserverProbe probe = new ObserverProbe(address.get(), request);
         Optional<String> refusal = probe.refusal();
-if (refusal.isPresent()) { probe.close(); turnedAway(address.get(), named.isPresent(), refusal.get()); return Optional.empty(); }
-welcomed(address.get(), probe.known().orElseThrow());
-noteClock(probe.trip());
-return Optional.of(probe);
+        if (refusal.isPresent()) {
+            probe.close();
+            turnedAway(address.get(), named.isPresent(), refusal.get());
+            return Optional.empty();
+        }
+        welcomed(address.get(), probe.known().orElseThrow());
+        noteClock(probe.trip());
+        return Optional.of(probe);
     }
 
     private Optional<HostPort> addressOf(HostPort client, Optional<String> named) {
@@ -85,7 +89,8 @@ return Optional.of(probe);
                 offset,
                 trip.roundTripNanos() / NANOS_PER_MILLI);
         if (Math.abs(offset) > FAR_MILLIS) {
-            diagnosis.warned(CLOCK, detail, "Leases do not depend on it, certificates and log times do: set both by NTP.");
+            diagnosis.warned(
+                    CLOCK, detail, "Leases do not depend on it, certificates and log times do: set both by NTP.");
         } else {
             diagnosis.passed(CLOCK, detail);
         }

@@ -30,7 +30,7 @@ final class ObserverProbe implements AutoCloseable {
     private final Duration patience;
     private final ObserverClient session;
     private volatile @Nullable Welcome welcome;
-private volatile @Nullable NodeFigures figures;
+    private volatile @Nullable NodeFigures figures;
 
     ObserverProbe(HostPort address, DoctorRequest request) {
         patience = request.patience();
@@ -48,7 +48,10 @@ private volatile @Nullable NodeFigures figures;
 
     private void happened(ObserverSignal signal) {
         switch (signal) {
-            case ObserverSignal.Connected connected -> { welcome = connected.welcome(); greeted.complete(Optional.empty()); }
+            case ObserverSignal.Connected connected -> {
+                welcome = connected.welcome();
+                greeted.complete(Optional.empty());
+            }
             case ObserverSignal.Refused refused -> greeted.complete(Optional.of(refused.sentence()));
             case ObserverSignal.Lost lost -> greeted.complete(Optional.of(lost.reason()));
             case ObserverSignal.Figures(NodeFigures newest, var _) -> {

@@ -1,18 +1,15 @@
 package io.ticketing.app.doctor;
 
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.FutureTask;
 import io.ticketing.protocol.HostPort;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 
 /** The way to a server, below all that is spoken on it: its name, and a connection. */
@@ -41,20 +38,24 @@ final class ReachabilityChecks {
     /** The system's look-up knows no time limit of its own. */
     private List<InetAddress> resolve() throws InterruptedException {
         FutureTask<InetAddress[]> lookUp = new FutureTask<>(() -> InetAddress.getAllByName(address.host()));
-Thread.ofVirtual().start(lookUp);
-try {
-List<InetAddress> found = List.of(lookUp.get(patience.toMillis(), TimeUnit.MILLISECONDS));
-diagnosis.passed(NAME, found.stream().map(InetAddress::getHostAddress).collect(Collectors.joining(", ")));
-return found;
-} catch (ExecutionException unknown) {
-diagnosis.failed(NAME, address.host() + " is not known.", "Check its spelling, and this machine's DNS.");
-} catch (TimeoutException silent) {
-diagnosis.failed(NAME, "The name service did not answer within " + patience.toSeconds() + " s.", "Check this machine's DNS, or name the server by its address.");
-}
-return List.of();
-}
+        Thread.ofVirtual().start(lookUp);
+        try {
+            List<InetAddress> found = List.of(lookUp.get(patience.toMillis(), TimeUnit.MILLISECONDS));
+            diagnosis.passed(
+                    NAME, found.stream().map(InetAddress::getHostAddress).collect(Collectors.joining(", ")));
+            return found;
+        } catch (ExecutionException unknown) {
+            diagnosis.failed(NAME, address.host() + " is not known.", "Check its spelling, and this machine's DNS.");
+        } catch (TimeoutException silent) {
+            diagnosis.failed(
+                    NAME,
+                    "The name service did not answer within " + patience.toSeconds() + " s.",
+                    "Check this machine's DNS, or name the server by its address.");
+        }
+        return List.of();
+    }
 
-private boolean connect(List<InetAddress> found) {
+    private boolean connect(List<InetAddress> found) {
         PortProbe first = probe(found.getFirst());
         switch (first) {
             case PortProbe.Open(long nanos) ->

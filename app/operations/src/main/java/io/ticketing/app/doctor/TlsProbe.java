@@ -1,9 +1,7 @@
 package io.ticketing.app.doctor;
 
-import java.util.Objects;
-import io.netty.buffer.ByteBufAllocator;
-import io.ticketing.problem.Problem;
 import io.netty.bootstrap.Bootstrap;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -13,7 +11,7 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.SslHandler;
-import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.KeyText;
 import io.ticketing.tls.TlsFailure;
@@ -24,8 +22,8 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -36,7 +34,7 @@ import javax.net.ssl.SSLSession;
 /** A TLS handshake, and the certificates that the server shows in it. */
 final class TlsProbe {
     private static final String STEP = "TLS";
-    
+
     private static final Duration SOON = Duration.ofDays(14);
 
     private final HostPort address;
@@ -50,8 +48,6 @@ final class TlsProbe {
         this.wall = wall;
         this.diagnosis = diagnosis;
     }
-
-    
 
     /** Whether the server can be spoken to as was chosen. */
     boolean isSecured(TlsSetup setup) throws InterruptedException {
@@ -73,17 +69,27 @@ final class TlsProbe {
     private boolean shake(TlsSetup.Ready ready) throws InterruptedException {
         EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
         try {
-SslHandler handler = ready.context().newHandler(ByteBufAllocator.DEFAULT, address.host(), address.port());
-handler.setHandshakeTimeoutMillis(0);
-var _ = new Bootstrap().group(group).channel(NioSocketChannel.class).handler(new ChannelInitializer<>() {
-@Override
-protected void initChannel(Channel channel) { channel.pipeline().addLast(handler, new CloseOnFailure()); }
-}).connect(address.host(), address.port());
-handler.handshakeFuture().get(patience.toMillis(), TimeUnit.MILLISECONDS);
-return note(handler.engine().getSession());
-} catch (ExecutionException refused) {
-return failed(TlsFailure.problem(address, Objects.requireNonNull(refused.getCause())).orElseGet(() -> Problem.of("tls.cut", address)).toString(), "");
-} catch (TimeoutException silent) {
+            SslHandler handler = ready.context().newHandler(ByteBufAllocator.DEFAULT, address.host(), address.port());
+            handler.setHandshakeTimeoutMillis(0);
+            var _ = new Bootstrap()
+                    .group(group)
+                    .channel(NioSocketChannel.class)
+                    .handler(new ChannelInitializer<>() {
+                        @Override
+                        protected void initChannel(Channel channel) {
+                            channel.pipeline().addLast(handler, new CloseOnFailure());
+                        }
+                    })
+                    .connect(address.host(), address.port());
+            handler.handshakeFuture().get(patience.toMillis(), TimeUnit.MILLISECONDS);
+            return note(handler.engine().getSession());
+        } catch (ExecutionException refused) {
+            return failed(
+                    TlsFailure.problem(address, Objects.requireNonNull(refused.getCause()))
+                            .orElseGet(() -> Problem.of("tls.cut", address))
+                            .toString(),
+                    "");
+        } catch (TimeoutException silent) {
             return failed(
                     "The handshake did not end within " + patience.toSeconds() + " s.",
                     "Check whether this port has TLS, and whether the server is overloaded.");
@@ -134,8 +140,10 @@ return failed(TlsFailure.problem(address, Objects.requireNonNull(refused.getCaus
     }
 
     /** The handshake tells of the failure; without this it would be logged too. */
-private static final class CloseOnFailure extends ChannelInboundHandlerAdapter {
-@Override
-public void exceptionCaught(ChannelHandlerContext context, Throwable cause) { var _ = context.close(); }
-}
+    private static final class CloseOnFailure extends ChannelInboundHandlerAdapter {
+        @Override
+        public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+            var _ = context.close();
+        }
+    }
 }

@@ -1,7 +1,7 @@
 package io.ticketing.app.keyring;
 
-import java.io.IOException;
 import io.ticketing.secret.SecretText;
+import java.io.IOException;
 import java.util.Optional;
 
 /** A place that keeps secrets. Calls may block for as long as somebody thinks about a password. */

@@ -1,14 +1,14 @@
 package io.ticketing.app.keyring;
 
-import io.ticketing.app.words.AppProblem;
-import java.io.IOException;
 import static java.lang.foreign.MemorySegment.NULL;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 
 import io.ticketing.app.foreign.ForeignLibrary;
 import io.ticketing.app.foreign.ForeignLibrary.Function;
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.secret.SecretText;
+import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.nio.charset.StandardCharsets;
@@ -51,8 +51,10 @@ final class MacKeychain implements KeyRing {
             MemorySegment length = memory.allocate(JAVA_INT);
             MemorySegment content = memory.allocate(ADDRESS);
             int status = find(entry, memory, length, content, NULL);
-            if (status == NOT_FOUND) { return Optional.empty(); }
-check(status);
+            if (status == NOT_FOUND) {
+                return Optional.empty();
+            }
+            check(status);
             MemorySegment secret = content.get(ADDRESS, 0);
             String text = ForeignLibrary.text(secret, length.get(JAVA_INT, 0));
             freeContent.call(NULL, secret);
@@ -90,17 +92,21 @@ check(status);
         try (Arena memory = Arena.ofConfined()) {
             MemorySegment item = memory.allocate(ADDRESS);
             int status = find(entry, memory, NULL, NULL, item);
-            if (status == NOT_FOUND) { return; }
-check(status);
+            if (status == NOT_FOUND) {
+                return;
+            }
+            check(status);
             int deleted = delete.number(item.get(ADDRESS, 0));
             release.call(item.get(ADDRESS, 0));
             check(deleted);
         }
     }
 
-    private static void check(int status) throws KeyRingFailure { switch (status) {
-case DONE -> {}
-case CANCELLED, NOT_ALLOWED, NO_WINDOW -> throw new KeyRingFailure(AppProblem.of("keyring.locked"));
-default -> throw new KeyRingFailure(AppProblem.of("keyring.refused", "OSStatus " + status));
-} }
+    private static void check(int status) throws KeyRingFailure {
+        switch (status) {
+            case DONE -> {}
+            case CANCELLED, NOT_ALLOWED, NO_WINDOW -> throw new KeyRingFailure(AppProblem.of("keyring.locked"));
+            default -> throw new KeyRingFailure(AppProblem.of("keyring.refused", "OSStatus " + status));
+        }
+    }
 }

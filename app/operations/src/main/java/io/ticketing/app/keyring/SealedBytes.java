@@ -1,6 +1,5 @@
 package io.ticketing.app.keyring;
 
-import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;

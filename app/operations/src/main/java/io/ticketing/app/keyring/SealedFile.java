@@ -1,8 +1,7 @@
 package io.ticketing.app.keyring;
 
-import java.util.Objects;
-import io.ticketing.app.words.AppProblem;
 import io.ticketing.app.settings.UpdateLock;
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.file.WholeFile;
 import io.ticketing.secret.SecretText;
 import java.io.IOException;
@@ -12,6 +11,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -32,8 +32,6 @@ public final class SealedFile implements KeyRing {
 
     /** The key that opens the file, and what it follows from. */
     private record Opened(Sealing sealing, SecretKeySpec key) {}
-
-    
 
     /** The file there, which need not exist. */
     public SealedFile(Path path, SecureRandom random) {
@@ -57,68 +55,83 @@ public final class SealedFile implements KeyRing {
     }
 
     /** Opens the file, or makes one. The passphrase is wiped. */
-synchronized void open(char[] passphrase) throws IOException {
-try {
-opened = exists() ? openExisting(passphrase) : UpdateLock.locked(path, () -> begin(passphrase));
-} finally { Arrays.fill(passphrase, '\0'); }
-}
+    synchronized void open(char[] passphrase) throws IOException {
+        try {
+            opened = exists() ? openExisting(passphrase) : UpdateLock.locked(path, () -> begin(passphrase));
+        } finally {
+            Arrays.fill(passphrase, '\0');
+        }
+    }
 
-private Opened begin(char[] passphrase) throws IOException {
-if (exists()) {
-// Another console was quicker.
-return openExisting(passphrase);
-}
-Sealing sealing = sealings.apply(fresh(Sealing.SALT_BYTES));
-Opened first = new Opened(sealing, sealing.key(passphrase));
-store(first, Map.of());
-return first;
-}
+    private Opened begin(char[] passphrase) throws IOException {
+        if (exists()) {
+            // Another console was quicker.
+            return openExisting(passphrase);
+        }
+        Sealing sealing = sealings.apply(fresh(Sealing.SALT_BYTES));
+        Opened first = new Opened(sealing, sealing.key(passphrase));
+        store(first, Map.of());
+        return first;
+    }
 
-private Opened openExisting(char[] passphrase) throws IOException {
-SealedBytes file = stored();
-SecretKeySpec key = file.sealing().key(passphrase);
-if (file.open(key).isEmpty()) { throw new KeyRingFailure(AppProblem.of("keyring.passphrase")); }
-return new Opened(file.sealing(), key);
-}
+    private Opened openExisting(char[] passphrase) throws IOException {
+        SealedBytes file = stored();
+        SecretKeySpec key = file.sealing().key(passphrase);
+        if (file.open(key).isEmpty()) {
+            throw new KeyRingFailure(AppProblem.of("keyring.passphrase"));
+        }
+        return new Opened(file.sealing(), key);
+    }
 
-@Override
-public synchronized Optional<SecretText> read(SecretId entry) throws IOException { return Optional.ofNullable(tokens().get(name(entry))).map(SecretText::of); }
+    @Override
+    public synchronized Optional<SecretText> read(SecretId entry) throws IOException {
+        return Optional.ofNullable(tokens().get(name(entry))).map(SecretText::of);
+    }
 
-@Override
-public synchronized void write(SecretId entry, SecretText secret) throws IOException { change(tokens -> tokens.put(name(entry), secret.reveal())); }
+    @Override
+    public synchronized void write(SecretId entry, SecretText secret) throws IOException {
+        change(tokens -> tokens.put(name(entry), secret.reveal()));
+    }
 
-@Override
-public synchronized void remove(SecretId entry) throws IOException { change(tokens -> tokens.remove(name(entry))); }
+    @Override
+    public synchronized void remove(SecretId entry) throws IOException {
+        change(tokens -> tokens.remove(name(entry)));
+    }
 
-private void change(Consumer<Map<String, String>> change) throws IOException {
-UpdateLock.locked(path, () -> {
-Map<String, String> before = tokens();
-Map<String, String> next = new TreeMap<>(before);
-change.accept(next);
-if (!next.equals(before)) { store(Objects.requireNonNull(opened), next); }
-return next;
-});
-}
+    private void change(Consumer<Map<String, String>> change) throws IOException {
+        UpdateLock.locked(path, () -> {
+            Map<String, String> before = tokens();
+            Map<String, String> next = new TreeMap<>(before);
+            change.accept(next);
+            if (!next.equals(before)) {
+                store(Objects.requireNonNull(opened), next);
+            }
+            return next;
+        });
+    }
 
-private Map<String, String> tokens() throws IOException {
-Optional<byte[]> plain = opened == null ? Optional.empty() : stored().open(opened.key());
-if (plain.isEmpty()) {
-// Somebody may have put another file in its place since it was opened.
-opened = null;
-throw new KeyRingFailure(AppProblem.of("keyring.sealed"));
-}
-return parsed(new String(plain.get(), StandardCharsets.UTF_8));
-}
+    private Map<String, String> tokens() throws IOException {
+        Optional<byte[]> plain = opened == null ? Optional.empty() : stored().open(opened.key());
+        if (plain.isEmpty()) {
+            // Somebody may have put another file in its place since it was opened.
+            opened = null;
+            throw new KeyRingFailure(AppProblem.of("keyring.sealed"));
+        }
+        return parsed(new String(plain.get(), StandardCharsets.UTF_8));
+    }
 
-private SealedBytes stored() throws IOException { return SealedBytes.read(Files.readAllBytes(path)).orElseThrow(() -> new KeyRingFailure(AppProblem.of("keyring.damaged", path))); }
+    private SealedBytes stored() throws IOException {
+        return SealedBytes.read(Files.readAllBytes(path))
+                .orElseThrow(() -> new KeyRingFailure(AppProblem.of("keyring.damaged", path)));
+    }
 
-private void store(Opened now, Map<String, String> tokens) throws IOException {
-byte[] plain = text(tokens).getBytes(StandardCharsets.UTF_8);
-SealedBytes file = SealedBytes.of(now.sealing(), now.key(), fresh(Sealing.NONCE_BYTES), plain);
-WholeFile.writeWithBackup(path, file.written(), WholeFile.Readers.OWNER);
-}
+    private void store(Opened now, Map<String, String> tokens) throws IOException {
+        byte[] plain = text(tokens).getBytes(StandardCharsets.UTF_8);
+        SealedBytes file = SealedBytes.of(now.sealing(), now.key(), fresh(Sealing.NONCE_BYTES), plain);
+        WholeFile.writeWithBackup(path, file.written(), WholeFile.Readers.OWNER);
+    }
 
-private byte[] fresh(int count) {
+    private byte[] fresh(int count) {
         byte[] bytes = new byte[count];
         random.nextBytes(bytes);
         return bytes;

@@ -1,15 +1,15 @@
 package io.ticketing.app.keyring;
 
-import io.ticketing.app.words.AppProblem;
-import java.io.IOException;
-import io.ticketing.problem.Problem;
 import static java.lang.foreign.MemorySegment.NULL;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 
 import io.ticketing.app.foreign.ForeignLibrary;
 import io.ticketing.app.foreign.ForeignLibrary.Function;
+import io.ticketing.app.words.AppProblem;
+import io.ticketing.problem.Problem;
 import io.ticketing.secret.SecretText;
+import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.util.Optional;
@@ -77,8 +77,8 @@ final class SecretService implements KeyRing {
             String domain = ForeignLibrary.text(domainName.address(fields.get(JAVA_INT, 0)));
             String message = ForeignLibrary.text(fields.get(ADDRESS, 8));
             Problem problem = problem(domain, fields.get(JAVA_INT, 4), message);
-freeError.call(raised);
-throw new KeyRingFailure(problem);
+            freeError.call(raised);
+            throw new KeyRingFailure(problem);
         }
 
         @Override
@@ -96,7 +96,9 @@ throw new KeyRingFailure(problem);
         if (locked) {
             return AppProblem.of("keyring.locked");
         }
-        return noService || noBus ? AppProblem.of("keyring.missing", message) : AppProblem.of("keyring.refused", message);
+        return noService || noBus
+                ? AppProblem.of("keyring.missing", message)
+                : AppProblem.of("keyring.refused", message);
     }
 
     @Override
@@ -105,8 +107,8 @@ throw new KeyRingFailure(problem);
             MemorySegment found = lookup.address(schema, call.attributes, NULL, call.error);
             if (ForeignLibrary.isNull(found)) {
                 call.check();
-checkUnlocked(call);
-return Optional.empty();
+                checkUnlocked(call);
+                return Optional.empty();
             }
             Optional<SecretText> secret = Optional.of(SecretText.of(ForeignLibrary.text(found)));
             freePassword.call(found);
@@ -118,8 +120,9 @@ return Optional.empty();
     private void checkUnlocked(Call call) throws KeyRingFailure {
         MemorySegment items = search.address(NULL, schema, call.attributes, 0, NULL, NULL);
         if (!ForeignLibrary.isNull(items)) {
-        freeList.call(items, library.symbol("g_object_unref"));
-        throw new KeyRingFailure(AppProblem.of("keyring.locked")); }
+            freeList.call(items, library.symbol("g_object_unref"));
+            throw new KeyRingFailure(AppProblem.of("keyring.locked"));
+        }
     }
 
     @Override

@@ -2,11 +2,8 @@ package io.ticketing.app.keyring;
 
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.problem.Problem;
-import io.ticketing.secret.SecretText;
 import java.time.Duration;
 import java.util.Locale;
-import java.util.Optional;
-import java.util.function.Supplier;
 
 /** The key ring of the system that this program runs on; each asks its user by itself when it is locked. */
 public final class SystemKeyRing {
@@ -21,11 +18,15 @@ public final class SystemKeyRing {
     }
 
     /** The system's library is looked for when the program runs: it can be missing, and everything else goes on. */
-private static KeyRing ofSystem(String name) throws KeyRingFailure {
-String system = name.toLowerCase(Locale.ROOT);
-try {
-if (system.startsWith("windows")) { return new WindowsCredentials(); }
-return system.startsWith("mac") ? new MacKeychain() : new SecretService();
-} catch (IllegalArgumentException | UnsupportedOperationException missing) { throw new KeyRingFailure(AppProblem.of("keyring.missing", Problem.from(missing))); }
-}
+    private static KeyRing ofSystem(String name) throws KeyRingFailure {
+        String system = name.toLowerCase(Locale.ROOT);
+        try {
+            if (system.startsWith("windows")) {
+                return new WindowsCredentials();
+            }
+            return system.startsWith("mac") ? new MacKeychain() : new SecretService();
+        } catch (IllegalArgumentException | UnsupportedOperationException missing) {
+            throw new KeyRingFailure(AppProblem.of("keyring.missing", Problem.from(missing)));
+        }
+    }
 }

@@ -1,19 +1,16 @@
 package io.ticketing.app.keyring;
 
-import java.util.concurrent.Callable;
 import io.ticketing.app.words.AppProblem;
-import java.io.IOException;
 import io.ticketing.problem.Problem;
 import io.ticketing.secret.SecretText;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CancellationException;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,12 +36,18 @@ final class TimeLimitedKeyRing implements KeyRing {
 
     @Override
     public void write(SecretId entry, SecretText secret) throws IOException {
-        within(() -> { ring().write(entry, secret); return entry; });
+        within(() -> {
+            ring().write(entry, secret);
+            return entry;
+        });
     }
 
     @Override
     public void remove(SecretId entry) throws IOException {
-        within(() -> { ring().remove(entry); return entry; });
+        within(() -> {
+            ring().remove(entry);
+            return entry;
+        });
     }
 
     /** One call at a time comes here. */
@@ -62,7 +65,7 @@ final class TimeLimitedKeyRing implements KeyRing {
     }
 
     private <T> T within(Callable<T> call) throws KeyRingFailure {
-FutureTask<T> task = new FutureTask<>(call);
+        FutureTask<T> task = new FutureTask<>(call);
         if (!isNext(task)) {
             throw new KeyRingFailure(AppProblem.of("keyring.silent"));
         }
@@ -71,8 +74,10 @@ FutureTask<T> task = new FutureTask<>(call);
             return task.get(patience.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException silent) {
             throw new KeyRingFailure(AppProblem.of("keyring.silent"));
-        } catch (ExecutionException  broken) {
-throw broken.getCause() instanceof KeyRingFailure failure ? failure : new KeyRingFailure(AppProblem.of("keyring.refused", Problem.from(broken)));
+        } catch (ExecutionException broken) {
+            throw broken.getCause() instanceof KeyRingFailure failure
+                    ? failure
+                    : new KeyRingFailure(AppProblem.of("keyring.refused", Problem.from(broken)));
         } catch (InterruptedException ending) {
             Thread.currentThread().interrupt();
             throw new KeyRingFailure(AppProblem.of("keyring.silent"));

@@ -1,14 +1,14 @@
 package io.ticketing.app.keyring;
 
-import io.ticketing.app.words.AppProblem;
-import java.io.IOException;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 
 import io.ticketing.app.foreign.ForeignLibrary;
 import io.ticketing.app.foreign.ForeignLibrary.Function;
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.secret.SecretText;
+import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
@@ -59,7 +59,7 @@ final class WindowsCredentials implements KeyRing {
             MemorySegment found = memory.allocate(ADDRESS);
             if (read.number(error, wide(entry.title(), memory), GENERIC, 0, found) == 0) {
                 failUnlessNotFound(error);
-return Optional.empty();
+                return Optional.empty();
             }
             MemorySegment credential = found.get(ADDRESS, 0);
             MemorySegment fields = credential.reinterpret(CREDENTIAL_BYTES);
@@ -81,7 +81,9 @@ return Optional.empty();
             credential.set(ADDRESS, BLOB, memory.allocateFrom(JAVA_BYTE, utf8));
             credential.set(JAVA_INT, PERSIST, KEPT_ON_THIS_MACHINE);
             credential.set(ADDRESS, USER, wide(entry.server(), memory));
-            if (write.number(error, credential, 0) == 0) { failUnlessNotFound(error); }
+            if (write.number(error, credential, 0) == 0) {
+                failUnlessNotFound(error);
+            }
         }
     }
 
@@ -89,11 +91,16 @@ return Optional.empty();
     public void remove(SecretId entry) throws IOException {
         try (Arena memory = Arena.ofConfined()) {
             MemorySegment error = errorPlace(memory);
-            if (delete.number(error, wide(entry.title(), memory), GENERIC, 0) == 0) { failUnlessNotFound(error); }
+            if (delete.number(error, wide(entry.title(), memory), GENERIC, 0) == 0) {
+                failUnlessNotFound(error);
+            }
         }
     }
 
     private static void failUnlessNotFound(MemorySegment error) throws KeyRingFailure {
-int code = error.get(JAVA_INT, 0);
-if (code != NOT_FOUND) { throw new KeyRingFailure(AppProblem.of("keyring.refused", "Windows error " + code)); } }
+        int code = error.get(JAVA_INT, 0);
+        if (code != NOT_FOUND) {
+            throw new KeyRingFailure(AppProblem.of("keyring.refused", "Windows error " + code));
+        }
+    }
 }

@@ -45,7 +45,7 @@ public final class BackgroundRecorder implements Recorders, AutoCloseable {
         private final long limitBytes;
         private final long sinceNanos;
         private long retryNanos;
-        private Optional<Problem> trouble = Optional.empty();
+        private Optional<Problem> problem = Optional.empty();
 
         private Running(Path file, Recorder recorder, long limitBytes, long nowNanos) {
             this.file = file;
@@ -55,7 +55,7 @@ public final class BackgroundRecorder implements Recorders, AutoCloseable {
         }
 
         private boolean mayWriteAt(long nowNanos) {
-            return trouble.isEmpty() || nowNanos - retryNanos >= 0;
+            return problem.isEmpty() || nowNanos - retryNanos >= 0;
         }
     }
 
@@ -164,14 +164,14 @@ public final class BackgroundRecorder implements Recorders, AutoCloseable {
     private void write(Running open) {
         try {
             writeAll(open.recorder);
-            open.trouble = Optional.empty();
+            open.problem = Optional.empty();
         } catch (IOException failed) {
-            open.trouble = Optional.of(AppProblem.ofWriting(failed));
+            open.problem = Optional.of(AppProblem.ofWriting(failed));
             open.retryNanos = nanoTime.getAsLong() + RETRY_NANOS;
         }
         status = new RecordingStatus.Running(
-                open.file, open.sinceNanos, open.recorder.bytes(), open.limitBytes, buffer.missed(), open.trouble);
-        if (open.trouble.isEmpty()) {
+                open.file, open.sinceNanos, open.recorder.bytes(), open.limitBytes, buffer.missed(), open.problem);
+        if (open.problem.isEmpty()) {
             reasonToEnd(open.recorder).ifPresent(this::end);
         }
     }
@@ -196,11 +196,11 @@ public final class BackgroundRecorder implements Recorders, AutoCloseable {
         if (open == null) {
             return;
         }
-        Optional<Problem> trouble = close(open.recorder);
+        Optional<Problem> problem = close(open.recorder);
         running = null;
         buffer.end();
         status = new RecordingStatus.Ended(
-                open.file, nanoTime.getAsLong() - open.sinceNanos, open.recorder.bytes(), reason, trouble);
+                open.file, nanoTime.getAsLong() - open.sinceNanos, open.recorder.bytes(), reason, problem);
     }
 
     private Optional<Problem> close(Recorder recorder) {

@@ -2,6 +2,7 @@ package io.ticketing.app.recording;
 
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.problem.Problem;
+
 /** What is wrong with a recording that can be read all the same. */
 public sealed interface Flaw {
     /** It breaks off after so many seconds, in bytes that are no whole block. Nothing tells how long it was. */
@@ -16,12 +17,9 @@ public sealed interface Flaw {
     /** In English, for the command line. */
     default Problem problem() {
         return switch (this) {
-            case Cut cut ->
-                AppProblem.of("flaw.cut", cut.seconds, cut.bytes);
-            case Damaged damaged ->
-                AppProblem.of("flaw.damaged", damaged.bytes, damaged.fromByte);
-            case ClockSet set ->
-                AppProblem.of("flaw.clock", set.seconds);
+            case Cut cut -> AppProblem.of("flaw.cut", cut.seconds, cut.bytes);
+            case Damaged damaged -> AppProblem.of("flaw.damaged", damaged.bytes, damaged.fromByte);
+            case ClockSet set -> AppProblem.of("flaw.clock", set.seconds);
         };
     }
 }

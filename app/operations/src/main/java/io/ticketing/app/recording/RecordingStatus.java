@@ -16,18 +16,18 @@ public sealed interface RecordingStatus {
      * @param bytes on the disk
      * @param limitBytes of both files together
      * @param missedEvents that could not be kept while the disk took none
-     * @param trouble why the disk takes nothing at the moment, or empty; what comes is kept meanwhile
+     * @param problem why the disk takes nothing at the moment, or empty; what comes is kept meanwhile
      */
     record Running(
-            Path file, long sinceNanos, long bytes, long limitBytes, long missedEvents, Optional<Problem> trouble)
+            Path file, long sinceNanos, long bytes, long limitBytes, long missedEvents, Optional<Problem> problem)
             implements RecordingStatus {}
 
     /**
      * It has ended, and the file can be read.
      *
-     * @param trouble why its last seconds are missing, or empty
+     * @param problem why its last seconds are missing, or empty
      */
-    record Ended(Path file, long lengthNanos, long bytes, Reason reason, Optional<Problem> trouble)
+    record Ended(Path file, long lengthNanos, long bytes, Reason reason, Optional<Problem> problem)
             implements RecordingStatus {}
 
     /** Why it ended. */

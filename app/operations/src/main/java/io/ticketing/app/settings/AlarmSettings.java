@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  */
 public record AlarmSettings(List<String> everywhere, List<Own> own, boolean quiet) {
     /**
-     * Before anything was chosen: what hurts wherever locks are held for seconds. A T is no trouble by itself, since many ask
+     * Before anything was chosen: what hurts wherever locks are held for seconds. A T does no harm by itself, since many ask
      * without waiting, so there is none for them.
      */
     public static final AlarmSettings FIRST = new AlarmSettings(

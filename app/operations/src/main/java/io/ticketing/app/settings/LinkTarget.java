@@ -10,7 +10,7 @@ public final class LinkTarget {
 
     /**
      * The saved server of that name or those addresses, as it is saved; otherwise the addresses, as the link has them. A link
-     * may add care, never take it away. Empty when there is no such server and the addresses are none.
+     * may add a safeguard, never take one away. Empty when there is no such server and the addresses are none.
      */
     public static Optional<Target> of(ProfileLink link, Profiles saved) {
         return saved.named(link.address())

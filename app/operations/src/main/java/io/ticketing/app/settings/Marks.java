@@ -35,7 +35,7 @@ public record Marks(Colour colour, boolean production, @JsonAlias({"read-only", 
         return new Safeguards(production, readOnly);
     }
 
-    /** With the care of both. */
+    /** With the safeguards of both. */
     Marks asCarefulAs(Marks other) {
         return new Marks(colour, production || other.production, readOnly || other.readOnly);
     }

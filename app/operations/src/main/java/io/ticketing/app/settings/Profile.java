@@ -128,7 +128,7 @@ public record Profile(
                 layout == null ? earlier.layout : layout);
     }
 
-    /** With the care of all of these, too. */
+    /** With the safeguards of all of these, too. */
     Profile asCarefulAs(List<Profile> others) {
         return with(others.stream().map(Profile::marks).reduce(marks, Marks::asCarefulAs));
     }

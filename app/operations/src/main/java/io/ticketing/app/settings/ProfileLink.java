@@ -11,7 +11,7 @@ import java.util.TreeMap;
 /**
  * A link that opens a server in the console: {@code ticketing://HOST:PORT,...?observer=HOST:PORT,...&name=TEXT&tls=system&readonly=yes}, or
  * {@code ticketing://NAME} for a saved profile. A link comes from anywhere, so it carries no secret, and cannot have anybody
- * trusted or a mark of care taken away.
+ * trusted or a safeguard taken away.
  *
  * @param address client addresses, or the name of a profile
  * @param observer empty for the convention

@@ -60,7 +60,7 @@ public record Profiles(@JsonValue List<Profile> all) {
 
     /**
      * What is known of client addresses that somebody named, in a command, a link or the form: the saved server of just these, or
-     * else these, reached like a saved one that has them among others. With the care of every saved server that has one of them;
+     * else these, reached like a saved one that has them among others. With the safeguards of every saved server that has one of them;
      * empty if none has.
      */
     public Optional<Profile> known(List<HostPort> named) {
@@ -120,7 +120,7 @@ public record Profiles(@JsonValue List<Profile> all) {
         return without(earlier).with(next);
     }
 
-    /** With those of a file that somebody handed on: each comes in place of ours, and takes no care away. */
+    /** With those of a file that somebody handed on: each comes in place of ours, and takes no safeguard away. */
     public Profiles withImported(List<Profile> more) {
         Map<String, Profile> next = new LinkedHashMap<>();
         Stream.concat(more.stream(), all.stream())

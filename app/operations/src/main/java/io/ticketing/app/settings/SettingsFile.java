@@ -6,7 +6,6 @@ import io.ticketing.file.UserFolders;
 import io.ticketing.file.WholeFile;
 import io.ticketing.problem.Problem;
 import java.io.IOException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -135,8 +134,6 @@ public final class SettingsFile {
         }
         return SettingsJson.read(parsed, Settings.class);
     }
-
-    
 
     /** A place where nothing stands: what was set aside before stays too. */
     private Path freeAside() {

@@ -51,9 +51,11 @@ public final class Formats {
     }
 
     /** An English count for the command line: "1 key", "2 keys". */
-public static String counted(long number, String noun) { return number + " " + noun + (number == 1 ? "" : "s"); }
+    public static String counted(long number, String noun) {
+        return number + " " + noun + (number == 1 ? "" : "s");
+    }
 
-/** A count with the locale's grouping. */
+    /** A count with the locale's grouping. */
     public static String count(long number) {
         return String.format(Locale.getDefault(), "%,d", number);
     }

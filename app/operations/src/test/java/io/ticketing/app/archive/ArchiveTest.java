@@ -188,7 +188,8 @@ class ArchiveTest {
         assertThat(found.lines()).hasSize(2);
         assertThat(found.problems()).singleElement().asString().contains("is no recording");
         assertThat(read(_ -> true)).isEqualTo(found.lines());
-        assertThat(problems).isEqualTo(found.problems().stream().map(Object::toString).toList());
+        assertThat(problems)
+                .isEqualTo(found.problems().stream().map(Object::toString).toList());
     }
 
     @Test

@@ -1,15 +1,16 @@
 package io.ticketing.app.keyring;
 
-import java.io.IOException;
-import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import io.ticketing.problem.Problem;
 import static org.assertj.core.api.Assertions.catchThrowable;
-import  io.ticketing.secret.SecretText;
+
+import io.ticketing.problem.Problem;
+import io.ticketing.secret.SecretText;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
 /** A key ring in memory, which can fail. */
 public final class FakeKeyRing implements KeyRing {
@@ -17,7 +18,7 @@ public final class FakeKeyRing implements KeyRing {
     public final Map<String, String> kept = new ConcurrentHashMap<>();
 
     /** Why it does nothing; empty while all is well. */
-    public volatile Optional<Problem> trouble = Optional.empty();
+    public volatile Optional<Problem> problem = Optional.empty();
 
     /** A safe of this key ring and a file there, which costs nothing to open. */
     public TokenSafe safe(Path file) {
@@ -29,19 +30,29 @@ public final class FakeKeyRing implements KeyRing {
     }
 
     @Override
-public Optional<SecretText> read(SecretId entry) throws IOException { return Optional.ofNullable(secrets().get(entry.title())).map(SecretText::of); }
+    public Optional<SecretText> read(SecretId entry) throws IOException {
+        return Optional.ofNullable(secrets().get(entry.title())).map(SecretText::of);
+    }
 
-@Override
-public void write(SecretId entry, SecretText secret) throws IOException { secrets().put(entry.title(), secret.reveal()); }
+    @Override
+    public void write(SecretId entry, SecretText secret) throws IOException {
+        secrets().put(entry.title(), secret.reveal());
+    }
 
-@Override
-public void remove(SecretId entry) throws IOException { secrets().remove(entry.title()); }
+    @Override
+    public void remove(SecretId entry) throws IOException {
+        secrets().remove(entry.title());
+    }
 
-private Map<String, String> secrets() throws IOException {
-if (trouble.isPresent()) { throw new KeyRingFailure(trouble.get()); }
-return kept;
-}
+    private Map<String, String> secrets() throws IOException {
+        if (problem.isPresent()) {
+            throw new KeyRingFailure(problem.get());
+        }
+        return kept;
+    }
 
-/** The code of the problem that this call fails with. */
-static String codeOf(ThrowingCallable call) { return Problem.from(catchThrowable(call)).code(); }
+    /** The code of the problem that this call fails with. */
+    static String codeOf(ThrowingCallable call) {
+        return Problem.from(catchThrowable(call)).code();
+    }
 }

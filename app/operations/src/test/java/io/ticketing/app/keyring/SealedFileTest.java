@@ -47,7 +47,8 @@ class SealedFileTest {
         return file;
     }
 
-    private static String secret(Optional<SecretText> read) { return read.orElseThrow().reveal();
+    private static String secret(Optional<SecretText> read) {
+        return read.orElseThrow().reveal();
     }
 
     private String kindOfOpening(String passphrase) {
@@ -74,7 +75,8 @@ class SealedFileTest {
         SealedFile closed = FakeKeyRing.file(path);
 
         assertThat(FakeKeyRing.codeOf(() -> closed.read(CLIENT))).isEqualTo("keyring.sealed");
-        assertThat(FakeKeyRing.codeOf(() -> closed.write(CLIENT, SecretText.of("x")))).isEqualTo("keyring.sealed");
+        assertThat(FakeKeyRing.codeOf(() -> closed.write(CLIENT, SecretText.of("x"))))
+                .isEqualTo("keyring.sealed");
     }
 
     @Test
@@ -106,7 +108,8 @@ class SealedFileTest {
         SealedFile file = opened("right");
         Files.writeString(path, "something else");
 
-        assertThat(FakeKeyRing.codeOf(() -> file.write(CLIENT, SecretText.of("x")))).isEqualTo("keyring.damaged");
+        assertThat(FakeKeyRing.codeOf(() -> file.write(CLIENT, SecretText.of("x"))))
+                .isEqualTo("keyring.damaged");
         assertThat(Files.readString(path)).isEqualTo("something else");
     }
 
@@ -184,9 +187,16 @@ class SealedFileTest {
                 .mapToObj(port -> new SecretId(SecretName.CLIENT_TOKEN, "db8:" + port))
                 .toList();
         try (ExecutorService consoles = Executors.newFixedThreadPool(entries.size())) {
-            for (SecretId entry : entries) { var _ = consoles.submit(() -> { opened("right").write(entry, SecretText.of(SECRET)); return entry; }); }
+            for (SecretId entry : entries) {
+                var _ = consoles.submit(() -> {
+                    opened("right").write(entry, SecretText.of(SECRET));
+                    return entry;
+                });
+            }
         }
 
-        for (SecretId entry : entries) { assertThat(secret(opened("right").read(entry))).isEqualTo(SECRET); }
+        for (SecretId entry : entries) {
+            assertThat(secret(opened("right").read(entry))).isEqualTo(SECRET);
+        }
     }
 }

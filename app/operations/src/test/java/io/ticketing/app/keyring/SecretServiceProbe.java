@@ -4,7 +4,6 @@ import io.ticketing.secret.SecretName;
 import io.ticketing.secret.SecretText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Optional;
 
 /** Does with the key ring of its bus what it is told, and prints a line for each step. */
 final class SecretServiceProbe {
@@ -16,7 +15,11 @@ final class SecretServiceProbe {
     public static void main(String[] steps) throws IOException, InterruptedException {
         KeyRing ring = new SecretService();
         for (String step : steps) {
-            try { print(take(step, ring)); } catch (KeyRingFailure failure) { print(failure.problem().code()); }
+            try {
+                print(take(step, ring));
+            } catch (KeyRingFailure failure) {
+                print(failure.problem().code());
+            }
         }
     }
 
@@ -35,12 +38,19 @@ final class SecretServiceProbe {
     }
 
     private static String take(String step, KeyRing ring) throws IOException, InterruptedException {
-return switch (step) {
-case "read" -> ring.read(ENTRY).map(SecretText::reveal).orElse("NOTHING");
-case "lock" -> lock();
-case "forget" -> { ring.remove(ENTRY); yield "forgotten"; }
-default -> { ring.write(ENTRY, SecretText.of(step)); yield "kept"; }
-}; }
+        return switch (step) {
+            case "read" -> ring.read(ENTRY).map(SecretText::reveal).orElse("NOTHING");
+            case "lock" -> lock();
+            case "forget" -> {
+                ring.remove(ENTRY);
+                yield "forgotten";
+            }
+            default -> {
+                ring.write(ENTRY, SecretText.of(step));
+                yield "kept";
+            }
+        };
+    }
 
     private static void print(String line) {
         byte[] utf8 = (line + "\n").getBytes(StandardCharsets.UTF_8);

@@ -84,6 +84,7 @@ class SecretServiceTest {
 
     @Test
     void aLockedOneThatNobodyUnlocksSaysSo() throws Exception {
-        assertThat(probe("first", "lock", "read", "second")).containsExactly("kept", "locked", "keyring.locked", "keyring.locked");
+        assertThat(probe("first", "lock", "read", "second"))
+                .containsExactly("kept", "locked", "keyring.locked", "keyring.locked");
     }
 }

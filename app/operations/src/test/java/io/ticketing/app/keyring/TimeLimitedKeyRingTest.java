@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Test;
 
 class TimeLimitedKeyRingTest {
     private static final SecretId ENTRY = new SecretId(SecretName.CLIENT_TOKEN, "db7:5225");
-    
 
     /** Answers when it is let go, like one that waits for a password. */
     private static final class Stuck implements KeyRing {
@@ -34,9 +33,7 @@ class TimeLimitedKeyRingTest {
         }
 
         @Override
-        public void remove(SecretId entry) {
-            
-        }
+        public void remove(SecretId entry) {}
     }
 
     @Test
@@ -54,6 +51,7 @@ class TimeLimitedKeyRingTest {
     void oneThatFailsInAWayNobodyExpectedRefuses() {
         KeyRing patient = new TimeLimitedKeyRing(Stuck::new, Duration.ofSeconds(10));
 
-        assertThat(FakeKeyRing.codeOf(() -> patient.write(ENTRY, SecretText.of("x")))).isEqualTo("keyring.refused");
+        assertThat(FakeKeyRing.codeOf(() -> patient.write(ENTRY, SecretText.of("x"))))
+                .isEqualTo("keyring.refused");
     }
 }

@@ -53,7 +53,7 @@ class BackgroundRecorderTest {
         assertThat(recorder.status()).isInstanceOfSatisfying(RecordingStatus.Ended.class, ended -> {
             assertThat(ended.lengthNanos()).isEqualTo(SECOND);
             assertThat(ended.bytes()).isEqualTo(file.toFile().length());
-            assertThat(ended.trouble()).isEmpty();
+            assertThat(ended.problem()).isEmpty();
         });
     }
 
@@ -63,11 +63,11 @@ class BackgroundRecorderTest {
         recorder.begin(file, LIMIT);
         disk.isFull = true;
         emitEverySecond(1, 5);
-        assertThat(running().trouble()).get().asString().contains("No space");
+        assertThat(running().problem()).get().asString().contains("No space");
         disk.isFull = false;
         emitEverySecond(6, 2);
 
-        assertThat(running().trouble()).isEmpty();
+        assertThat(running().problem()).isEmpty();
         assertThat(running().missedEvents()).isZero();
         recorder.end(new RecordingStatus.Reason.Stopped());
         assertThat(events()).extracting(ObservedEvent::sequence).containsExactly(1L, 2L, 3L, 4L, 5L, 6L, 7L);
@@ -89,7 +89,7 @@ class BackgroundRecorderTest {
         assertThat(recorder.status())
                 .isInstanceOfSatisfying(
                         RecordingStatus.Ended.class,
-                        ended -> assertThat(ended.trouble()).get().asString().contains("a bug"));
+                        ended -> assertThat(ended.problem()).get().asString().contains("a bug"));
         assertThat(disk.open).isEmpty();
     }
 
@@ -106,7 +106,7 @@ class BackgroundRecorderTest {
         assertThat(recorder.status())
                 .isInstanceOfSatisfying(
                         RecordingStatus.Ended.class,
-                        ended -> assertThat(ended.trouble()).get().asString().contains("a bug"));
+                        ended -> assertThat(ended.problem()).get().asString().contains("a bug"));
         assertThat(disk.open).isEmpty();
     }
 

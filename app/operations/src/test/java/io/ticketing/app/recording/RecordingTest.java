@@ -356,7 +356,9 @@ class RecordingTest {
 
     private List<String> warnings() throws IOException {
         try (Recording recording = Recording.open(file)) {
-            return recording.flaws().stream().map(flaw -> flaw.problem().toString()).toList();
+            return recording.flaws().stream()
+                    .map(flaw -> flaw.problem().toString())
+                    .toList();
         }
     }
 }

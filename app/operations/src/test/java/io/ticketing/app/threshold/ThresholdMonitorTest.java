@@ -204,7 +204,7 @@ class ThresholdMonitorTest {
     // ---- time
 
     @Test
-    void aClockThatJumpsByAnHourEndsWhatSlidesAndIsNoTrouble() {
+    void aClockThatJumpsByAnHourEndsWhatSlidesAndRaisesNoAlarm() {
         server.watch("expiries>0/min", "waiters>0", "wait>5s");
         server.single(server.waitedFor("k", 1));
         server.script().expired(1, 5, 30_000, "x");

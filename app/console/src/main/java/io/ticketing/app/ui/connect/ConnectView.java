@@ -6,7 +6,7 @@ import io.ticketing.app.settings.Profile;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Link;
 import io.ticketing.app.state.Tokens;
-import io.ticketing.app.ui.connect.ConnectViewModel.Standing;
+import io.ticketing.app.ui.connect.ConnectViewModel.Prompt;
 import io.ticketing.app.ui.kit.Ems;
 import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.ui.kit.Labels;
@@ -58,16 +58,16 @@ public final class ConnectView extends ScrollPane implements View {
         VBox left = new VBox(12, saved, new ProfileFilesPane(texts, model, worker, fx), tryOut);
         Ems.prefWidth(left, 330);
         Ems.minWidth(left, 240);
-        VBox right = new VBox(12, new StandingPane(texts, model), form(), linkCard());
+        VBox right = new VBox(12, new PromptPane(texts, model), form(), linkCard());
         HBox.setHgrow(right, Priority.ALWAYS);
         VBox content = Panes.column("form-pane", 12, title, new HBox(12, left, right));
         setContent(content);
         disconnect.setDisable(true);
         tryNow.setDisable(true);
-        model.standingProperty().addListener((_, _, now) -> {
-            if (now instanceof Standing.TokensWanted wanted) {
+        model.promptProperty().addListener((_, _, now) -> {
+            if (now instanceof Prompt.TokensWanted wanted) {
                 askForTokensOf(wanted.server());
-            } else if (now instanceof Standing.NotFound notFound) {
+            } else if (now instanceof Prompt.NotFound notFound) {
                 askForTokensOf(notFound.server());
             }
         });

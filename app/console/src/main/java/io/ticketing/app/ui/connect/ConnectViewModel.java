@@ -1,6 +1,5 @@
 package io.ticketing.app.ui.connect;
 
-import io.ticketing.problem.Problem;
 import io.ticketing.app.intent.Intent;
 import io.ticketing.app.keyring.TokenSafe;
 import io.ticketing.app.keyring.TokenSafe.Lookup;
@@ -10,6 +9,7 @@ import io.ticketing.app.settings.SettingsKeeper;
 import io.ticketing.app.settings.TokenPlace;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.state.Tokens;
+import io.ticketing.problem.Problem;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -35,15 +35,15 @@ public final class ConnectViewModel {
     private final Executor fx;
     private final InstantSource clock;
     private final ReadOnlyObjectWrapper<Profiles> profiles;
-    private final ReadOnlyObjectWrapper<Standing> standing = new ReadOnlyObjectWrapper<>(new Standing.Calm());
+    private final ReadOnlyObjectWrapper<Prompt> prompt = new ReadOnlyObjectWrapper<>(new Prompt.None());
     private final ShownServer shown = new ShownServer();
     private @Nullable Attempt attempt;
 
     /** What there is to say before there is a connection. */
-    public sealed interface Standing {
+    public sealed interface Prompt {
         /** Whether there is no connection before somebody has looked at it. */
         default boolean isInTheWay() {
-            return !(this instanceof Calm || isAfterwards());
+            return !(this instanceof None || isAfterwards());
         }
 
         /** Whether it came up after the connection, or without one, and can be told in passing. */
@@ -52,28 +52,28 @@ public final class ConnectViewModel {
         }
 
         /** Nothing. */
-        record Calm() implements Standing {}
+        record None() implements Prompt {}
 
         /** The key ring is asked, and may be asking somebody. */
-        record Asking(String server) implements Standing {}
+        record Asking(String server) implements Prompt {}
 
         /** The server asks for tokens that are kept nowhere. */
-        record TokensWanted(Profile server) implements Standing {}
+        record TokensWanted(Profile server) implements Prompt {}
 
         /** Somebody wants this server forgotten, which nothing brings back. */
-        record ForgettingAsked(Profile server) implements Standing {}
+        record ForgettingAsked(Profile server) implements Prompt {}
 
         /** The file of tokens needs its passphrase; a new one, if there is no file yet. */
-        record PassphraseWanted(boolean isNew, Optional<Problem> trouble) implements Standing {}
+        record PassphraseWanted(boolean isNew, Optional<Problem> problem) implements Prompt {}
 
         /** Tokens could not be read, so that there is no connection. */
-        record NotFound(Profile server, Problem trouble) implements Standing {}
+        record NotFound(Profile server, Problem problem) implements Prompt {}
 
         /** The tokens are used, and not kept. */
-        record NotKept(Problem trouble) implements Standing {}
+        record NotKept(Problem problem) implements Prompt {}
 
         /** A forgotten server's tokens may still be where they were. */
-        record NotForgotten(Problem trouble) implements Standing {}
+        record NotForgotten(Problem problem) implements Prompt {}
     }
 
     /** A connection on its way. */
@@ -114,8 +114,8 @@ public final class ConnectViewModel {
     }
 
     /** What there is to say. */
-    public ReadOnlyObjectProperty<Standing> standingProperty() {
-        return standing.getReadOnlyProperty();
+    public ReadOnlyObjectProperty<Prompt> promptProperty() {
+        return prompt.getReadOnlyProperty();
     }
 
     /** Which tokens the environment has. */
@@ -222,7 +222,7 @@ public final class ConnectViewModel {
     /** Whatever was begun leads to no connection any more. */
     public void cancel() {
         attempt = null;
-        standing.set(new Standing.Calm());
+        prompt.set(new Prompt.None());
     }
 
     private void begin(Attempt next) {
@@ -236,7 +236,7 @@ public final class ConnectViewModel {
     }
 
     private void look(Attempt now) {
-        standing.set(new Standing.Asking(now.target().name()));
+        prompt.set(new Prompt.Asking(now.target().name()));
         whileCurrent(now, () -> safe.find(now.place(), now.profile().client()), found -> looked(now, found));
     }
 
@@ -255,16 +255,16 @@ public final class ConnectViewModel {
     private void looked(Attempt now, Lookup found) {
         switch (found) {
             case Lookup.Found(Tokens kept) -> proceed(now, environment.overriddenBy(kept));
-            case Lookup.Sealed(boolean isNew) -> standing.set(new Standing.PassphraseWanted(isNew, Optional.empty()));
-            case Lookup.Failed(Problem trouble) -> proceedWithout(now, trouble);
+            case Lookup.Sealed(boolean isNew) -> prompt.set(new Prompt.PassphraseWanted(isNew, Optional.empty()));
+            case Lookup.Failed(Problem problem) -> proceedWithout(now, problem);
         }
     }
 
     /** With what is at hand, if that is something. */
-    private void proceedWithout(Attempt now, Problem trouble) {
+    private void proceedWithout(Attempt now, Problem problem) {
         if (environment.overriddenBy(now.typed()).isNone()) {
             attempt = null;
-            standing.set(new Standing.NotFound(now.profile(), trouble));
+            prompt.set(new Prompt.NotFound(now.profile(), problem));
         } else {
             proceed(now, environment);
         }
@@ -274,7 +274,7 @@ public final class ConnectViewModel {
         Tokens all = known.overriddenBy(now.typed());
         if (now.place() != TokenPlace.NONE && all.isNone()) {
             attempt = null;
-            standing.set(new Standing.TokensWanted(now.profile()));
+            prompt.set(new Prompt.TokensWanted(now.profile()));
             return;
         }
         cancel();
@@ -284,24 +284,24 @@ public final class ConnectViewModel {
 
     private void keep(TokenPlace place, String server, Tokens typed) {
         if (place.isKept() && !typed.isNone()) {
-            tell(() -> safe.keep(place, server, typed), Standing.NotKept::new);
+            tell(() -> safe.keep(place, server, typed), Prompt.NotKept::new);
         }
     }
 
-    private void tell(Supplier<Optional<Problem>> work, Function<Problem, Standing> words) {
-        patient.execute(() -> work.get().ifPresent(trouble -> fx.execute(() -> standing.set(words.apply(trouble)))));
+    private void tell(Supplier<Optional<Problem>> work, Function<Problem, Prompt> words) {
+        patient.execute(() -> work.get().ifPresent(problem -> fx.execute(() -> prompt.set(words.apply(problem)))));
     }
 
     /** Opens the file of tokens and goes on; the passphrase is wiped. */
     void unseal(char[] passphrase) {
         Attempt now = attempt;
-        if (now == null || !(standing.get() instanceof Standing.PassphraseWanted wanted)) {
+        if (now == null || !(prompt.get() instanceof Prompt.PassphraseWanted wanted)) {
             return;
         }
-        standing.set(new Standing.Asking(now.target().name()));
-        whileCurrent(now, () -> safe.open(passphrase), trouble -> {
-            if (trouble.isPresent()) {
-                standing.set(new Standing.PassphraseWanted(wanted.isNew(), trouble));
+        prompt.set(new Prompt.Asking(now.target().name()));
+        whileCurrent(now, () -> safe.open(passphrase), problem -> {
+            if (problem.isPresent()) {
+                prompt.set(new Prompt.PassphraseWanted(wanted.isNew(), problem));
             } else {
                 look(now);
             }
@@ -311,12 +311,12 @@ public final class ConnectViewModel {
     /** Asks whether to forget a server: a key pressed by reflex must not. */
     void askToForget(Profile profile) {
         cancel();
-        standing.set(new Standing.ForgettingAsked(profile));
+        prompt.set(new Prompt.ForgettingAsked(profile));
     }
 
     /** Forgets the server that was asked about, and its tokens wherever they are kept. */
     void forget() {
-        if (standing.get() instanceof Standing.ForgettingAsked(Profile server)) {
+        if (prompt.get() instanceof Prompt.ForgettingAsked(Profile server)) {
             cancel();
             forget(server);
         }
@@ -325,7 +325,7 @@ public final class ConnectViewModel {
     private void forget(Profile profile) {
         change(now -> now.without(profile.client()));
         if (profile.tokens().isKept()) {
-            tell(() -> safe.forget(profile.tokens(), profile.client()), Standing.NotForgotten::new);
+            tell(() -> safe.forget(profile.tokens(), profile.client()), Prompt.NotForgotten::new);
         }
     }
 

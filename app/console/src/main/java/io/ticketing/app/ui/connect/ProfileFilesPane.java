@@ -1,18 +1,18 @@
 package io.ticketing.app.ui.connect;
 
 import io.ticketing.app.settings.Profile;
+import io.ticketing.app.settings.ProfileExchange;
+import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.words.AppProblem;
+import io.ticketing.app.words.Texts;
+import io.ticketing.file.TextFile;
+import io.ticketing.file.UnreadableText;
+import io.ticketing.file.WholeFile;
+import io.ticketing.problem.Problem;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
-import io.ticketing.file.WholeFile;
 import java.util.List;
-import io.ticketing.file.UnreadableText;
-import io.ticketing.app.settings.ProfileExchange;
-import io.ticketing.file.TextFile;
-import io.ticketing.problem.Problem;
-import io.ticketing.app.ui.kit.Labels;
-import io.ticketing.app.words.Texts;
-import java.io.File;
 import java.util.concurrent.Executor;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -25,7 +25,7 @@ final class ProfileFilesPane extends VBox {
     private final Texts texts;
     private final ConnectViewModel model;
     private final Executor worker;
-private final Executor fx;
+    private final Executor fx;
     private final Label note = Labels.paragraph("");
 
     ProfileFilesPane(Texts texts, ConnectViewModel model, Executor worker, Executor fx) {
@@ -33,7 +33,7 @@ private final Executor fx;
         this.texts = texts;
         this.model = model;
         this.worker = worker;
-this.fx = fx;
+        this.fx = fx;
         Button take = new Button(texts.text("saved.import"));
         take.setOnAction(_ -> take());
         Button give = new Button(texts.text("saved.export"));
@@ -47,7 +47,7 @@ this.fx = fx;
         File to = chooser.showSaveDialog(getScene().getWindow());
         if (to != null) {
             List<Profile> profiles = model.profilesProperty().get().all();
-worker.execute(() -> write(profiles, to.toPath()));
+            worker.execute(() -> write(profiles, to.toPath()));
         }
     }
 
@@ -59,20 +59,29 @@ worker.execute(() -> write(profiles, to.toPath()));
     }
 
     private void write(List<Profile> profiles, Path to) {
-try {
-WholeFile.writeDocument(to, out -> out.write(ProfileExchange.write(profiles)));
-tell(texts.text("saved.exported", to));
-} catch (IOException failed) { tell(texts.text("saved.failed", AppProblem.ofWriting(failed))); }
-}
+        try {
+            WholeFile.writeDocument(to, out -> out.write(ProfileExchange.write(profiles)));
+            tell(texts.text("saved.exported", to));
+        } catch (IOException failed) {
+            tell(texts.text("saved.failed", AppProblem.ofWriting(failed)));
+        }
+    }
 
-private void read(Path from) {
-try {
-switch (ProfileExchange.read(TextFile.bytes(from, ProfileExchange.MAX_BYTES))) {
-case ProfileExchange.Read.Found(List<Profile> profiles) -> { fx.execute(() -> model.take(profiles)); tell(texts.text("saved.imported", profiles.size())); }
-case ProfileExchange.Read.Unreadable(Problem why) -> tell(texts.text("saved.unreadable", from, why));
-}
-} catch (UnreadableText unreadable) { tell(texts.text("saved.unreadable", from, unreadable.problem())); }
-}
+    private void read(Path from) {
+        try {
+            switch (ProfileExchange.read(TextFile.bytes(from, ProfileExchange.MAX_BYTES))) {
+                case ProfileExchange.Read.Found(List<Profile> profiles) -> {
+                    fx.execute(() -> model.take(profiles));
+                    tell(texts.text("saved.imported", profiles.size()));
+                }
+                case ProfileExchange.Read.Unreadable(Problem why) -> tell(texts.text("saved.unreadable", from, why));
+            }
+        } catch (UnreadableText unreadable) {
+            tell(texts.text("saved.unreadable", from, unreadable.problem()));
+        }
+    }
 
-private void tell(String words) { fx.execute(() -> note.setText(words)); }
+    private void tell(String words) {
+        fx.execute(() -> note.setText(words));
+    }
 }

@@ -21,7 +21,7 @@ public final class DrawingPane extends Region {
         getChildren().addFirst(colours.node());
     }
 
-    /** One of many, with the inks of them all, which are in the scene already. */
+    /** One of many, with the colours of them all, which are in the scene already. */
     public DrawingPane(ThemeColours colours, Consumer<Sketch> artist) {
         this.colours = colours;
         this.painter = new Painter(canvas.getGraphicsContext2D(), colours);

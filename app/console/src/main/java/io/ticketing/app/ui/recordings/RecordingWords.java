@@ -42,16 +42,16 @@ record RecordingWords(Texts texts) {
     }
 
     /** What the disk does not take, or nothing. */
-    String trouble(RecordingStatus status) {
+    String problem(RecordingStatus status) {
         return switch (status) {
             case RecordingStatus.Running running
-            when running.trouble().isPresent() ->
-                texts.text("trouble.running", running.trouble().get());
+            when running.problem().isPresent() ->
+                texts.text("problem.running", running.problem().get());
             case RecordingStatus.Running running
-            when running.missedEvents() > 0 -> texts.text("trouble.missed", Formats.count(running.missedEvents()));
+            when running.missedEvents() > 0 -> texts.text("problem.missed", Formats.count(running.missedEvents()));
             case RecordingStatus.Ended ended
-            when ended.trouble().isPresent() ->
-                texts.text("trouble.ended", ended.trouble().get());
+            when ended.problem().isPresent() ->
+                texts.text("problem.ended", ended.problem().get());
             case RecordingStatus.Off _,
                     RecordingStatus.Running _,
                     RecordingStatus.Ended _,
@@ -78,10 +78,6 @@ record RecordingWords(Texts texts) {
 
     /** What is wrong with a recording that is shown all the same; empty if nothing is. */
     String flaws(List<Flaw> flaws) {
-        return flaws.stream().map(this::flaw).collect(Collectors.joining(" "));
-    }
-
-    private String flaw(Flaw flaw) {
-        return Texts.said(flaw.problem());
+        return flaws.stream().map(Flaw::problem).map(Texts::said).collect(Collectors.joining(" "));
     }
 }

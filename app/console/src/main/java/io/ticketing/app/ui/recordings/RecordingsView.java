@@ -41,7 +41,7 @@ public final class RecordingsView extends VBox implements View {
             Inputs.list("recordings-limit", LIMITS, USUAL_LIMIT, size -> texts.text("mebibytes", Formats.count(size)));
     private final Button record = new Button();
     private final Label status = Labels.note("recordings-status", "plain");
-    private final Label problem = Labels.note("recordings-trouble", "problem");
+    private final Label problem = Labels.note("recordings-problem", "problem");
     private final FileRow oldFile = new FileRow(texts, "recordings-old", false);
     private final Label opening = Labels.note("recordings-opening", "plain");
 
@@ -135,7 +135,7 @@ public final class RecordingsView extends VBox implements View {
                 mayRecord || !(model.statusProperty().get() instanceof RecordingStatus.Off)
                         ? words.status(model.statusProperty().get(), nowNanos)
                         : texts.text("status.blind"));
-        problem.setText(words.trouble(model.statusProperty().get()));
+        problem.setText(words.problem(model.statusProperty().get()));
         opening.setText(words.opening(model.openingProperty().get()));
     }
 }

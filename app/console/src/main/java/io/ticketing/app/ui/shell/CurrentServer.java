@@ -2,7 +2,7 @@ package io.ticketing.app.ui.shell;
 
 import io.ticketing.app.state.Target;
 import io.ticketing.app.ui.connect.ConnectViewModel;
-import io.ticketing.app.ui.connect.StandingWords;
+import io.ticketing.app.ui.connect.PromptWords;
 import java.util.Optional;
 
 /**
@@ -25,15 +25,15 @@ final class CurrentServer {
 
     /** Keeps up with what is saved of servers, and with what comes of connecting to one. */
     void follow(ConnectViewModel servers) {
-        servers.standingProperty().addListener((_, _, now) -> tell(now));
+        servers.promptProperty().addListener((_, _, now) -> tell(now));
         servers.profilesProperty().addListener(_ -> paint());
     }
 
-    private void tell(ConnectViewModel.Standing standing) {
-        if (standing.isInTheWay()) {
+    private void tell(ConnectViewModel.Prompt prompt) {
+        if (prompt.isInTheWay()) {
             views.openConnect();
-        } else if (standing.isAfterwards()) {
-            notices.say(new StandingWords().of(standing));
+        } else if (prompt.isAfterwards()) {
+            notices.say(new PromptWords().of(prompt));
         }
     }
 

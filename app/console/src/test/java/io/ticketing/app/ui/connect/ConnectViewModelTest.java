@@ -1,7 +1,5 @@
 package io.ticketing.app.ui.connect;
 
-import io.ticketing.app.words.AppProblem;
-import io.ticketing.problem.Problem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.intent.Intent;
@@ -16,7 +14,9 @@ import io.ticketing.app.state.Endpoint;
 import io.ticketing.app.state.Safeguards;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.state.Tokens;
-import io.ticketing.app.ui.connect.ConnectViewModel.Standing;
+import io.ticketing.app.ui.connect.ConnectViewModel.Prompt;
+import io.ticketing.app.words.AppProblem;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -82,8 +82,8 @@ class ConnectViewModelTest {
         }
     }
 
-    private Standing standing() {
-        return model.standingProperty().get();
+    private Prompt prompt() {
+        return model.promptProperty().get();
     }
 
     private List<Tokens> connected() {
@@ -98,12 +98,12 @@ class ConnectViewModelTest {
         model.connect(profile(TokenPlace.KEY_RING), BOTH);
         answer();
         model.connect(profile(TokenPlace.KEY_RING), Tokens.NONE);
-        assertThat(standing()).isEqualTo(new Standing.Asking("prod"));
+        assertThat(prompt()).isEqualTo(new Prompt.Asking("prod"));
         answer();
 
         assertThat(connected()).containsExactly(BOTH, BOTH);
         assertThat(ring.kept).containsKeys("Ticketing client token of db7:1", "Ticketing observer token of db7:1");
-        assertThat(standing()).isEqualTo(new Standing.Calm());
+        assertThat(prompt()).isEqualTo(new Prompt.None());
     }
 
     @Test
@@ -121,7 +121,7 @@ class ConnectViewModelTest {
     void aServerThatAsksEachTimeIsNotConnectedToWithoutTokens() {
         model.connect(profile(TokenPlace.ASKED), Tokens.NONE);
         assertThat(intents).isEmpty();
-        assertThat(standing()).isInstanceOf(Standing.TokensWanted.class);
+        assertThat(prompt()).isInstanceOf(Prompt.TokensWanted.class);
 
         model.connect(profile(TokenPlace.ASKED), BOTH);
         assertThat(connected()).containsExactly(BOTH);
@@ -136,19 +136,18 @@ class ConnectViewModelTest {
     }
 
     @Test
-    void aKeyRingInTroubleIsToldAndTypedTokensHelp() {
-        ring.trouble = Optional.of(SILENT);
+    void aKeyRingThatFailsIsToldAndTypedTokensHelp() {
+        ring.problem = Optional.of(SILENT);
         model.connect(profile(TokenPlace.KEY_RING), Tokens.NONE);
         answer();
         assertThat(intents).isEmpty();
-        assertThat(standing())
-                .isInstanceOfSatisfying(Standing.NotFound.class, notFound -> assertThat(notFound.trouble())
-                        .isEqualTo(SILENT));
+        assertThat(prompt()).isInstanceOfSatisfying(Prompt.NotFound.class, notFound -> assertThat(notFound.problem())
+                .isEqualTo(SILENT));
 
         model.connect(profile(TokenPlace.KEY_RING), Tokens.of("client-secret", ""));
         answer();
         assertThat(connected()).containsExactly(Tokens.of("client-secret", ""));
-        assertThat(standing()).isEqualTo(new Standing.NotKept(SILENT));
+        assertThat(prompt()).isEqualTo(new Prompt.NotKept(SILENT));
     }
 
     @Test
@@ -168,18 +167,17 @@ class ConnectViewModelTest {
     void thePassphraseOfTheFileIsAskedForOnceASession() {
         model.connect(profile(TokenPlace.FILE), BOTH);
         answer();
-        assertThat(standing()).isEqualTo(new Standing.PassphraseWanted(true, Optional.empty()));
+        assertThat(prompt()).isEqualTo(new Prompt.PassphraseWanted(true, Optional.empty()));
         unseal("right");
         assertThat(connected()).containsExactly(BOTH);
 
         model = model(Tokens.NONE);
         model.connect(profile(TokenPlace.FILE), Tokens.NONE);
         answer();
-        assertThat(standing()).isEqualTo(new Standing.PassphraseWanted(false, Optional.empty()));
+        assertThat(prompt()).isEqualTo(new Prompt.PassphraseWanted(false, Optional.empty()));
         unseal("wrong");
-        assertThat(standing())
-                .isEqualTo(new Standing.PassphraseWanted(
-                        false, Optional.of(AppProblem.of("keyring.passphrase"))));
+        assertThat(prompt())
+                .isEqualTo(new Prompt.PassphraseWanted(false, Optional.of(AppProblem.of("keyring.passphrase"))));
         unseal("right");
         model.connect(profile(TokenPlace.FILE), Tokens.NONE);
         answer();
@@ -208,7 +206,7 @@ class ConnectViewModelTest {
         answer();
 
         assertThat(connected()).containsExactly(BOTH);
-        assertThat(standing()).isInstanceOf(Standing.TokensWanted.class);
+        assertThat(prompt()).isInstanceOf(Prompt.TokensWanted.class);
         assertThat(model.profilesProperty().get().all())
                 .singleElement()
                 .extracting(Profile::client)
@@ -247,7 +245,7 @@ class ConnectViewModelTest {
 
         assertThat(ring.kept).isEmpty();
         assertThat(model.profilesProperty().get().all()).isEmpty();
-        assertThat(standing()).isEqualTo(new Standing.Calm());
+        assertThat(prompt()).isEqualTo(new Prompt.None());
     }
 
     private Profile saved() {
@@ -259,7 +257,7 @@ class ConnectViewModelTest {
         model.connect(profile(TokenPlace.KEY_RING), BOTH);
         answer();
         model.askToForget(saved());
-        assertThat(standing()).isEqualTo(new Standing.ForgettingAsked(saved()));
+        assertThat(prompt()).isEqualTo(new Prompt.ForgettingAsked(saved()));
         model.cancel();
         model.forget();
         answer();

@@ -168,7 +168,7 @@ class NoTokenIsWrittenTest {
                         "\n",
                         store.state().toString(),
                         intents.toString(),
-                        model.standingProperty().toString()));
+                        model.promptProperty().toString()));
         Path bundle = folder.resolve("bundle.zip");
         new SupportBundle(
                         "1",

@@ -86,7 +86,7 @@ class RecordingsViewModelTest {
         recorders.status = new RecordingStatus.Running(
                 Path.of("a.rec"), 0, 2_097_152, 1, 0, Optional.of(Problem.verbatim("No space left on device")));
 
-        assertThat(words.trouble(recorders.status))
+        assertThat(words.problem(recorders.status))
                 .contains("No space left on device")
                 .contains("kept in memory")
                 .contains("can be read");

@@ -1,6 +1,5 @@
 package io.ticketing.app.ui.shell;
 
-import io.ticketing.app.words.AppProblem;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -10,6 +9,7 @@ import io.ticketing.app.settings.Settings;
 import io.ticketing.app.settings.TokenPlace;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.state.Tokens;
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.protocol.HostPort;
 import java.nio.file.Path;
 import java.util.List;
@@ -115,7 +115,7 @@ class ProfilesUiTest {
 
     @Test
     void aKeyRingThatDoesNotAnswerIsToldAndTheConsoleGoesOn(FxRobot robot) throws Exception {
-        console.ring.trouble = Optional.of(AppProblem.of("keyring.silent"));
+        console.ring.problem = Optional.of(AppProblem.of("keyring.silent"));
         HostPort client = new HostPort("db7", 5225);
         Target target = new Target("mine", client, client.observerByConvention());
         onFx(() -> console.servers.connect(Profile.of(target, "", Marks.NONE, TokenPlace.KEY_RING), Tokens.NONE));

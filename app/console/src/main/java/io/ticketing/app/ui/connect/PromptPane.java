@@ -1,6 +1,6 @@
 package io.ticketing.app.ui.connect;
 
-import io.ticketing.app.ui.connect.ConnectViewModel.Standing;
+import io.ticketing.app.ui.connect.ConnectViewModel.Prompt;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.words.Texts;
@@ -11,10 +11,10 @@ import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
 
 /** What there is to say and to ask before there is a connection: which tokens, and the passphrase of their file. */
-final class StandingPane extends VBox {
+final class PromptPane extends VBox {
     private final Texts texts;
     private final ConnectViewModel model;
-    private final StandingWords sentences = new StandingWords();
+    private final PromptWords sentences = new PromptWords();
     private final Label words = Labels.wrapped("");
     private final PasswordField passphrase = new PasswordField();
     private final PasswordField again = new PasswordField();
@@ -22,13 +22,13 @@ final class StandingPane extends VBox {
     private final Button forget;
     private final Button cancel;
 
-    StandingPane(Texts texts, ConnectViewModel model) {
+    PromptPane(Texts texts, ConnectViewModel model) {
         super(8);
         this.texts = texts;
         this.model = model;
         this.open = new Button(texts.text("passphrase.open"));
         this.forget = new Button(texts.text("saved.remove"));
-        this.cancel = new Button(texts.text("standing.cancel"));
+        this.cancel = new Button(texts.text("prompt.cancel"));
         setId("connect-standing");
         getStyleClass().addAll("card", "standing");
         managedProperty().bind(visibleProperty());
@@ -44,7 +44,7 @@ final class StandingPane extends VBox {
         cancel.setId("connect-cancel");
         cancel.setOnAction(_ -> model.cancel());
         getChildren().addAll(words, passphrase, again, new FlowPane(8, 6, open, forget, cancel));
-        model.standingProperty().addListener(_ -> show());
+        model.promptProperty().addListener(_ -> show());
         Retranslation.whenDone(this, this::say);
         show();
     }
@@ -73,14 +73,14 @@ final class StandingPane extends VBox {
     }
 
     private void show() {
-        Standing now = model.standingProperty().get();
-        boolean asks = now instanceof Standing.PassphraseWanted;
-        setVisible(!(now instanceof Standing.Calm));
+        Prompt now = model.promptProperty().get();
+        boolean asks = now instanceof Prompt.PassphraseWanted;
+        setVisible(!(now instanceof Prompt.None));
         passphrase.setVisible(asks);
-        again.setVisible(now instanceof Standing.PassphraseWanted wanted && wanted.isNew());
+        again.setVisible(now instanceof Prompt.PassphraseWanted wanted && wanted.isNew());
         open.setVisible(asks);
         open.setDisable(!isReady());
-        forget.setVisible(now instanceof Standing.ForgettingAsked);
+        forget.setVisible(now instanceof Prompt.ForgettingAsked);
         say();
         if (asks) {
             passphrase.requestFocus();
@@ -90,6 +90,6 @@ final class StandingPane extends VBox {
     }
 
     private void say() {
-        words.setText(sentences.of(model.standingProperty().get()));
+        words.setText(sentences.of(model.promptProperty().get()));
     }
 }

@@ -1,0 +1,33 @@
+package io.ticketing.app.ui.connect;
+
+import io.ticketing.app.settings.Profile;
+import io.ticketing.app.ui.connect.ConnectViewModel.Prompt;
+import io.ticketing.app.words.Texts;
+
+/** What a prompt is called, with the next move. */
+public final class PromptWords {
+    private final Texts texts = Texts.beside(PromptWords.class);
+
+    /** One or two sentences; empty when there is nothing to say. */
+    public String of(Prompt prompt) {
+        return switch (prompt) {
+            case Prompt.None _ -> "";
+            case Prompt.Asking asking -> texts.text("prompt.asking", asking.server());
+            case Prompt.TokensWanted wanted ->
+                texts.text("prompt.tokens", wanted.server().name());
+            case Prompt.ForgettingAsked(Profile server) -> texts.text("prompt.forget", server.name(), server.client());
+            case Prompt.PassphraseWanted wanted -> ofPassphrase(wanted);
+            case Prompt.NotFound notFound ->
+                texts.text(
+                        "prompt.notfound", notFound.problem(), notFound.server().name());
+            case Prompt.NotKept notKept -> texts.text("prompt.notkept", notKept.problem());
+            case Prompt.NotForgotten left -> texts.text("prompt.notforgotten", left.problem());
+        };
+    }
+
+    private String ofPassphrase(Prompt.PassphraseWanted wanted) {
+        return wanted.problem()
+                .map(problem -> texts.text("prompt.closed", problem))
+                .orElseGet(() -> texts.text(wanted.isNew() ? "prompt.passphrase.new" : "prompt.passphrase"));
+    }
+}
