@@ -14,6 +14,9 @@
     <module>resources</module>
     <module>protocol-client</module>
     <module>server</module>
+    <module>integrations/shedlock</module>
+    <module>integrations/spring</module>
+    <module>integrations/tests</module>
     <module>app/operations</module>
     <module>app/lab</module>
     <module>app/console</module>
@@ -297,6 +300,16 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
           <version>3.1.4</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-deploy-plugin</artifactId>
+          <version>3.1.4</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-source-plugin</artifactId>
+          <version>3.3.1</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>

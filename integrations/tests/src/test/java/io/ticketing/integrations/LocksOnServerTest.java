@@ -1,0 +1,131 @@
+package io.ticketing.integrations;
+
+import static java.time.Duration.ofMinutes;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.ticketing.lock.HeldLock;
+import io.ticketing.lock.LockException;
+import io.ticketing.lock.Locks;
+import io.ticketing.lock.TicketingLock;
+import io.ticketing.protocol.WireVersion;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.Lock;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class LocksOnServerTest {
+    /** Longer than a test may take, so that no lease's end makes one pass. */
+    private static final Duration LONG = ofMinutes(4);
+
+    @AutoClose
+    private final LockServer server = new LockServer();
+
+    @ParameterizedTest
+    @EnumSource
+    void threadsOfSeveralProgramsHoldInTurnWithRisingTokens(WireVersion wire) throws Exception {
+        List<Locks> programs = List.of(server.connect(wire), server.connect(wire));
+        AtomicLong lastToken = new AtomicLong();
+        List<Future<?>> turns = new ArrayList<>();
+        try (ExecutorService threads = Executors.newFixedThreadPool(6)) {
+            for (int i = 0; i < 60; i++) {
+                TicketingLock lock = programs.get(i % 2).asLock("k", LONG);
+                turns.add(threads.submit(() -> {
+                    lock.lock();
+                    try {
+                        long token = lock.held().fencingToken();
+                        assertThat(lastToken.getAndSet(token)).isLessThan(token);
+                        assertThat(server.keyCount()).isOne();
+                        assertThat(lastToken).hasValue(token);
+                    } finally {
+                        lock.unlock();
+                    }
+                }));
+            }
+        }
+        for (Future<?> turn : turns) {
+            turn.get();
+        }
+        assertThat(server.keyCount()).isZero();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void anInterruptedWaiterDoesNotKeepTheKeyFromTheNext(WireVersion wire) throws Exception {
+        Locks locks = server.connect(wire);
+        HeldLock first = locks.acquire("k", LONG, LONG);
+        FutureTask<Boolean> waiting = new FutureTask<>(() -> {
+            locks.asLock("k", LONG).lockInterruptibly();
+            return true;
+        });
+        Thread waiter = Thread.startVirtualThread(waiting);
+        server.awaitWaiter();
+        waiter.interrupt();
+        assertThatThrownBy(waiting::get).hasCauseInstanceOf(InterruptedException.class);
+        first.close();
+        assertThat(locks.acquire("k", LONG, LONG).fencingToken()).isEqualTo(first.fencingToken() + 2);
+    }
+
+    @Test
+    void lockAndUnlockOutlastAnInterruptionAndKeepItsFlag() throws Exception {
+        Locks locks = server.connect(WireVersion.V0_3);
+        HeldLock first = locks.acquire("k", LONG, LONG);
+        Lock lock = locks.asLock("k", LONG);
+        FutureTask<Boolean> waiting = new FutureTask<>(() -> {
+            lock.lock();
+            lock.unlock();
+            return Thread.interrupted();
+        });
+        Thread waiter = Thread.startVirtualThread(waiting);
+        server.awaitWaiter();
+        waiter.interrupt();
+        first.close();
+        assertThat(waiting.get()).isTrue();
+        assertThat(server.keyCount()).isZero();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void whatFollowsAnAsyncGrantMayBlockOnTheSameConnection(WireVersion wire) throws Exception {
+        Locks locks = server.connect(wire);
+        HeldLock first = locks.acquire("k", LONG, LONG);
+        var done = locks.acquireAsync("k", LONG, LONG).thenAccept(HeldLock::close);
+        first.close();
+        done.get();
+        assertThat(server.keyCount()).isZero();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void closingALockThatWasReleasedByForceThrowsAndSparesTheNextHolder(WireVersion wire) throws Exception {
+        Locks locks = server.connect(wire);
+        HeldLock first = locks.acquire("k", LONG, LONG);
+        server.forceRelease("k");
+        assertThat(locks.tryAcquire("k", LONG)).isPresent();
+        assertThatThrownBy(first::close).hasFieldOrPropertyWithValue("reason", LockException.Reason.LOST);
+        assertThat(locks.tryAcquire("k", LONG)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void closingTheConnectionFinishesReleasesEndsWaitsAndKeepsHeldLocks(WireVersion wire) throws Exception {
+        Locks locks = server.connect(wire);
+        locks.acquire("held", LONG, LONG);
+        var waiting = locks.acquireAsync("held", LONG, LONG);
+        var _ = locks.acquire("released", LONG, LONG).closeAsync();
+        locks.close();
+        assertThatThrownBy(waiting::get).hasCauseInstanceOf(LockException.class).hasMessageContaining("closed");
+        assertThat(server.keyCount()).isOne();
+    }
+}

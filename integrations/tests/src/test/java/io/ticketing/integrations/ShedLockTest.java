@@ -1,0 +1,89 @@
+package io.ticketing.integrations;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.ticketing.lock.LockException;
+import io.ticketing.lock.Locks;
+import io.ticketing.protocol.WireVersion;
+import io.ticketing.shedlock.TicketingLockProvider;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import net.javacrumbs.shedlock.core.DefaultLockingTaskExecutor;
+import net.javacrumbs.shedlock.core.LockConfiguration;
+import net.javacrumbs.shedlock.core.LockProvider;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class ShedLockTest {
+    /** Longer than a test may take, so that no lease's end makes one pass. */
+    private static final Duration LONG = ofMinutes(4);
+
+    @AutoClose
+    private final LockServer server = new LockServer();
+
+    private final Locks locks = server.connect(WireVersion.V0_3);
+    private final LockProvider here = new TicketingLockProvider(locks, "jobs:");
+    private final LockProvider there = new TicketingLockProvider(server.connect(WireVersion.V0_4), "jobs:");
+    private final List<String> ran = new ArrayList<>();
+
+    private static LockConfiguration task(String name, Duration atLeast) {
+        return new LockConfiguration(Instant.now(), name, LONG, atLeast);
+    }
+
+    private static void run(LockProvider provider, LockConfiguration task, Runnable work) {
+        new DefaultLockingTaskExecutor(provider).executeWithLock(work, task);
+    }
+
+    @Test
+    void aTaskIsSkippedElsewhereWhileItRunsAndNotAfterwards() {
+        LockConfiguration task = task("nightly report", Duration.ZERO);
+        run(here, task, () -> {
+            ran.add("here");
+            CompletableFuture.runAsync(() -> run(there, task, () -> ran.add("meanwhile")), Thread::startVirtualThread)
+                    .join();
+        });
+        run(there, task, () -> ran.add("afterwards"));
+        assertThat(ran).containsExactly("here", "afterwards");
+    }
+
+    @Test
+    void aShortTaskKeepsItsLockForTheLeastTimeAndNotForTheMost() throws Exception {
+        run(here, task("kept", ofMinutes(3)), () -> {});
+        run(here, task("brief", ofMillis(200)), () -> {});
+        assertThat(locks.tryAcquire("jobs:brief", LONG, LONG)).isPresent();
+        assertThat(there.lock(task("kept", Duration.ZERO))).isEmpty();
+    }
+
+    @Test
+    void theLockOfATaskThatNeverEndsIsFreeAfterTheMostTime() throws Exception {
+        assertThat(here.lock(new LockConfiguration(Instant.now(), "hung", ofSeconds(1), Duration.ZERO)))
+                .isPresent();
+        assertThat(locks.tryAcquire("jobs:hung", LONG, LONG)).isPresent();
+    }
+
+    @Test
+    void aLostLockDoesNotHideWhatTheTaskThrew() {
+        assertThatThrownBy(() -> run(here, task("report", Duration.ZERO), () -> {
+                    server.forceRelease("jobs:report");
+                    throw new IllegalStateException("of the task");
+                }))
+                .hasMessage("of the task");
+    }
+
+    @Test
+    void aTimeThatTheWireCannotCarryFailsInsteadOfSkipping() {
+        LockConfiguration task = new LockConfiguration(Instant.now(), "report", ofMinutes(10), Duration.ZERO);
+        assertThatThrownBy(() -> there.lock(task))
+                .isInstanceOf(LockException.class)
+                .hasMessageContainingAll("jobs:report", "250 seconds");
+    }
+}

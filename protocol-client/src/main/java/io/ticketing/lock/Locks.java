@@ -1,0 +1,142 @@
+package io.ticketing.lock;
+
+import io.ticketing.client.ClientOptions;
+import io.ticketing.client.NettyTicketingClient;
+import io.ticketing.client.TicketingClient;
+import io.ticketing.protocol.AddressText;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.Key;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.locks.Lock;
+
+/**
+ * The locks of one server or cluster. Safe for any thread; a program needs one.
+ *
+ * <pre>{@code
+ * try (HeldLock lock = locks.acquire("order:42", Duration.ofSeconds(10), Duration.ofSeconds(60))) {
+ *     orders.ship(42, lock.fencingToken());
+ * }
+ * }</pre>
+ *
+ * <p>A key is 1..128 bytes of UTF-8 without spaces and line ends. A lease is above 0 and at most 65,535 seconds, and is rounded up to
+ * seconds. Others throw {@link IllegalArgumentException}; wire 0.4 refuses a lease over 250 seconds. A wait is of any length, and none
+ * if it is zero or less; every 255 seconds it goes to the end of the queue. Where the service fails, {@link LockException} is thrown.
+ */
+public final class Locks implements AutoCloseable {
+    private final LockConnection connection;
+    private final Scheduler scheduler;
+    private final Map<TicketingLock.Holder, TicketingLock.Hold> holds = new ConcurrentHashMap<>();
+
+    Locks(TicketingClient client, Scheduler scheduler) {
+        this.connection = new LockConnection(client);
+        this.scheduler = scheduler;
+    }
+
+    /**
+     * Without client token and TLS. Returns at once, and keeps connecting until closed.
+     *
+     * @param addresses {@code host:port} of the server, or of all nodes with commas between them
+     * @throws IllegalArgumentException if these are no addresses
+     */
+    public static Locks connect(String addresses) {
+        return connect(ClientOptions.to(HostPort.DEFAULT).withAddresses(AddressText.clients(addresses)));
+    }
+
+    /** With these options. Returns at once, and keeps connecting until closed. */
+    public static Locks connect(ClientOptions options) {
+        return new Locks(NettyTicketingClient.open(options), new SystemScheduler());
+    }
+
+    /**
+     * Blocks until the lock is granted. Not reentrant: a holder that asks again waits for itself.
+     *
+     * @throws LockException with {@code TIMED_OUT} when the wait ends
+     * @throws InterruptedException before or while it waits; a grant that still comes is released
+     */
+    public HeldLock acquire(String key, Duration wait, Duration lease) throws InterruptedException {
+        Acquisition acquisition = acquisition(key, wait, lease);
+        return runInterruptibly(acquisition).orElseThrow(acquisition::timedOut);
+    }
+
+    /** As {@link #acquire}, but empty when the wait ends. */
+    public Optional<HeldLock> tryAcquire(String key, Duration wait, Duration lease) throws InterruptedException {
+        return runInterruptibly(acquisition(key, wait, lease));
+    }
+
+    /** The lock if it is free now. Blocks for the server's answer only, and ignores interruption. */
+    public Optional<HeldLock> tryAcquire(String key, Duration lease) {
+        return acquireUninterruptibly(key, Duration.ZERO, lease);
+    }
+
+    /**
+     * As {@link #acquire}, without blocking. The future completes on a thread of the library, which what depends on it may block. If
+     * this very future is cancelled or completed from outside, a grant that still comes is released.
+     */
+    public CompletableFuture<HeldLock> acquireAsync(String key, Duration wait, Duration lease) {
+        Acquisition acquisition = acquisition(key, wait, lease);
+        CompletableFuture<HeldLock> future = new CompletableFuture<>();
+        var unusedEnd = future.whenComplete((held, failure) -> acquisition.result.complete(Optional.empty()));
+        var unusedDelivery = acquisition.result.whenCompleteAsync(
+                (held, failure) -> {
+                    if (failure != null) {
+                        future.completeExceptionally(failure);
+                    } else if (held.isEmpty()) {
+                        future.completeExceptionally(acquisition.timedOut());
+                    } else if (!future.complete(held.get())) {
+                        acquisition.abandon();
+                    }
+                },
+                scheduler::callBack);
+        acquisition.start();
+        return future;
+    }
+
+    /** The key as a {@link Lock}, each grant of which has this lease. Sends nothing, and need not be kept. */
+    public TicketingLock asLock(String key, Duration lease) {
+        return new TicketingLock(this, holds, Key.of(key), Acquisition.checkedLease(lease));
+    }
+
+    Optional<HeldLock> acquireUninterruptibly(String key, Duration wait, Duration lease) {
+        Acquisition acquisition = acquisition(key, wait, lease);
+        acquisition.start();
+        try {
+            return acquisition.result.join();
+        } catch (CompletionException failed) {
+            throw LockException.from(failed);
+        }
+    }
+
+    private static Optional<HeldLock> runInterruptibly(Acquisition acquisition) throws InterruptedException {
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+        acquisition.start();
+        try {
+            return acquisition.result.get();
+        } catch (InterruptedException interrupted) {
+            acquisition.abandon();
+            throw interrupted;
+        } catch (ExecutionException failed) {
+            throw LockException.from(failed);
+        }
+    }
+
+    private Acquisition acquisition(String key, Duration wait, Duration lease) {
+        return new Acquisition(connection, scheduler, Key.of(key), wait, lease);
+    }
+
+    /**
+     * Waits for the releases that are under way, and ends the connection; those who wait fail. Locks that are held stay so until their
+     * leases end, since other threads may still work under them.
+     */
+    @Override
+    public void close() {
+        connection.close();
+    }
+}

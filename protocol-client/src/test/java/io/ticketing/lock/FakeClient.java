@@ -1,0 +1,54 @@
+package io.ticketing.lock;
+
+import io.ticketing.client.AcquireOutcome;
+import io.ticketing.client.AcquireRequest;
+import io.ticketing.client.ConnectionState;
+import io.ticketing.client.ReleaseOutcome;
+import io.ticketing.client.ReleaseRequest;
+import io.ticketing.client.TicketingClient;
+import io.ticketing.client.WireTap;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Notes requests. Acquires are answered by the test, releases at once. */
+final class FakeClient implements TicketingClient {
+    final List<AcquireRequest> acquires = new ArrayList<>();
+    final List<Long> releasedTokens = new ArrayList<>();
+    CompletableFuture<AcquireOutcome> lastAcquire = new CompletableFuture<>();
+    ReleaseOutcome releaseOutcome = new ReleaseOutcome.Released();
+    /** What happens while an acquire is on its way. */
+    Runnable meanwhile = () -> {};
+
+    boolean isConnected = true;
+
+    @Override
+    public CompletableFuture<AcquireOutcome> acquire(AcquireRequest request, WireTap tap) {
+        acquires.add(request);
+        if (isConnected) {
+            tap.sent(new byte[0]);
+        }
+        lastAcquire = new CompletableFuture<>();
+        meanwhile.run();
+        return lastAcquire;
+    }
+
+    /** With the number of the acquire as its token. */
+    void grant() {
+        lastAcquire.complete(new AcquireOutcome.Granted(acquires.size()));
+    }
+
+    @Override
+    public CompletableFuture<ReleaseOutcome> release(ReleaseRequest request, WireTap tap) {
+        releasedTokens.add(request.fencingToken());
+        return CompletableFuture.completedFuture(releaseOutcome);
+    }
+
+    @Override
+    public ConnectionState connection() {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public void close() {}
+}
