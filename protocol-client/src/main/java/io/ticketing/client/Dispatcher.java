@@ -20,6 +20,9 @@ final class Dispatcher implements SessionEvents {
     private final Reconnector reconnector;
     private final StandbyConnections standbys;
     private final Set<Pending> parked = new LinkedHashSet<>();
+    /** Between two tries; kept because their timers die with the loop. */
+    private final Set<Pending> pausing = new LinkedHashSet<>();
+
     private @Nullable Refusal rejection;
     private @Nullable Refusal lastEnd;
 
@@ -50,6 +53,7 @@ final class Dispatcher implements SessionEvents {
         standbys.close();
         reconnector.close();
         declineParked(closed());
+        List.copyOf(pausing).forEach(this::resume);
     }
 
     /** Sends the request, or keeps it until there is a connection. */
@@ -138,9 +142,16 @@ final class Dispatcher implements SessionEvents {
     @Override
     public void notServed(Pending pending, Refusal refusal) {
         if (options.retry() && !reconnector.isClosed() && pending.deadlineNanos - runtime.now() > 0) {
-            var unused = runtime.loop().schedule(() -> dispatch(pending), PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+            pausing.add(pending);
+            var unused = runtime.loop().schedule(() -> resume(pending), PAUSE_MILLIS, TimeUnit.MILLISECONDS);
         } else {
             pending.decline(refusal);
+        }
+    }
+
+    private void resume(Pending pending) {
+        if (pausing.remove(pending)) {
+            dispatch(pending);
         }
     }
 

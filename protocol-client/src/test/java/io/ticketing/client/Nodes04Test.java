@@ -73,6 +73,15 @@ class Nodes04Test {
     }
 
     @Test
+    void aRequestBetweenTwoTriesEndsWhenTheClientIsClosed() {
+        var acquire = send("k", 5);
+        reply(0, new ErrorReply(1, ErrorCode.NO_LEADER));
+        client.close();
+
+        assertThat(acquire).isCompletedWithValue(new AcquireOutcome.Refused(Dispatcher.closed()));
+    }
+
+    @Test
     void aRequestThatNobodyServesIsRefusedWhenItsTimeIsOver() {
         client = stage.open(ClientOptions.to(addresses.getFirst()).withIdentity(Optional.of(IDENTITY)));
         accept(0);
