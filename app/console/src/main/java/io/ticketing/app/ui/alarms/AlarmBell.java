@@ -47,7 +47,7 @@ public final class AlarmBell {
     public void tick(long nowNanos) {
         AlarmsSnapshot now = alarms.newest();
         int count = now.standing();
-        badge.setText(count == 0 ? "" : texts.text(count == 1 ? "badge.one" : "badge.many", Formats.count(count)));
+        badge.setText(count == 0 ? "" : texts.text("badge", Formats.count(count)));
         List<Alarm> due = notices.due(now, nowNanos);
         if (!due.isEmpty() && !isQuiet.getAsBoolean()) {
             tell.accept(words.notice(due));
