@@ -13,7 +13,7 @@ final class AlarmColumns extends Columns<Alarm> {
 
     AlarmColumns() {
         AlarmWords words = new AlarmWords();
-        shown("STATE", 80, (alarm, _) -> texts().text(alarm.stands() ? "state.going" : "state.over"));
+        shown("STATE", 110, (alarm, _) -> texts().text(alarm.stands() ? "state.going" : "state.over"));
         shown("ABOUT", 230, (alarm, _) -> words.about(alarm)).styled("subject-cell");
         field("started", alarm -> time(alarm.start()))
                 .shown("STARTED", 165, (alarm, now) -> words.when(alarm.start(), now));
