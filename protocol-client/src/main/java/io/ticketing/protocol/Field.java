@@ -1,6 +1,5 @@
 package io.ticketing.protocol;
 
-
 /** What the frames of both wires are made of. Numbers are unsigned and big-endian. Source: {@code docs/wire.md}. */
 public enum Field {
     OPCODE(1),

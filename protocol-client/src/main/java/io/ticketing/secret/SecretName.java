@@ -1,5 +1,8 @@
 package io.ticketing.secret;
 
+import java.util.Arrays;
+import java.util.Optional;
+
 /** The secrets of a server, and what people call the places that they may be given at. */
 public enum SecretName {
     /** What clients must know. */
@@ -36,5 +39,12 @@ public enum SecretName {
     /** The option that names a file: "--client-token-file". */
     public String fileOption() {
         return "--" + fileSetting();
+    }
+
+    /** The secret whose file this setting names. */
+    public static Optional<SecretName> ofFileSetting(String setting) {
+        return Arrays.stream(values())
+                .filter(name -> name.fileSetting().equals(setting))
+                .findFirst();
     }
 }

@@ -12,19 +12,20 @@ import java.util.List;
  * Opcode, body length, body: judges a header before any of its body is kept, so that no more than one legal frame is ever
  * held. What breaks the rules ends in a {@link ProtocolException}, and everything behind it is swallowed.
  */
-abstract class FrameDecoder<T extends FrameType> extends ByteToMessageDecoder {
-    private final T[] table;
+abstract class FrameDecoder extends ByteToMessageDecoder {
+    private final FrameType[] table;
     private boolean lost;
 
-    FrameDecoder(T[] table) {
+    /** With the table whose rows {@link #allows} and {@link #read} are given. */
+    FrameDecoder(FrameType[] table) {
         this.table = table;
     }
 
     /** Whether a frame of this type may have a body of this length. */
-    abstract boolean allows(T type, int bodyLength);
+    abstract boolean allows(FrameType type, int bodyLength);
 
     /** Reads a body of a length that is allowed. */
-    abstract Object read(T type, ByteBuf body);
+    abstract Object read(FrameType type, ByteBuf body);
 
     @Override
     protected final void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
@@ -38,7 +39,7 @@ abstract class FrameDecoder<T extends FrameType> extends ByteToMessageDecoder {
     private void decodeFrame(ByteBuf in, List<Object> out) {
         byte opcode = in.getByte(in.readerIndex());
         int bodyLength = in.getUnsignedShort(in.readerIndex() + 1);
-        T type = FrameType.find(table, opcode);
+        FrameType type = FrameType.find(table, opcode);
         if (type == null || !allows(type, bodyLength)) {
             lose(in);
             throw new ProtocolException(Problem.of("wire.frame", String.format("0x%02x", opcode), bodyLength));
@@ -49,7 +50,7 @@ abstract class FrameDecoder<T extends FrameType> extends ByteToMessageDecoder {
         }
     }
 
-    private Object readOrLose(T type, ByteBuf body, ByteBuf in) {
+    private Object readOrLose(FrameType type, ByteBuf body, ByteBuf in) {
         try {
             return read(type, body);
         } catch (ProtocolException broken) {

@@ -2,6 +2,7 @@ package io.ticketing.wire.v04;
 
 import io.netty.buffer.ByteBuf;
 import io.ticketing.protocol.Field;
+import io.ticketing.wire.FrameType;
 import io.ticketing.wire.ProtocolException;
 import io.ticketing.wire.v04.reply.Reply;
 import io.ticketing.wire.v04.reply.ReplyType;
@@ -10,19 +11,19 @@ import io.ticketing.wire.v04.reply.ReplyType;
  * Bytes to replies, for a client. Everything that is not exactly a reply ends in a {@link ProtocolException}. Source:
  * {@code docs/wire.md}, wire 0.4, replies.
  */
-public final class ReplyDecoder extends FrameDecoder<ReplyType> {
+public final class ReplyDecoder extends FrameDecoder {
     /** For one connection. */
     public ReplyDecoder() {
         super(ReplyType.values());
     }
 
     @Override
-    boolean allows(ReplyType type, int bodyLength) {
+    boolean allows(FrameType type, int bodyLength) {
         return bodyLength == type.fixedBytes();
     }
 
     @Override
-    Reply read(ReplyType type, ByteBuf body) {
+    Reply read(FrameType type, ByteBuf body) {
         long requestId = 0;
         long value = 0;
         for (Field field : type.fields()) {
@@ -32,7 +33,7 @@ public final class ReplyDecoder extends FrameDecoder<ReplyType> {
                 value = field == Field.TOKEN ? readNonZero(body, "token") : readNumber(field, body);
             }
         }
-        return type.reply(requestId, value);
+        return ((ReplyType) type).reply(requestId, value);
     }
 
     private static long readNumber(Field field, ByteBuf in) {

@@ -3,6 +3,7 @@ package io.ticketing.wire.v04;
 import io.netty.buffer.ByteBuf;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
+import io.ticketing.wire.FrameType;
 import io.ticketing.wire.ProtocolException;
 import io.ticketing.wire.v04.reply.ErrorCode;
 import io.ticketing.wire.v04.request.Acquire;
@@ -18,25 +19,25 @@ import java.util.function.Function;
  * Bytes to requests, for a server. Content that breaks a rule becomes {@link Malformed}; an unknown opcode, a length that
  * is not allowed or request id 0 end in a {@link ProtocolException}. Source: {@code docs/wire.md}, wire 0.4, requests.
  */
-public final class RequestDecoder extends FrameDecoder<RequestType> {
+public final class RequestDecoder extends FrameDecoder {
     /** For one connection. */
     public RequestDecoder() {
         super(RequestType.values());
     }
 
     @Override
-    boolean allows(RequestType type, int bodyLength) {
+    boolean allows(FrameType type, int bodyLength) {
         int keyBytes = bodyLength - type.fixedBytes();
-        return switch (type) {
+        return switch ((RequestType) type) {
             case ACQUIRE, RELEASE -> keyBytes >= 0 && keyBytes <= Key.MAX_BYTES;
             case ACQUIRE_SET, RELEASE_SET -> keyBytes >= 1 && keyBytes <= WireLimits.MAX_SET_BYTES;
         };
     }
 
     @Override
-    Request read(RequestType type, ByteBuf body) {
+    Request read(FrameType type, ByteBuf body) {
         long requestId = readNonZero(body, "request id");
-        return switch (type) {
+        return switch ((RequestType) type) {
             case ACQUIRE, ACQUIRE_SET -> readAcquire(requestId, body, type == RequestType.ACQUIRE_SET);
             case RELEASE, RELEASE_SET -> readRelease(requestId, body, type == RequestType.RELEASE_SET);
         };

@@ -151,7 +151,7 @@ class BadFramesTest {
     }
 
     /** A decoder that leaves hands on what it held. */
-    private static int heldBytes(EmbeddedChannel channel, FrameDecoder<?> decoder) {
+    private static int heldBytes(EmbeddedChannel channel, FrameDecoder decoder) {
         channel.pipeline().remove(decoder);
         ByteBuf held = channel.readInbound();
         return held == null ? 0 : held.readableBytes();
