@@ -1,5 +1,6 @@
 package io.ticketing.app.cli;
 
+import java.util.UUID;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -86,7 +87,7 @@ class TlsCommandsTest {
                 "--tls-ca=" + ca,
                 "--server=" + server.addresses().getFirst().address(),
                 "--observer=" + server.observerAddress().orElseThrow())) {
-            await().until(() -> run("acquire", "seen", "--tls-ca", ca, "--", "true") == 0
+            await().until(() -> run("acquire", "seen:" + UUID.randomUUID(), "--tls-ca", ca) == 0
                     && watch.out().contains("seen"));
         }
         assertThat(err.toString()).isEmpty();
