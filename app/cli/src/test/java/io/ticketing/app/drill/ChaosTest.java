@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
@@ -25,6 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class ChaosTest {
     private static final int NODES = 3;
     private static final List<NodeFault> FAULTS = List.of(NodeFault.values());
+    private static final Map<Integer, NodeFault> POWER_CUT_OF_ALL =
+            new TreeMap<>(Map.of(0, NodeFault.POWER_CUT, 1, NodeFault.POWER_CUT, 2, NodeFault.POWER_CUT));
     private static final long LONGEST_FAULT_MILLIS = 8_000;
     private static final long LONGEST_CALM_MILLIS = 3_000;
     private static final long JUDGED_EVERY_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -43,6 +46,8 @@ final class ChaosTest {
         System.out.println("Chaos of seed " + seed + ", logs in " + directory + ".");
         try (ChaosRun chaos = ChaosRun.beginWithCuts(directory, 1)) {
             long judgedNanos = System.nanoTime();
+            // So that the shortest run has one.
+            suffer(chaos, POWER_CUT_OF_ALL);
             while (System.nanoTime() < end) {
                 suffer(chaos, next());
                 TimeUnit.MILLISECONDS.sleep(random.nextLong(LONGEST_CALM_MILLIS));
@@ -61,10 +66,7 @@ final class ChaosTest {
         Map<Integer, NodeFault> faults = new LinkedHashMap<>();
         int kind = random.nextInt(10);
         if (kind == 0) {
-            for (int slot = 0; slot < NODES; slot++) {
-                faults.put(slot, NodeFault.KILLED);
-            }
-            return faults;
+            return POWER_CUT_OF_ALL;
         }
         int first = random.nextInt(NODES);
         faults.put(first, anyFault());
@@ -85,6 +87,9 @@ final class ChaosTest {
         System.out.println(faults.entrySet().stream()
                 .map(fault -> "node " + fault.getKey() + " " + fault.getValue())
                 .collect(Collectors.joining(", ", "", " for " + millis + " ms")));
+        for (Map.Entry<Integer, NodeFault> fault : faults.entrySet()) {
+            fault.getValue().prepare(chaos, fault.getKey());
+        }
         var _ = chaos.leaderWords();
         long fromNanos = System.nanoTime();
         for (Map.Entry<Integer, NodeFault> fault : faults.entrySet()) {
@@ -95,6 +100,7 @@ final class ChaosTest {
         for (Map.Entry<Integer, NodeFault> fault : faults.entrySet()) {
             if (fault.getValue().endsProcess()) {
                 chaos.awaitStopped(fault.getKey());
+                fault.getValue().afterExit(chaos, fault.getKey());
             } else if (chaos.node(fault.getKey()).isRunning()) {
                 fault.getValue().undo(chaos, fault.getKey());
             }

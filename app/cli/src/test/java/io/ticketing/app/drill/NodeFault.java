@@ -15,6 +15,25 @@ enum NodeFault {
             chaos.node(slot).kill();
         }
     },
+    /** Killed, and what it had not flushed is lost. */
+    POWER_CUT {
+        @Override
+        void prepare(ChaosRun chaos, int slot) throws IOException {
+            UnflushedWrites.track(chaos.processId(slot), chaos.dataOf(slot));
+            // Grants that clients know of, and that the node would forget if it did not flush them.
+            chaos.awaitGrants();
+        }
+
+        @Override
+        void begin(ChaosRun chaos, int slot) {
+            chaos.node(slot).kill();
+        }
+
+        @Override
+        void afterExit(ChaosRun chaos, int slot) throws IOException {
+            System.out.println("  node " + slot + " lost " + UnflushedWrites.lose(chaos.dataOf(slot)) + " writes");
+        }
+    },
     STOPPED {
         @Override
         void begin(ChaosRun chaos, int slot) {
@@ -82,15 +101,21 @@ enum NodeFault {
         }
     };
 
+    /** While all nodes are still well. */
+    void prepare(ChaosRun chaos, int slot) throws IOException {}
+
     /** Returns when it has begun. */
     abstract void begin(ChaosRun chaos, int slot) throws IOException, InterruptedException;
 
     /** Ends what a running process suffers from. */
     void undo(ChaosRun chaos, int slot) throws IOException, InterruptedException {}
 
+    /** Between the end of its process and the next start. */
+    void afterExit(ChaosRun chaos, int slot) throws IOException {}
+
     /** Whether its process is told to end by this. */
     final boolean endsProcess() {
-        return this == KILLED || this == STOPPED || this == EMPTIED;
+        return this == KILLED || this == POWER_CUT || this == STOPPED || this == EMPTIED;
     }
 
     private static void delete(Path directory) throws IOException {

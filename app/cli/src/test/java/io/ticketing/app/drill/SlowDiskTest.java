@@ -66,7 +66,7 @@ final class SlowDiskTest {
     }
 
     private void slow(ChaosRun chaos, int slot, long millis) throws Exception {
-        SlowFlushes.set(chaos.processId(slot), millis, directory);
+        SlowFlushes.set(chaos.processId(slot), millis);
     }
 
     private static void passALease(ChaosRun chaos) throws InterruptedException {

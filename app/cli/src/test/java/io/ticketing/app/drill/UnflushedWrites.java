@@ -1,0 +1,175 @@
+package io.ticketing.app.drill;
+
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.RandomAccessFile;
+import java.lang.classfile.CodeBuilder;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDescs;
+import java.lang.constant.MethodTypeDesc;
+import java.lang.instrument.Instrumentation;
+import java.lang.instrument.UnmodifiableClassException;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.WeakHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes back what a killed process had written and not flushed, as a power cut does. Before each write through a {@link
+ * FileChannel}, which {@link Files} and Ratis use, the process notes what stood there; a flush forgets the notes of its file.
+ * Changes of names, truncations and all that was written before {@link #track} count as on the disk.
+ */
+public final class UnflushedWrites {
+    /** So that a cut under load nearly always meets a flush that is under way. */
+    private static final long FLUSH_MILLIS = 20;
+
+    private static final long AT_THE_CHANNELS_POSITION = -1;
+    private static final String UNDO = ".undo";
+
+    private final Path data;
+    private final Map<FileChannel, Path> links = new WeakHashMap<>();
+
+    private UnflushedWrites(Path data) {
+        this.data = data;
+    }
+
+    /** From now on this process notes its writes under this directory. Once for a process. */
+    static void track(long processId, Path data) throws IOException {
+        Files.createDirectories(notesOf(data));
+        FileChannelHook.loadAgent(
+                processId, UnflushedWrites.class, data.toAbsolutePath().toString());
+    }
+
+    /** Once the process has ended; says how many writes were lost. */
+    static int lose(Path data) throws IOException {
+        List<Path> links;
+        try (Stream<Path> notes = Files.list(notesOf(data))) {
+            links = notes.filter(file -> !file.toString().endsWith(UNDO)).toList();
+        }
+        int lost = 0;
+        for (Path link : links) {
+            if (Files.exists(undoOf(link))) {
+                lost += undo(link);
+                Files.delete(undoOf(link));
+            }
+            Files.delete(link);
+        }
+        return lost;
+    }
+
+    private static int undo(Path link) throws IOException {
+        String notes = Files.readString(undoOf(link));
+        // A line without its end is of a write that never began.
+        List<String> writes =
+                notes.substring(0, notes.lastIndexOf('\n') + 1).lines().toList();
+        try (RandomAccessFile file = new RandomAccessFile(link.toFile(), "rw")) {
+            for (String write : writes.reversed()) {
+                String[] lengthPositionBytes = write.split(" ", -1);
+                long length = Math.min(file.length(), Long.parseLong(lengthPositionBytes[0]));
+                file.seek(Long.parseLong(lengthPositionBytes[1]));
+                file.write(HexFormat.of().parseHex(lengthPositionBytes[2]));
+                file.setLength(length);
+            }
+        }
+        return writes.size();
+    }
+
+    private static Path notesOf(Path data) {
+        return data.resolveSibling(data.getFileName() + "-unflushed");
+    }
+
+    private static Path undoOf(Path link) {
+        return link.resolveSibling(link.getFileName() + UNDO);
+    }
+
+    /** Called by Java in the process that is tracked. */
+    public static void agentmain(String data, Instrumentation process)
+            throws ReflectiveOperationException, UnmodifiableClassException {
+        UnflushedWrites writes = new UnflushedWrites(Path.of(data));
+        MethodType flush = MethodType.methodType(void.class, FileChannel.class, String.class);
+        MethodHandle beforeWrite = MethodHandles.lookup()
+                .bind(writes, "beforeWrite", flush.appendParameterTypes(ByteBuffer.class, long.class));
+        // Flushes first: none may be missed once writes are noted.
+        hook(process, FileChannelHook.FORCE, MethodHandles.lookup().bind(writes, "beforeFlush", flush), _ -> {});
+        hook(process, "write(Ljava/nio/ByteBuffer;)I", beforeWrite, code -> code.aload(1)
+                .loadConstant(AT_THE_CHANNELS_POSITION));
+        hook(process, "write(Ljava/nio/ByteBuffer;J)I", beforeWrite, code -> code.aload(1)
+                .lload(2));
+    }
+
+    /** The JDK's classes cannot see this one, so they find what to call among the system properties. */
+    private static void hook(
+            Instrumentation process, String method, MethodHandle callback, Consumer<CodeBuilder> moreArguments)
+            throws ClassNotFoundException, UnmodifiableClassException {
+        System.getProperties().put(method, callback);
+        ClassDesc properties = ClassDesc.of("java.util.Properties");
+        FileChannelHook.install(process, method, code -> {
+            code.invokestatic(ClassDesc.of("java.lang.System"), "getProperties", MethodTypeDesc.of(properties))
+                    .loadConstant(method)
+                    .invokevirtual(
+                            properties, "get", MethodTypeDesc.of(ConstantDescs.CD_Object, ConstantDescs.CD_Object))
+                    .checkcast(ConstantDescs.CD_MethodHandle)
+                    .aload(0)
+                    .dup()
+                    .getfield(ClassDesc.of(FileChannelHook.IMPLEMENTATION), "path", ConstantDescs.CD_String);
+            moreArguments.accept(code);
+            code.invokevirtual(
+                    ConstantDescs.CD_MethodHandle,
+                    "invokeExact",
+                    callback.type().describeConstable().orElseThrow());
+        });
+    }
+
+    /** Writes without a channel, or it would call itself. */
+    synchronized void beforeWrite(FileChannel channel, @Nullable String path, ByteBuffer bytes, long position)
+            throws IOException {
+        Path link = linkOf(channel, path);
+        if (link == null) {
+            return;
+        }
+        long from = position == AT_THE_CHANNELS_POSITION ? channel.position() : position;
+        try (RandomAccessFile file = new RandomAccessFile(link.toFile(), "r");
+                OutputStream undo = new FileOutputStream(undoOf(link).toFile(), true)) {
+            byte[] old = new byte[Math.clamp(file.length() - from, 0, bytes.remaining())];
+            file.seek(from);
+            file.readFully(old);
+            undo.write((file.length() + " " + from + " " + HexFormat.of().formatHex(old) + "\n")
+                    .getBytes(StandardCharsets.US_ASCII));
+        }
+    }
+
+    void beforeFlush(FileChannel channel, @Nullable String path) throws IOException {
+        Path link = linkOf(channel, path);
+        if (link != null) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(FLUSH_MILLIS));
+            Files.deleteIfExists(undoOf(link));
+        }
+    }
+
+    /** A hard link to the channel's file, which leads there after a move too; none for what is not tracked. */
+    private synchronized @Nullable Path linkOf(FileChannel channel, @Nullable String path) throws IOException {
+        if (!links.containsKey(channel) && path != null) {
+            Path file = Path.of(path).toAbsolutePath();
+            if (file.startsWith(data) && Files.isRegularFile(file)) {
+                Path link = notesOf(data)
+                        .resolve(Files.getAttribute(file, "unix:ino").toString());
+                links.put(channel, Files.exists(link) ? link : Files.createLink(link, file));
+            }
+        }
+        return links.get(channel);
+    }
+}
