@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Follows {@code docs/clusters.md} to the letter, with real processes and with locks held. */
 @Tag("failures")
 final class ClusterManualTest {
-    private static final String PRACTICE = "A cluster to practise on";
+    static final String PRACTICE = "A cluster to practise on";
     private static final String ONE_SERVER = "From one server to a cluster";
     private static final String UPGRADING = "Upgrading and going back";
     private static final long ABOVE_COUNTED_TOKENS = 1_000_000_000L;

@@ -4,9 +4,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -16,12 +18,14 @@ import picocli.CommandLine;
  *
  * @param source the command whose help shows it, or the page
  * @param variables what is set before the program's name
+ * @param jq the call of jq that its output is piped into; empty if there is none
  */
-record Example(String source, String variables, List<String> arguments) {
+record Example(String source, String variables, List<String> arguments, String jq) {
     private static final CommandLine PROGRAM = CommandLines.describe();
     private static final String WORD = "(?:'[^']*'|\"[^\"]*\"|[^\\s'\"|&;<>()#])+";
     private static final Pattern CALL =
-            Pattern.compile("(?m)(?:^|[(&;|]) *((?:\\w+=[^\\s(]+ +)*)(?:\\./)?ticketing((?: +" + WORD + ")+)");
+            Pattern.compile("(?m)(?:^|[(&;|]) *((?:\\w+=[^\\s(]+ +)*)(?:\\./)?ticketing((?: +" + WORD
+                    + ")+)(?: *\\| *(jq(?: +" + WORD + ")+))?");
     private static final Pattern CODE = Pattern.compile("(?s)```sh\n(.*?)```|```.*?```|`([^`]+)`");
 
     /** What the manual writes in place of a value. */
@@ -55,6 +59,14 @@ record Example(String source, String variables, List<String> arguments) {
         return all;
     }
 
+    /** Each call that does something, once. */
+    static Stream<Example> runnable() throws IOException {
+        Set<String> seen = new HashSet<>();
+        return all().stream()
+                .filter(example ->
+                        !example.isMention() && !example.arguments().contains("--help") && seen.add(example.line()));
+    }
+
     static Stream<CommandLine> commands() {
         return withSubcommands(PROGRAM);
     }
@@ -74,10 +86,11 @@ record Example(String source, String variables, List<String> arguments) {
         }
     }
 
-    private static List<Example> in(String source, String script) {
+    static List<Example> in(String source, String script) {
         return CALL.matcher(script.replace("\\\n", " "))
                 .results()
-                .map(call -> new Example(source, call.group(1), words(call.group(2))))
+                .map(call -> new Example(
+                        source, call.group(1), words(call.group(2)), Objects.requireNonNullElse(call.group(3), "")))
                 .toList();
     }
 
@@ -103,8 +116,13 @@ record Example(String source, String variables, List<String> arguments) {
                         !spec.requiredArgs().isEmpty() || !spec.subcommands().isEmpty());
     }
 
+    /** Whether it is about a cluster that somebody sets up node by node. */
+    boolean needsNodes() {
+        return line().matches(".*(ticketing members|--self|cluster_self|--join|--attach).*");
+    }
+
     String line() {
-        return variables + "ticketing " + String.join(" ", arguments);
+        return variables + "ticketing " + String.join(" ", arguments) + (jq.isEmpty() ? "" : " | " + jq);
     }
 
     @Override

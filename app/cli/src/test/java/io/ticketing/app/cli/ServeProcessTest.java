@@ -9,9 +9,16 @@ import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
+import io.ticketing.testing.TestPorts;
 import java.io.BufferedReader;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ServeProcessTest {
     @Test
@@ -33,6 +40,36 @@ class ServeProcessTest {
             assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
             assertThat(process.exitValue()).isZero();
             assertThat(lines.readLine()).isEqualTo("stopped");
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"info, 1", "error, 0"})
+    @Tag("clusters")
+    void itsLogHasTheFormatAndTheLevelAskedFor(String level, int refusals) throws Exception {
+        HostPort address = TestPorts.next();
+        Process process = TicketingProcess.of(
+                        "serve",
+                        "--listen=0.3=" + address,
+                        "--observer=off",
+                        "--log-format=json",
+                        "--log-level=" + level)
+                .start();
+        try {
+            assertThat(process.inputReader().readLine()).startsWith("serving");
+            try (Socket client = new Socket(InetAddress.getLoopbackAddress(), address.port())) {
+                client.getOutputStream().write('\n');
+                assertThat(client.getInputStream())
+                        .asString(StandardCharsets.US_ASCII)
+                        .contains("auth_failed");
+            }
+            process.toHandle().destroy();
+
+            assertThat(process.errorReader().lines().filter(line -> line.contains("refused")))
+                    .hasSize(refusals)
+                    .allMatch(line -> line.startsWith("{\"time\":"));
         } finally {
             process.destroyForcibly();
         }

@@ -3,6 +3,7 @@ package io.ticketing.app.ui.recordings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.replay.RecordingFacts;
+import io.ticketing.app.ui.shell.UiRobot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,9 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
-import org.testfx.framework.junit5.ApplicationExtension;
 
-@ExtendWith(ApplicationExtension.class)
+@ExtendWith(UiRobot.class)
 class ComparisonViewTest {
     @TempDir
     private Path folder;
