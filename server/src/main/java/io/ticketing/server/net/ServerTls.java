@@ -8,10 +8,6 @@ import io.ticketing.server.config.CertificatePair;
 import io.ticketing.server.config.TlsFiles;
 import io.ticketing.tls.TlsSetup;
 import java.io.IOException;
-import java.nio.file.FileSystems;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.concurrent.Executors;
@@ -27,22 +23,17 @@ import org.slf4j.LoggerFactory;
 public final class ServerTls implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ServerTls.class);
     private static final long LOOK_EVERY_SECONDS = 1;
-    private static final FileTime GONE = FileTime.fromMillis(0);
-
-    /** Where the system tells it, the time that other permissions change too. */
-    private static final String CHANGED =
-            FileSystems.getDefault().supportedFileAttributeViews().contains("unix") ? "unix:ctime" : "lastModifiedTime";
 
     private final TlsFiles files;
-    private final ScheduledExecutorService lookout = Executors.newSingleThreadScheduledExecutor(
+    private final ScheduledExecutorService watcher = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("ticketing-certificate").factory());
-    private List<FileTime> seen;
+    private List<?> seen;
     private boolean isTakenUp = true;
     private volatile InUse inUse;
 
     private record InUse(List<X509Certificate> chain, SslContext context) {}
 
-    private ServerTls(TlsFiles files, List<FileTime> seen, InUse inUse) {
+    private ServerTls(TlsFiles files, List<?> seen, InUse inUse) {
         this.files = files;
         this.seen = seen;
         this.inUse = inUse;
@@ -54,7 +45,7 @@ public final class ServerTls implements AutoCloseable {
      * @throws IOException with a sentence for people, if it cannot be used
      */
     public static ServerTls open(TlsFiles files) throws IOException {
-        return new ServerTls(files, times(files), load(files));
+        return new ServerTls(files, files.changeTimes(), load(files));
     }
 
     /** From now on looks for a renewal once a second, on a thread of its own, and runs the task there after each look. */
@@ -63,19 +54,7 @@ public final class ServerTls implements AutoCloseable {
             lookAgain();
             afterLook.run();
         };
-        var _ = lookout.scheduleWithFixedDelay(look, 0, LOOK_EVERY_SECONDS, TimeUnit.SECONDS);
-    }
-
-    private static List<FileTime> times(TlsFiles files) {
-        return List.of(time(files.certificate()), time(files.key()));
-    }
-
-    private static FileTime time(Path file) {
-        try {
-            return (FileTime) Files.getAttribute(file, CHANGED);
-        } catch (IOException gone) {
-            return GONE;
-        }
+        var _ = watcher.scheduleWithFixedDelay(look, 0, LOOK_EVERY_SECONDS, TimeUnit.SECONDS);
     }
 
     private static InUse load(TlsFiles files) throws IOException {
@@ -89,7 +68,7 @@ public final class ServerTls implements AutoCloseable {
 
     /** Takes up a changed pair when it has rested from one look to the next: one that is being written is only half there. */
     void lookAgain() {
-        List<FileTime> now = times(files);
+        List<?> now = files.changeTimes();
         if (!now.equals(seen)) {
             seen = now;
             isTakenUp = false;
@@ -122,6 +101,6 @@ public final class ServerTls implements AutoCloseable {
 
     @Override
     public void close() {
-        lookout.shutdownNow();
+        watcher.shutdownNow();
     }
 }

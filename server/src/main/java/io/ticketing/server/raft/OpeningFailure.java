@@ -9,6 +9,10 @@ import java.util.Optional;
 
 /** Why the log could not be opened, in words that say what to do. */
 final class OpeningFailure {
+    private static final String START_EMPTY =
+            "move this node's data directory away and start it again: it learns all from"
+                    + " the others. If no majority is left for that, see \"ticketing members recover --help\".";
+
     private OpeningFailure() {}
 
     static IOException of(ClusterConfig cluster, Throwable failure) {
@@ -29,17 +33,10 @@ final class OpeningFailure {
         }
         Optional<DamagedData> damaged = Causes.find(DamagedData.class, failure);
         if (damaged.isPresent()) {
-            return damaged.get().getMessage() + ". This node has to be replaced: " + replacing(cluster);
+            return damaged.get().getMessage() + ". To mend it, " + START_EMPTY;
         }
         return "Cannot open the log in " + RaftSettings.directoryOf(cluster) + ": " + rootOf(failure)
-                + ". If it is damaged, this node has to be replaced: " + replacing(cluster);
-    }
-
-    private static String replacing(ClusterConfig cluster) {
-        int slot = cluster.slot();
-        return "\"ticketing members remove " + slot + "\", then start it with another --data-dir and --join, then"
-                + " \"ticketing members add " + slot + " " + cluster.self().raft()
-                + "\". If no majority is left for that, see \"ticketing members recover --help\".";
+                + ". If it is damaged, " + START_EMPTY;
     }
 
     /** What the first cause of all says. */

@@ -4,15 +4,11 @@ import io.ticketing.server.config.CertificatePair;
 import io.ticketing.server.config.TlsFiles;
 import java.io.IOException;
 import java.net.Socket;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.security.Principal;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -24,10 +20,9 @@ import org.slf4j.LoggerFactory;
  */
 final class OwnCertificate extends X509ExtendedKeyManager {
     private static final Logger LOG = LoggerFactory.getLogger(OwnCertificate.class);
-    private static final FileTime GONE = FileTime.fromMillis(0);
 
     private final TlsFiles files;
-    private List<FileTime> seen;
+    private List<?> seen;
     private Shown now;
     private Shown before;
 
@@ -37,21 +32,9 @@ final class OwnCertificate extends X509ExtendedKeyManager {
     /** @throws IOException with a sentence for people, if the certificate cannot be used */
     OwnCertificate(TlsFiles files) throws IOException {
         this.files = files;
-        this.seen = times();
+        this.seen = files.changeTimes();
         this.now = new Shown("0", CertificatePair.read(files));
         this.before = now;
-    }
-
-    private List<FileTime> times() {
-        return List.of(time(files.certificate()), time(files.key()));
-    }
-
-    private static FileTime time(Path file) {
-        try {
-            return Files.getLastModifiedTime(file);
-        } catch (IOException gone) {
-            return GONE;
-        }
     }
 
     private synchronized @Nullable String aliasFor(Stream<String> kinds) {
@@ -60,7 +43,7 @@ final class OwnCertificate extends X509ExtendedKeyManager {
     }
 
     private void lookAgain() {
-        List<FileTime> times = times();
+        List<?> times = files.changeTimes();
         if (times.equals(seen)) {
             return;
         }
@@ -92,18 +75,6 @@ final class OwnCertificate extends X509ExtendedKeyManager {
     public @Nullable PrivateKey getPrivateKey(String alias) {
         CertificatePair pair = pairOf(alias);
         return pair == null ? null : pair.key();
-    }
-
-    @Override
-    public @Nullable String chooseEngineClientAlias(
-            String[] kinds, Principal @Nullable [] issuers, @Nullable SSLEngine engine) {
-        return aliasFor(Stream.of(kinds));
-    }
-
-    @Override
-    public @Nullable String chooseEngineServerAlias(
-            String kind, Principal @Nullable [] issuers, @Nullable SSLEngine engine) {
-        return aliasFor(Stream.of(kind));
     }
 
     @Override

@@ -4,7 +4,7 @@ import io.ticketing.server.config.ClusterConfig;
 import io.ticketing.server.config.PeerTls;
 import io.ticketing.server.raft.rpc.PeerSecurity;
 import io.ticketing.tls.Authorities;
-import io.ticketing.tls.TlsSetup;
+import io.ticketing.tls.ExplainingTrust;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import javax.net.ssl.KeyManager;
@@ -18,16 +18,16 @@ final class RaftTls {
     /** @throws IOException with a sentence for people, if a file cannot be used */
     static PeerSecurity of(ClusterConfig cluster, Refusals refusals) throws IOException {
         return cluster.peerTls().isPresent()
-                ? new PeerSecurity.MutualTls(contextOf(cluster.peerTls().get(), refusals), TlsSetup.VERSIONS)
+                ? new PeerSecurity.MutualTls(contextOf(cluster.peerTls().get()), refusals::add)
                 : new PeerSecurity.None();
     }
 
-    private static SSLContext contextOf(PeerTls tls, Refusals refusals) throws IOException {
+    private static SSLContext contextOf(PeerTls tls) throws IOException {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(
                     new KeyManager[] {new OwnCertificate(tls.own())},
-                    new TrustManager[] {new PeerTrust(Authorities.in(tls.authorities()), refusals)},
+                    new TrustManager[] {new ExplainingTrust(Authorities.in(tls.authorities()))},
                     null);
             return context;
         } catch (GeneralSecurityException cannot) {

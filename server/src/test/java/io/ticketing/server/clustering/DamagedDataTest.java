@@ -79,7 +79,7 @@ final class DamagedDataTest {
     }
 
     @Test
-    void aDamagedEntryInTheMiddleStopsTheNode() throws IOException {
+    void aDamagedEntryInTheMiddleStopsTheNodeUntilItsDataAreMovedAway() throws IOException {
         byte[] whole = written();
         byte[] changed = whole.clone();
         changed[whole.length / 2] ^= 0x01;
@@ -89,12 +89,16 @@ final class DamagedDataTest {
 
         assertThat(outcome).isInstanceOfSatisfying(StartOutcome.Failed.class, failed -> assertThat(failed.problem())
                 .startsWith(logFile() + " is damaged: entry ")
-                .contains(
-                        "\"ticketing members remove " + victim + "\"",
-                        "--join",
-                        "members add " + victim + " " + cluster.raftAddress(victim))
+                .contains("data directory away and start it again", "members recover")
                 .doesNotContain("\n", "Exception"));
         assertThat(logFile()).hasBinaryContent(changed);
+
+        Files.move(cluster.dataOf(victim), directory.resolve("damaged"));
+        cluster.start(victim);
+        cluster.awaitAgreement();
+        assertThat(cluster.<Integer>onLoop(
+                        victim, server -> server.loop().state().keyCount()))
+                .isEqualTo(KEYS);
     }
 
     @Test
@@ -103,7 +107,7 @@ final class DamagedDataTest {
 
         assertThat(TicketingServer.start(cluster.configOf(victim)))
                 .isInstanceOfSatisfying(StartOutcome.Failed.class, failed -> assertThat(failed.problem())
-                        .contains("raft-meta is missing", "members remove"));
+                        .contains("raft-meta is missing", "data directory away"));
         assertThat(logFile()).exists();
     }
 

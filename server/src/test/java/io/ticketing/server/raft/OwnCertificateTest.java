@@ -56,7 +56,7 @@ class OwnCertificateTest {
 
     @Test
     void keysOfAnotherKindAreNotPromised() throws Exception {
-        assertThat(new OwnCertificate(files).chooseEngineServerAlias("RSA", null, null))
+        assertThat(new OwnCertificate(files).chooseServerAlias("RSA", null, null))
                 .isNull();
     }
 
@@ -67,6 +67,6 @@ class OwnCertificateTest {
     }
 
     private static String chosen(OwnCertificate own) {
-        return Objects.requireNonNull(own.chooseEngineServerAlias("EC", null, null));
+        return Objects.requireNonNull(own.chooseServerAlias("EC", null, null));
     }
 }

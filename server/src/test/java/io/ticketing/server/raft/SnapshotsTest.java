@@ -154,7 +154,7 @@ class SnapshotsTest {
         assertThatThrownBy(() -> start(0, new Replica()))
                 .isInstanceOf(IOException.class)
                 .hasMessageStartingWith(snapshot + " cannot be read (")
-                .hasMessageContaining("\"ticketing members remove 0\"");
+                .hasMessageContaining("data directory away");
         assertThat(snapshot).hasBinaryContent(bytes);
     }
 

@@ -24,6 +24,7 @@ import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
+import io.ticketing.server.config.ClusterNode;
 import io.ticketing.server.config.ConfigOutcome;
 import io.ticketing.server.config.Listener;
 import io.ticketing.server.config.LockLimits;
@@ -46,6 +47,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -80,6 +82,42 @@ final class NewGenerationCommandsTest {
     @AfterEach
     void giveTheInputBack() {
         System.setIn(standardInput);
+    }
+
+    @Test
+    void aHostOrAPortAloneThatIsAddedIsCompletedFromItsSlot() {
+        String peers = plan.addressList();
+        new RunningCommand(
+                        "members",
+                        "found",
+                        "--yes",
+                        "--self",
+                        self(),
+                        "--peers",
+                        peers,
+                        "--data-dir",
+                        directory.toString())
+                .endedWith(0);
+        ServerFlags flags = ServerFlags.NONE
+                .with(ServerSettings.SELF, self())
+                .with(ServerSettings.PEERS, peers)
+                .with(ServerSettings.DATA_DIRECTORY, directory.toString());
+        ServerConfig config =
+                ((ConfigOutcome.Valid) ServerConfigReader.read(Optional.empty(), System.getenv(), flags)).config();
+        List<ClusterNode> nodes = config.cluster().orElseThrow().nodes();
+        Map<String, HostPort> meant = Map.of(
+                "127.0.0.1",
+                nodes.get(1).raft(),
+                String.valueOf(nodes.get(2).raft().port()),
+                nodes.get(2).raft());
+
+        try (var _ = ((StartOutcome.Started) TicketingServer.start(config)).server()) {
+            meant.forEach(
+                    (typed, address) -> assertThat(new RunningCommand("members", "add", "1", typed, "--peers", peers)
+                                    .endedWith(7)
+                                    .err())
+                            .contains("No node of this cluster answers at " + address + "."));
+        }
     }
 
     @Test

@@ -81,7 +81,7 @@ final class TlsClusterTest {
                 .filteredOn(line -> !line.matches(".* WARN .*CN=node.*"))
                 .singleElement()
                 .asString()
-                .contains(log + " is damaged: entry ", "\"ticketing members remove 0\"");
+                .contains(log + " is damaged: entry ", "data directory away");
     }
 
     private Path logOf(int slot) throws IOException {
