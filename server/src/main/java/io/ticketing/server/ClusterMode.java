@@ -16,7 +16,6 @@ import io.ticketing.server.frontend.ServerWire;
 import io.ticketing.server.loop.Clocks;
 import io.ticketing.server.loop.LockService;
 import io.ticketing.server.loop.LoopThread;
-import io.ticketing.server.metrics.LogFacts;
 import io.ticketing.server.observer.NodeFacts;
 import io.ticketing.server.raft.DataDirectory;
 import io.ticketing.server.raft.DiskUnavailable;
@@ -82,10 +81,8 @@ final class ClusterMode implements ServingMode {
     }
 
     @Override
-    public Optional<LogFacts> log() {
-        return Optional.ofNullable(raft)
-                .filter(RaftNode::isOpen)
-                .map(node -> new LogFacts(node.onDisk(), node.health(), node.findings()));
+    public Optional<RaftNode> log() {
+        return Optional.ofNullable(raft).filter(RaftNode::isOpen);
     }
 
     @Override
@@ -117,27 +114,20 @@ final class ClusterMode implements ServingMode {
     }
 
     @Override
-    public Optional<String> start() {
+    public void start() throws IOException {
         try {
             directory = DataDirectory.open(cluster);
             practise();
             raft = RaftStart.of(cluster, replica, new Events(), clocks.nanoTime());
-            return Optional.empty();
         } catch (DiskUnavailable passing) {
             // As a node that had to stop, which service managers start again; they give up on one that is set up
             // wrongly.
             broken.complete(String.valueOf(passing.getMessage()));
-            return Optional.empty();
-        } catch (IOException failed) {
-            return Optional.of(String.valueOf(failed.getMessage()));
         }
     }
 
     private void practise() {
-        cluster.nodes()
-                .get(cluster.slot())
-                .clients()
-                .forEach((wire, address) -> WarmUp.on(wireOf(new Listener(wire, address))));
+        cluster.self().clients().forEach((wire, address) -> WarmUp.on(wireOf(new Listener(wire, address))));
     }
 
     @Override
@@ -146,11 +136,6 @@ final class ClusterMode implements ServingMode {
         if (log != null && log.handOver().join()) {
             LOG.info("leadership was handed over");
         }
-    }
-
-    @Override
-    public void stop() {
-        loop.stop();
     }
 
     @Override

@@ -4,8 +4,9 @@ import io.ticketing.observer.proto.Welcome;
 import io.ticketing.server.config.Listener;
 import io.ticketing.server.frontend.ServerWire;
 import io.ticketing.server.loop.LockService;
-import io.ticketing.server.metrics.LogFacts;
 import io.ticketing.server.observer.NodeFacts;
+import io.ticketing.server.raft.RaftNode;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -18,8 +19,8 @@ interface ServingMode {
     /** Called on the loop. */
     NodeFacts facts();
 
-    /** How the log does; empty without one, and unless it is open. From any thread; may read the disk. */
-    Optional<LogFacts> log();
+    /** Its end of the replicated log; empty without one, and unless it is open. From any thread. */
+    Optional<RaftNode> log();
 
     /** The wire of a listener. */
     ServerWire wireOf(Listener listener);
@@ -27,14 +28,11 @@ interface ServingMode {
     /** Tells an observer where this server and its like are; from any thread. */
     void introduce(Welcome.Builder welcome, List<Listener> own, Optional<String> ownObserver, boolean tls);
 
-    /** Begins to serve, when every port is open. What went wrong, as a sentence for people, or empty. */
-    Optional<String> start();
+    /** Begins to serve, when every port is open. The exception has a sentence for people. */
+    void start() throws IOException;
 
     /** Leaves to others what others can do, before the ports close. Waits for that a few seconds at most. */
     void takeLeave();
-
-    /** Decides nothing more. Called on the loop. */
-    void stop();
 
     /** When the ports are closed. */
     void close();

@@ -9,8 +9,8 @@ import io.ticketing.server.frontend.ServerWire;
 import io.ticketing.server.loop.Clocks;
 import io.ticketing.server.loop.LockService;
 import io.ticketing.server.loop.LoopThread;
-import io.ticketing.server.metrics.LogFacts;
 import io.ticketing.server.observer.NodeFacts;
+import io.ticketing.server.raft.RaftNode;
 import io.ticketing.server.single.LockLoop;
 import io.ticketing.server.wire03.ServerWire03;
 import io.ticketing.server.wire04.Identity;
@@ -39,7 +39,7 @@ final class SingleMode implements ServingMode {
     }
 
     @Override
-    public Optional<LogFacts> log() {
+    public Optional<RaftNode> log() {
         return Optional.empty();
     }
 
@@ -62,18 +62,12 @@ final class SingleMode implements ServingMode {
     }
 
     @Override
-    public Optional<String> start() {
+    public void start() {
         loop.execute(loop::start);
-        return Optional.empty();
     }
 
     @Override
     public void takeLeave() {}
-
-    @Override
-    public void stop() {
-        loop.stop();
-    }
 
     @Override
     public void close() {}

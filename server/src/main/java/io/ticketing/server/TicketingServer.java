@@ -1,55 +1,70 @@
 package io.ticketing.server;
 
+import io.ticketing.observer.proto.Limits;
 import io.ticketing.observer.proto.NodeFigures;
+import io.ticketing.observer.proto.Welcome;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.server.config.Listener;
+import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.config.ServerConfig;
 import io.ticketing.server.expiry.CertificateDates;
 import io.ticketing.server.expiry.ExpiryWatch;
+import io.ticketing.server.frontend.FrontEnd;
+import io.ticketing.server.frontend.FrontEndContext;
 import io.ticketing.server.loop.Clocks;
+import io.ticketing.server.loop.ConnectionLog;
 import io.ticketing.server.loop.FrontEndFigures;
 import io.ticketing.server.loop.LockService;
+import io.ticketing.server.loop.LoopThread;
+import io.ticketing.server.loop.NettyLoopThread;
 import io.ticketing.server.loop.RowCounts;
 import io.ticketing.server.metrics.MetricsPort;
+import io.ticketing.server.metrics.ServerReport;
+import io.ticketing.server.net.CalmLog;
 import io.ticketing.server.net.FileHandles;
+import io.ticketing.server.net.Ports;
 import io.ticketing.server.net.ServerTls;
+import io.ticketing.server.observer.FiguresSource;
 import io.ticketing.server.observer.ObserverPort;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * A server, alone or a node of a cluster: its listeners, one loop behind all of them, and the observer port. Thread-safe.
  */
 public final class TicketingServer implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(TicketingServer.class);
+
+    private final ServerConfig config;
     private final ServingMode mode;
-    private final FrontEndFigures figures;
-    private final RowCounts rows;
-    private final ClientPorts ports;
+    private final FiguresSource figures;
+    private final Ports ports = new Ports("ticketing-loop");
+    private final List<Listener> listeners = new CopyOnWriteArrayList<>();
     private final ObserverPort observerPort;
     private final Optional<MetricsPort> metricsPort;
     private final Optional<ServerTls> tls;
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    TicketingServer(
-            ServingMode mode,
-            FrontEndFigures figures,
-            RowCounts rows,
-            ClientPorts ports,
-            ObserverPort observerPort,
-            Optional<MetricsPort> metricsPort,
-            Optional<ServerTls> tls) {
-        this.mode = mode;
-        this.figures = figures;
-        this.rows = rows;
-        this.ports = ports;
-        this.observerPort = observerPort;
-        this.metricsPort = metricsPort;
+    private TicketingServer(ServerConfig config, Optional<ServerTls> tls, ExpiryWatch expiry, Clocks clocks) {
+        this.config = config;
         this.tls = tls;
+        LoopThread thread = new NettyLoopThread(ports.thread());
+        mode = config.cluster()
+                .<ServingMode>map(place -> new ClusterMode(place, config.limits(), thread, clocks))
+                .orElseGet(() -> new SingleMode(config.limits(), thread, clocks));
+        figures = new FiguresSource(mode.loop(), new FrontEndFigures(), new RowCounts(), mode.facts());
+        observerPort = new ObserverPort(figures, clocks, config.observerToken(), tls);
+        metricsPort = config.metrics()
+                .map(_ -> new ServerReport(figures, observerPort::observerCount, mode::log, expiry, clocks, version()))
+                .map(report -> new MetricsPort(report, clocks));
     }
 
     /** Starts a server with the machine's clocks. */
@@ -72,16 +87,81 @@ public final class TicketingServer implements AutoCloseable {
                     new ExpiryWatch(() -> tls.map(ServerTls::chain).orElse(List.of()), authorities, clocks);
             tls.ifPresent(open -> open.watch(expiry::logDue));
             FileHandles handles = FileHandles.ofThisProcess();
-            handles.shortageFor(config.limits()).ifPresent(LoggerFactory.getLogger(TicketingServer.class)::warn);
-            return new ServerStart(config.withLimits(handles.fit(config.limits())), tls, expiry, clocks, random).run();
+            handles.shortageFor(config.limits()).ifPresent(LOG::warn);
+            ServerConfig fitted = config.withLimits(handles.fit(config.limits()));
+            return new TicketingServer(fitted, tls, expiry, clocks).open(clocks, random);
         } catch (IOException unusable) {
             return new StartOutcome.Failed(String.valueOf(unusable.getMessage()));
         }
     }
 
+    /**
+     * Metrics come first, so that a long start can be watched, and observers before clients, so that they miss nothing. A node joins the
+     * others last: one without client ports must not lead them.
+     */
+    private StartOutcome open(Clocks clocks, SecureRandom random) throws IOException {
+        loop().execute(() -> List.of(rows(), new ConnectionLog()).forEach(loop()::watch));
+        String serverId = Long.toUnsignedString(random.nextLong(), 36);
+        try {
+            if (metricsPort.isPresent()) {
+                metricsPort.get().open(config.metrics().orElseThrow());
+            }
+            if (config.observer().isPresent()) {
+                observerPort.open(config.observer().get(), () -> welcome(serverId));
+            }
+            openListeners(new CalmLog(LOG, clocks.nanoTime()), random);
+            mode.start();
+        } catch (IOException failed) {
+            close();
+            throw failed;
+        }
+        metricsPort.ifPresent(MetricsPort::serving);
+        return new StartOutcome.Started(this);
+    }
+
+    private void openListeners(CalmLog log, SecureRandom random) throws IOException {
+        FrontEndContext context = new FrontEndContext(
+                loop(), config.limits(), config.clientToken(), random, figures(), ports.connections(), log);
+        for (Listener listener : config.listeners()) {
+            String wire = listener.wire().label();
+            FrontEnd frontEnd = new FrontEnd(context, mode.wireOf(listener), tls);
+            HostPort bound = ports.open(
+                    listener.address(),
+                    "the " + wire + " listener",
+                    "--listen " + wire + "=HOST:PORT",
+                    channel -> channel.pipeline().addLast(frontEnd));
+            listeners.add(listener.boundTo(bound.port()));
+        }
+    }
+
+    private Welcome.Builder welcome(String serverId) {
+        Welcome.Builder welcome = Welcome.newBuilder()
+                .setServerVersion(version())
+                .setServerId(serverId)
+                .setLimits(limits());
+        mode.introduce(welcome, addresses(), observerPort.address().map(HostPort::toString), tls.isPresent());
+        return welcome;
+    }
+
+    private Limits limits() {
+        LockLimits limits = config.limits();
+        return Limits.newBuilder()
+                .setWaitersPerKey(limits.waitersPerKey())
+                .setWaiters(limits.waiters())
+                .setKeys(limits.keys())
+                .setConnections(limits.connections())
+                .setPipelinedPerConnection(limits.pipelinedPerConnection())
+                .build();
+    }
+
+    /** From the jar's manifest, which classes alone do not have. */
+    private static String version() {
+        return Objects.requireNonNullElse(TicketingServer.class.getPackage().getImplementationVersion(), "development");
+    }
+
     /** The listeners in the configuration's order, with the ports that were taken where 0 was asked for. */
     public List<Listener> addresses() {
-        return ports.listeners();
+        return List.copyOf(listeners);
     }
 
     /** Where observers connect, or empty without observer port. */
@@ -101,19 +181,17 @@ public final class TicketingServer implements AutoCloseable {
 
     /** What the listeners have seen; to be read on the loop. */
     public FrontEndFigures figures() {
-        return figures;
+        return figures.frontEnds();
     }
 
     /** What it says of its place among others: role, term, leader, indexes, checksum; to be read on the loop. */
     public NodeFigures.Builder place() {
-        NodeFigures.Builder place = NodeFigures.newBuilder();
-        mode.facts().describe(place);
-        return place;
+        return figures.place();
     }
 
     /** How often each row was carried out; to be read on the loop. */
     public RowCounts rows() {
-        return rows;
+        return figures.rows();
     }
 
     /**
@@ -135,12 +213,13 @@ public final class TicketingServer implements AutoCloseable {
             metricsPort.ifPresent(MetricsPort::stopping);
             mode.takeLeave();
             ports.stopAccepting();
-            mode.loop().execute(mode::stop);
+            loop().execute(loop()::stop);
             mode.close();
             if (mode instanceof SingleMode) {
                 // Its table ends with it, and the loop that reads the table ends with the ports.
                 observerPort.sendFinalState();
             }
+            ports.drain();
             ports.close();
             observerPort.close();
             metricsPort.ifPresent(MetricsPort::close);

@@ -6,20 +6,14 @@ import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.lock.Command;
 import io.ticketing.server.lock.Effect;
 import io.ticketing.server.lock.LockState;
-import io.ticketing.server.lock.Requester;
-import io.ticketing.server.loop.ConnectionDirectory;
 import io.ticketing.server.loop.ConnectionInfo;
 import io.ticketing.server.loop.DeadlineTimer;
 import io.ticketing.server.loop.LockService;
-import io.ticketing.server.loop.LockWatcher;
-import io.ticketing.server.loop.LockWatchers;
 import io.ticketing.server.loop.LoopThread;
 import io.ticketing.server.loop.NotServed;
-import io.ticketing.server.loop.ReplyDesk;
 import io.ticketing.server.loop.ReplySink;
 import io.ticketing.server.replica.LogEntry;
 import io.ticketing.server.replica.Replica;
-import java.util.ArrayDeque;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -33,10 +27,8 @@ import org.jspecify.annotations.Nullable;
  * <p><b>When leadership is lost</b>, what was decided and not proposed, and who waits, is told to ask elsewhere. What was
  * proposed is in doubt; the log tells in a moment whether it happened, and until then its clients wait, for ten seconds at
  * most. So a client hears "indeterminate" only from a node that is cut off from the others.
- *
- * <p>Only {@link #execute} and {@link #nowNanos} may be called from any thread; everything else on the loop's own.
  */
-public final class ClusterLoop implements LockService {
+public final class ClusterLoop extends LockService {
     /** How long a client may wait to hear whether its request happened. */
     static final long DOUBT_NANOS = 10_000_000_000L;
     /** How soon a take-over that failed is tried again, if this node still leads. */
@@ -49,20 +41,14 @@ public final class ClusterLoop implements LockService {
     private final int slot;
     private final Replica replica;
     private final DecisionLog log;
-    private final LoopThread thread;
-    private final LongSupplier nanoTime;
-    private final ConnectionDirectory connections;
-    private final ReplyDesk replies;
-    private final LockWatchers watchers = new LockWatchers();
+
     private final DeadlineTimer deadline;
     private final DeadlineTimer gathering;
     private final InDoubtBatches doubts = new InDoubtBatches();
-    private final ArrayDeque<Command> arrived = new ArrayDeque<>();
     private final EarlyCommands early = new EarlyCommands();
     private @Nullable LeaderTerm reign;
     private int leaderSlot = UNKNOWN_SLOT;
     private boolean mayLead;
-    private boolean applying;
     private boolean stopped;
     private long leaderSinceNanos;
     /** Tells a take-over or reign that has ended from the one that stands. */
@@ -83,53 +69,27 @@ public final class ClusterLoop implements LockService {
             DecisionLog log,
             LoopThread thread,
             LongSupplier nanoTime) {
+        super(thread, nanoTime);
         this.limits = limits;
         this.floor = floor;
         this.slot = slot;
         this.replica = replica;
         this.log = log;
-        this.thread = thread;
-        this.nanoTime = nanoTime;
-        this.connections = new ConnectionDirectory(visitor -> state().forEachHolderConnection(visitor));
-        this.replies = new ReplyDesk(connections);
         this.deadline = new DeadlineTimer(thread, nanoTime, this::expire);
         this.gathering = new DeadlineTimer(thread, nanoTime, this::flush);
     }
 
-    /** Ends: nothing is decided any more. Who waits, or asks from now on, is told that nothing was done for it. */
+    @Override
     public void stop() {
         stopped = true;
         endReign();
         early.close().forEach(this::decline);
     }
 
-    @Override
-    public void execute(Runnable task) {
-        thread.execute(() -> {
-            task.run();
-            flush();
-        });
-    }
-
-    @Override
-    public void watch(LockWatcher watcher) {
-        watchers.add(watcher);
-    }
-
     /** The leader's own table, a moment ahead of the log; at a follower the replica, which has no queues. */
     @Override
     public LockState state() {
         return reign == null ? replica : reign.table();
-    }
-
-    @Override
-    public ConnectionDirectory connections() {
-        return connections;
-    }
-
-    @Override
-    public long nowNanos() {
-        return nanoTime.getAsLong();
     }
 
     /** Whether this node decides. */
@@ -221,7 +181,7 @@ public final class ClusterLoop implements LockService {
         deadline.cancel();
         gathering.cancel();
         watchers.onStateReplaced(ended.table(), replica, nowNanos());
-        ended.table().forEachWaiting(waiting -> notServed(waiting.requester(), true, elsewhere()));
+        ended.table().forEachWaiting(this::decline);
         ended.notProposed().forEach(this::didNotHappen);
         doubts.add(ended.number(), ended.nextSequence(), ended.inDoubt());
         if (!doubts.isEmpty()) {
@@ -241,7 +201,8 @@ public final class ClusterLoop implements LockService {
                 DOUBT_NANOS);
     }
 
-    private NotServed elsewhere() {
+    @Override
+    protected NotServed whyNotServed() {
         if (leaderSlot != UNKNOWN_SLOT && leaderSlot != slot) {
             return new NotServed.Moved(leaderSlot);
         }
@@ -321,21 +282,12 @@ public final class ClusterLoop implements LockService {
 
     private void letOut(Batch batch) {
         for (Batch.Happened happened : batch.effects()) {
-            watchers.onEffect(happened.effect(), happened.atNanos());
-            if (happened.effect() instanceof Effect.Reply reply) {
-                answer(reply);
-            }
-        }
-    }
-
-    private void answer(Effect.Reply reply) {
-        if (!replies.reply(reply) && reply instanceof Effect.Granted granted) {
-            apply(new Command.ReturnGrant(granted.keys(), granted.fencingToken()));
+            publish(happened.effect(), happened.atNanos());
         }
     }
 
     private void didNotHappen(Batch batch) {
-        tellAll(batch, elsewhere());
+        tellAll(batch, whyNotServed());
     }
 
     private void nobodyTells() {
@@ -345,7 +297,7 @@ public final class ClusterLoop implements LockService {
     private void tellAll(Batch batch, NotServed why) {
         for (Batch.Happened happened : batch.effects()) {
             if (happened.effect() instanceof Effect.Reply reply) {
-                notServed(reply.requester(), isAcquire(reply), why);
+                replies.notServed(reply.requester(), isAcquire(reply), why);
             }
         }
     }
@@ -357,16 +309,11 @@ public final class ClusterLoop implements LockService {
         };
     }
 
-    private void notServed(Requester requester, boolean isAcquire, NotServed why) {
-        replies.notServed(requester, isAcquire, why);
-    }
-
     // ---- connections and commands
 
     @Override
     public ConnectionInfo connect(HostPort remote, WireVersion wire, ReplySink sink) {
-        ConnectionInfo connection = connections.open(remote, wire, sink);
-        watchers.onConnectionOpened(connection, nowNanos());
+        ConnectionInfo connection = super.connect(remote, wire, sink);
         if (leaderSlot != UNKNOWN_SLOT) {
             replies.leaderIs(leaderSlot, connection);
         }
@@ -374,66 +321,33 @@ public final class ClusterLoop implements LockService {
     }
 
     @Override
-    public void disconnect(ConnectionInfo connection) {
-        if (!connections.isOpen(connection.number())) {
-            return;
-        }
-        apply(new Command.Disconnect(connection.number()));
-        connections.close(connection);
-        watchers.onConnectionClosed(connection, nowNanos());
-    }
-
-    @Override
-    public void apply(Command command) {
-        arrived.add(command);
-        if (!applying) {
-            applyArrived();
-        }
-    }
-
-    private void applyArrived() {
-        applying = true;
-        try {
-            for (Command next = arrived.poll(); next != null; next = arrived.poll()) {
-                applyNext(next);
-            }
-        } finally {
-            applying = false;
-        }
-    }
-
-    private void applyNext(Command command) {
+    protected void applyNext(Command command) {
         LeaderTerm current = reign;
-        if (current == null && early.take(command)) {
+        if (current == null) {
+            if (!early.take(command)) {
+                decline(command);
+            }
             return;
         }
-        if (current == null || command instanceof Command.Release && current.isFull()) {
-            decline(command);
-        } else if (command instanceof Command.Acquire acquire && current.isOverloaded()) {
-            refuseAtOnce(acquire);
-        } else {
-            long now = nowNanos();
-            watchers.onCommand(command, now);
-            current.apply(command, now);
+        switch (command) {
+            case Command.Release _ when current.isFull() -> decline(command);
+            case Command.Acquire acquire when current.isOverloaded() -> refuseAtOnce(acquire);
+            case Command.Acquire _,
+                    Command.Release _,
+                    Command.Disconnect _,
+                    Command.ReturnGrant _,
+                    Command.Advance _,
+                    Command.Sweep _ -> {
+                long now = nowNanos();
+                watchers.onCommand(command, now);
+                current.apply(command, now);
+            }
         }
     }
 
     /** Row A5. It tells nothing of the state, so a leader that was deposed may say it as well. */
     private void refuseAtOnce(Command.Acquire command) {
-        long now = nowNanos();
-        watchers.onCommand(command, now);
-        Effect.Busy busy = new Effect.Busy(command.requester(), command.keys(), command.owner(), Effect.Limit.WAITERS);
-        watchers.onEffect(busy, now);
-        answer(busy);
-    }
-
-    /** What a client did not ask for, such as the return of a grant, is nothing here: its lease will end it. */
-    private void decline(Command command) {
-        switch (command) {
-            case Command.Acquire acquire -> notServed(acquire.requester(), true, elsewhere());
-            case Command.Release release -> notServed(release.requester(), false, elsewhere());
-            case Command.Disconnect _, Command.ReturnGrant _, Command.Advance _, Command.Sweep _ -> {}
-        }
+        super.refuse(command, Effect.Limit.WAITERS);
     }
 
     @Override
@@ -455,23 +369,15 @@ public final class ClusterLoop implements LockService {
         LeaderTerm current = reign;
         if (current != null) {
             current.flush(nowNanos());
-            arm(gathering, current.flushAgainNanos());
-            arm(deadline, current.nextDeadlineNanos());
+            gathering.armAt(current.flushAgainNanos());
+            deadline.armAt(current.expiry().nextNanos());
         }
         replies.flush();
     }
 
-    private void arm(DeadlineTimer timer, long atNanos) {
-        if (atNanos != Long.MAX_VALUE && !stopped) {
-            timer.armAt(atNanos);
-        }
-    }
-
-    /** In a cluster a key whose lease has ended goes at once, by decision. Source: {@code docs/matrix.md}, expiry. */
     private void expire() {
-        LeaderTerm current = reign;
-        if (current != null && current.nextDeadlineNanos() <= nowNanos()) {
-            apply(new Command.Sweep());
+        if (reign != null) {
+            reign.expiry().due(nowNanos()).ifPresent(this::apply);
         }
         flush();
     }

@@ -21,7 +21,13 @@ final class EarlyCommands {
 
     /** Whether the command waits here now; else it is for somebody else. That a client has gone is always noted. */
     boolean take(Command command) {
-        return open && (waiting.size() < MOST || command instanceof Command.Disconnect) && waiting.add(command);
+        boolean hasRoom =
+                switch (command) {
+                    case Command.Disconnect _ -> true;
+                    case Command.Request _, Command.ReturnGrant _, Command.Advance _, Command.Sweep _ ->
+                        waiting.size() < MOST;
+                };
+        return open && hasRoom && waiting.add(command);
     }
 
     /** No more commands wait here; returns those that did. */

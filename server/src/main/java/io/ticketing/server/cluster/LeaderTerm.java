@@ -4,7 +4,6 @@ import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.lock.Command;
 import io.ticketing.server.lock.Effect;
 import io.ticketing.server.lock.LockTable;
-import io.ticketing.server.replica.Decision;
 import io.ticketing.server.replica.LogEntry;
 import io.ticketing.server.replica.Replica;
 import java.util.ArrayDeque;
@@ -19,10 +18,11 @@ final class LeaderTerm {
     /** With a second one clients fall into two halves, whose entries are half as full and cost the log as much. */
     private static final int ENTRIES_IN_FLIGHT = 1;
     /** So much may wait for the log; it bounds what is kept while nothing is committed. */
-    private static final int MOST_WAITING = 16_384;
+    static final int MOST_WAITING = 16_384;
 
     private final long number;
     private final LockTable table;
+    private final LeaseExpiry expiry;
     private final DecisionLog log;
     private final Consumer<DecisionLog.Failure> failed;
     private final Consumer<Batch> committed;
@@ -49,6 +49,7 @@ final class LeaderTerm {
         this.number = replica.standing().reign();
         this.table = new LockTable(
                 limits, floor.above(replica.standing().highestToken()), replica.holders(), this::happened);
+        this.expiry = new LeaseExpiry(table, backlog);
         this.log = log;
         this.failed = failed;
         this.committed = committed;
@@ -82,15 +83,15 @@ final class LeaderTerm {
         return backlog.size() >= 2 * MOST_WAITING;
     }
 
-    /** When time has something to do next; never while it fills half of what may wait, so that requests have the other half. */
-    long nextDeadlineNanos() {
-        return backlog.size() >= MOST_WAITING / 2 ? Long.MAX_VALUE : table.nextDeadlineNanos();
+    LeaseExpiry expiry() {
+        return expiry;
     }
 
     void apply(Command command, long atNanos) {
         nowNanos = atNanos;
-        if (command instanceof Command.Acquire || command instanceof Command.Release) {
-            gathering.asked();
+        switch (command) {
+            case Command.Request _ -> gathering.asked();
+            case Command.Disconnect _, Command.ReturnGrant _, Command.Advance _, Command.Sweep _ -> {}
         }
         table.apply(command, atNanos);
     }
@@ -144,14 +145,8 @@ final class LeaderTerm {
         appliedSequence = sequence;
         Batch batch = inFlight.remove();
         gathering.answered(batch.answers(), atNanos);
-        batch.decisions().forEach(decision -> beginLease(decision, atNanos));
+        batch.decisions().forEach(decision -> expiry.committed(decision, atNanos));
         committed.accept(batch);
-    }
-
-    private void beginLease(Decision decision, long atNanos) {
-        if (decision instanceof Decision.Granted granted) {
-            table.beginLease(granted.keys(), granted.fencingToken(), atNanos);
-        }
     }
 
     /** Entries that were proposed and not yet applied, in order: whether they will be is for the log to tell. */

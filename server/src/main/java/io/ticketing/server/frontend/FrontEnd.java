@@ -18,12 +18,7 @@ public final class FrontEnd extends ChannelInitializer<Channel> {
     private final ServerWire wire;
     private final Optional<ServerTls> tls;
 
-    /** A front end for any number of listeners of this wire, in plain text. */
-    public FrontEnd(FrontEndContext context, ServerWire wire) {
-        this(context, wire, Optional.empty());
-    }
-
-    /** The same with TLS, if there is any. */
+    /** A front end for any number of listeners of this wire, with TLS if there is any. */
     public FrontEnd(FrontEndContext context, ServerWire wire, Optional<ServerTls> tls) {
         this.context = context;
         this.wire = wire;
@@ -56,6 +51,6 @@ public final class FrontEnd extends ChannelInitializer<Channel> {
                                 + " admit more, and \"ulimit -n\" with it",
                         Ports.remoteOf(channel),
                         context.limits().connections());
-        channel.close();
+        var _ = channel.close();
     }
 }

@@ -83,13 +83,13 @@ final class AcquireRules {
 
     private void a1Register(Command.Acquire request, long nowNanos) {
         List<KeyEntry> entries = registry.register(request.keys());
-        sink.accept(Grants.atOnce(registry.grant(request, entries, MatrixRow.A1, nowNanos), MatrixRow.A1));
+        sink.accept(registry.grant(request, entries, MatrixRow.A1, nowNanos).granted(MatrixRow.A1, null, 0));
     }
 
     private void a2TakeOver(Command.Acquire request, long nowNanos) {
         List<KeyEntry> freed = endExpired(request, nowNanos);
         List<KeyEntry> entries = registry.register(request.keys());
-        sink.accept(Grants.atOnce(registry.grant(request, entries, MatrixRow.A2, nowNanos), MatrixRow.A2));
+        sink.accept(registry.grant(request, entries, MatrixRow.A2, nowNanos).granted(MatrixRow.A2, null, 0));
         handOver.offer(freed, MatrixRow.EXPIRY, nowNanos);
     }
 
@@ -119,7 +119,7 @@ final class AcquireRules {
             Grant grant = grantOn(key);
             if (grant != null) {
                 registry.end(grant, MatrixRow.EXPIRY, nowNanos);
-                sink.accept(Grants.expired(grant, nowNanos));
+                sink.accept(grant.expired(nowNanos));
                 freed.addAll(grant.entries());
             }
         }

@@ -4,6 +4,15 @@ import io.ticketing.protocol.KeySet;
 
 /** What can be asked of the lock table. Times are durations; the instant comes in beside the command. */
 public sealed interface Command {
+    /** What a client asks for: it gets exactly one {@link Effect.Reply}. */
+    sealed interface Request extends Command {
+        /** Who asks. */
+        Requester requester();
+
+        /** The keys concerned. */
+        KeySet keys();
+    }
+
     /**
      * Rows A1 to A5.
      *
@@ -11,10 +20,10 @@ public sealed interface Command {
      * @param waitNanos 0 or more, far less than 2^63; 0 never queues
      * @param leaseNanos more than 0, far less than 2^63; counted from the grant
      */
-    record Acquire(Requester requester, KeySet keys, long owner, long waitNanos, long leaseNanos) implements Command {}
+    record Acquire(Requester requester, KeySet keys, long owner, long waitNanos, long leaseNanos) implements Request {}
 
     /** Rows R1 to R4. The token is unsigned. */
-    record Release(Requester requester, KeySet keys, long fencingToken) implements Command {}
+    record Release(Requester requester, KeySet keys, long fencingToken) implements Request {}
 
     /** The connection closed: its waiters are dropped. What it holds stays until released or expired. */
     record Disconnect(long connection) implements Command {}

@@ -56,7 +56,7 @@ final class ExpiryRules {
                 expire(grant, nowNanos);
                 freed.addAll(grant.entries());
             } else {
-                sink.accept(Grants.lapsed(grant));
+                sink.accept(new Effect.Lapsed(grant.keys(), grant.owner(), grant.token()));
             }
         }
         handOver.offer(freed, MatrixRow.EXPIRY, nowNanos);
@@ -76,6 +76,6 @@ final class ExpiryRules {
 
     private void expire(Grant grant, long nowNanos) {
         registry.end(grant, MatrixRow.EXPIRY, nowNanos);
-        sink.accept(Grants.expired(grant, nowNanos));
+        sink.accept(grant.expired(nowNanos));
     }
 }

@@ -3,6 +3,7 @@ package io.ticketing.server.lock;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.MatrixRow;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A holder: one fencing token over one key or a whole set of keys. It ends once, for all its keys. */
 final class Grant implements Timed {
@@ -109,11 +110,6 @@ final class Grant implements Timed {
         return false;
     }
 
-    /** The highest token that was on its keys before, 0 for none. */
-    long previousToken() {
-        return previousToken;
-    }
-
     /** Begins: the keys are held. */
     void begin(MatrixRow row) {
         for (KeyEntry entry : entries) {
@@ -129,5 +125,15 @@ final class Grant implements Timed {
             entry.freed(token);
             entry.changed(row, nowNanos);
         }
+    }
+
+    /** Its beginning; the cause is null, and the wait 0, unless it comes from the queue. */
+    Effect.Granted granted(MatrixRow row, @Nullable MatrixRow cause, long waitedNanos) {
+        return new Effect.Granted(
+                requester(), row, cause, keys(), owner(), token, previousToken, leaseNanos(), waitedNanos);
+    }
+
+    Effect.Expired expired(long nowNanos) {
+        return new Effect.Expired(keys(), owner(), token, heldNanos(nowNanos));
     }
 }

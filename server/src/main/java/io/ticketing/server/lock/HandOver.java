@@ -63,6 +63,6 @@ final class HandOver {
         Command.Acquire request = waiter.request();
         registry.dequeue(waiter, MatrixRow.A4, nowNanos);
         Grant grant = registry.grant(request, waiter.entries(), MatrixRow.A4, nowNanos);
-        sink.accept(Grants.fromTheQueue(grant, cause, waiter.waitedNanos(nowNanos)));
+        sink.accept(grant.granted(MatrixRow.A4, cause, waiter.waitedNanos(nowNanos)));
     }
 }

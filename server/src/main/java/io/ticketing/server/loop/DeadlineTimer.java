@@ -21,9 +21,9 @@ public final class DeadlineTimer {
         this.fired = fired;
     }
 
-    /** Fires at this instant or earlier, and never twice for it. */
+    /** Fires at this instant or earlier, and never twice for it; {@link Long#MAX_VALUE} is never. */
     public void armAt(long deadlineNanos) {
-        if (armed != null && armedAtNanos <= deadlineNanos) {
+        if (deadlineNanos == Long.MAX_VALUE || (armed != null && armedAtNanos <= deadlineNanos)) {
             return;
         }
         cancel();

@@ -5,13 +5,7 @@ import io.netty.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
 /** A Netty event loop as the loop's thread: the one that also reads and writes the client connections. */
-public final class NettyLoopThread implements LoopThread {
-    private final EventLoop eventLoop;
-
-    /** The thread of this event loop. */
-    public NettyLoopThread(EventLoop eventLoop) {
-        this.eventLoop = eventLoop;
-    }
+public record NettyLoopThread(EventLoop eventLoop) implements LoopThread {
 
     @Override
     public void execute(Runnable task) {

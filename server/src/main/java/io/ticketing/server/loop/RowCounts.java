@@ -8,21 +8,21 @@ import io.ticketing.server.lock.Effect;
  * that ends its wait is the same row. Used on the loop only.
  */
 public final class RowCounts implements LockWatcher {
-    private final long[] counts = new long[MatrixRow.values().length];
+    private final EnumCounts<MatrixRow> counts = new EnumCounts<>(MatrixRow.class);
 
     @Override
     public void onEffect(Effect effect, long nowNanos) {
-        if (!endsWait(effect) && !(effect instanceof Effect.Lapsed)) {
-            counts[effect.row().ordinal()]++;
-        }
-    }
-
-    private static boolean endsWait(Effect effect) {
-        return effect instanceof Effect.Reply && effect.row() == MatrixRow.A4;
+        int times =
+                switch (effect) {
+                    case Effect.Reply reply -> reply.row() == MatrixRow.A4 ? 0 : 1;
+                    case Effect.Queued _, Effect.Expired _, Effect.WaiterDropped _, Effect.GrantReturned _ -> 1;
+                    case Effect.Lapsed _ -> 0;
+                };
+        counts.add(effect.row(), times);
     }
 
     /** Since the start. */
     public long of(MatrixRow row) {
-        return counts[row.ordinal()];
+        return counts.of(row);
     }
 }

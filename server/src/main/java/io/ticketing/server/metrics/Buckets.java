@@ -1,9 +1,11 @@
 package io.ticketing.server.metrics;
 
+import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
+import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPointSnapshot;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 
-/** Counts durations by their size. Used by one thread; {@link #copy} is for others. */
+/** Counts durations by their size. Used by one thread. */
 final class Buckets {
     private final long[] boundsNanos;
     private final long[] counts;
@@ -26,21 +28,16 @@ final class Buckets {
         sumNanos += nanos;
     }
 
-    /**
-     * As it stands.
-     *
-     * @param upperSeconds the last is infinite
-     * @param counts of each bucket alone
-     */
-    record Copy(double[] upperSeconds, long[] counts, double sumSeconds) {}
-
-    Copy copy() {
+    HistogramDataPointSnapshot snapshot() {
         double[] upper = new double[counts.length];
         for (int i = 0; i < boundsNanos.length; i++) {
             upper[i] = seconds(boundsNanos[i]);
         }
         upper[boundsNanos.length] = Double.POSITIVE_INFINITY;
-        return new Copy(upper, counts.clone(), seconds(sumNanos));
+        return HistogramDataPointSnapshot.builder()
+                .classicHistogramBuckets(ClassicHistogramBuckets.of(upper, counts.clone()))
+                .sum(seconds(sumNanos))
+                .build();
     }
 
     private static double seconds(long nanos) {

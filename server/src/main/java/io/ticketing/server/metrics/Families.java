@@ -1,76 +1,77 @@
 package io.ticketing.server.metrics;
 
-import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
-import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.InfoSnapshot;
 import io.prometheus.metrics.model.snapshots.InfoSnapshot.InfoDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
-/** Makes metrics of figures: one line each, so that the list of them can be read. */
+/** Collects metrics: one call each, so that the list of them can be read. Used by one thread. */
 final class Families {
-    private Families() {}
+    private final List<MetricSnapshot> all = new ArrayList<>();
 
-    static MetricSnapshot counter(String name, String help, double value) {
-        return counter(name, help, List.of(value(Labels.EMPTY, value)));
+    List<MetricSnapshot> all() {
+        return List.copyOf(all);
     }
 
-    static MetricSnapshot counter(String name, String help, List<CounterDataPointSnapshot> values) {
+    void add(MetricSnapshot metric) {
+        all.add(metric);
+    }
+
+    void counter(String name, String help, Number value) {
+        counter(name, help, Map.of(Labels.EMPTY, value));
+    }
+
+    void counter(String name, String help, Map<Labels, ? extends Number> values) {
         CounterSnapshot.Builder metric = CounterSnapshot.builder().name(name).help(help);
-        values.forEach(metric::dataPoint);
-        return metric.build();
+        values.forEach((labels, value) -> metric.dataPoint(CounterDataPointSnapshot.builder()
+                .labels(labels)
+                .value(value.doubleValue())
+                .build()));
+        add(metric.build());
     }
 
-    static CounterDataPointSnapshot value(Labels labels, double value) {
-        return CounterDataPointSnapshot.builder().labels(labels).value(value).build();
+    void gauge(String name, String help, Number value) {
+        gauge(name, help, Map.of(Labels.EMPTY, value));
     }
 
-    static MetricSnapshot gauge(String name, String help, double value) {
-        return gauge(name, help, List.of(level(Labels.EMPTY, value)));
-    }
-
-    static MetricSnapshot gauge(String name, String help, List<GaugeDataPointSnapshot> values) {
+    void gauge(String name, String help, Map<Labels, ? extends Number> values) {
         GaugeSnapshot.Builder metric = GaugeSnapshot.builder().name(name).help(help);
-        values.forEach(metric::dataPoint);
-        return metric.build();
+        values.forEach((labels, value) -> metric.dataPoint(GaugeDataPointSnapshot.builder()
+                .labels(labels)
+                .value(value.doubleValue())
+                .build()));
+        add(metric.build());
     }
 
-    static GaugeDataPointSnapshot level(Labels labels, double value) {
-        return GaugeDataPointSnapshot.builder().labels(labels).value(value).build();
-    }
-
-    static MetricSnapshot histogram(String name, String help, Buckets.Copy buckets) {
-        return HistogramSnapshot.builder()
+    void histogram(String name, String help, Buckets buckets) {
+        add(HistogramSnapshot.builder()
                 .name(name)
                 .help(help)
-                .dataPoint(HistogramDataPointSnapshot.builder()
-                        .classicHistogramBuckets(ClassicHistogramBuckets.of(buckets.upperSeconds(), boxed(buckets)))
-                        .sum(buckets.sumSeconds())
-                        .build())
-                .build();
+                .dataPoint(buckets.snapshot())
+                .build());
     }
 
-    private static Number[] boxed(Buckets.Copy buckets) {
-        Number[] counts = new Number[buckets.counts().length];
-        for (int i = 0; i < counts.length; i++) {
-            counts[i] = buckets.counts()[i];
-        }
-        return counts;
+    void info(String name, String help, Labels labels) {
+        InfoDataPointSnapshot point =
+                InfoDataPointSnapshot.builder().labels(labels).build();
+        add(InfoSnapshot.builder().name(name).help(help).dataPoint(point).build());
     }
 
-    static MetricSnapshot info(String name, String help, Labels labels) {
-        return InfoSnapshot.builder()
-                .name(name)
-                .help(help)
-                .dataPoint(InfoDataPointSnapshot.builder().labels(labels).build())
-                .build();
+    /** A value for each item, under one label. */
+    static <T> Map<Labels, Number> by(String label, List<T> items, Function<T, ?> name, Function<T, Number> value) {
+        return items.stream()
+                .collect(Collectors.toMap(item -> Labels.of(label, String.valueOf(name.apply(item))), value));
     }
 
     /** As label values are written: "waiters_per_key". */

@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Judges by samples whether a server lives and whether it is ready. It lives while its lock loop answers. It is ready when it
@@ -43,22 +45,17 @@ final class HealthCheck {
 
     /** A server that nobody can connect to is not ready; all else about certificates is a warning. */
     static Health certificates(List<CertificateNotice> notices) {
-        List<String> reasons = new ArrayList<>();
-        List<String> warnings = new ArrayList<>();
-        notices.forEach(notice -> (notice.stopsConnections() ? reasons : warnings).add(notice.sentence()));
-        return new Health(reasons, warnings);
+        return sorted(notices, CertificateNotice::stopsConnections, CertificateNotice::sentence);
     }
 
     static Health node(List<Finding> findings) {
+        return sorted(findings, Finding::isUnready, Finding::sentence);
+    }
+
+    private static <T> Health sorted(List<T> all, Predicate<T> isReason, Function<T, String> sentence) {
         return new Health(
-                findings.stream()
-                        .filter(Finding::isUnready)
-                        .map(Finding::sentence)
-                        .toList(),
-                findings.stream()
-                        .filter(finding -> !finding.isUnready())
-                        .map(Finding::sentence)
-                        .toList());
+                all.stream().filter(isReason).map(sentence).toList(),
+                all.stream().filter(isReason.negate()).map(sentence).toList());
     }
 
     private static void judge(NodeFigures now, Optional<NodeFigures> before, List<String> reasons) {

@@ -1,97 +1,183 @@
 package io.ticketing.server.metrics;
 
-import static io.ticketing.server.metrics.Families.counter;
-import static io.ticketing.server.metrics.Families.gauge;
-import static io.ticketing.server.metrics.Families.histogram;
-import static io.ticketing.server.metrics.Families.level;
-import static io.ticketing.server.metrics.Families.value;
-import static io.ticketing.server.metrics.Families.word;
+import static io.ticketing.server.metrics.Families.by;
 
-import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.ticketing.protocol.MatrixRow;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.lock.Effect;
-import java.util.Arrays;
+import io.ticketing.server.lock.LockState;
+import io.ticketing.server.loop.ConnectionInfo;
+import io.ticketing.server.loop.EnumCounts;
+import io.ticketing.server.loop.FrontEndFigures;
+import io.ticketing.server.loop.LockWatcher;
+import io.ticketing.server.observer.FiguresSource;
 import java.util.List;
-import java.util.stream.Stream;
 
-/** The metrics of locks and clients. Source: {@code docs/service.md}. */
-final class LockMetrics {
+/** The metrics of locks and clients: how often requests ended how, and how long that took. Used on the loop only. */
+final class LockMetrics implements LockWatcher {
     private static final List<MatrixRow> REFUSING =
             List.of(MatrixRow.A3, MatrixRow.A4, MatrixRow.A5, MatrixRow.R3, MatrixRow.R4);
 
-    private LockMetrics() {}
+    private final FiguresSource figures;
+    private final EnumCounts<GrantCause> grants = new EnumCounts<>(GrantCause.class);
+    private final EnumCounts<MatrixRow> refusals = new EnumCounts<>(MatrixRow.class);
+    private final EnumCounts<Effect.Limit> busy = new EnumCounts<>(Effect.Limit.class);
+    private final EnumCounts<WireVersion> connections = new EnumCounts<>(WireVersion.class);
+    private long handOvers;
+    private long releases;
+    private long expiries;
+    private final Buckets answering =
+            new Buckets(1, 10, 100, 500, 1_000, 2_500, 5_000, 10_000, 25_000, 50_000, 100_000, 250_000, 1_000_000);
+    private final Buckets waiting =
+            new Buckets(1_000, 10_000, 100_000, 500_000, 1_000_000, 5_000_000, 30_000_000, 120_000_000, 600_000_000);
+    private final Buckets holding =
+            new Buckets(1_000, 10_000, 100_000, 500_000, 1_000_000, 5_000_000, 30_000_000, 120_000_000, 600_000_000);
 
-    static Stream<MetricSnapshot> of(Sample sample) {
-        return Stream.concat(levels(sample), Stream.concat(counts(sample), times(sample.outcomes())));
+    /** Why somebody got a key. */
+    enum GrantCause {
+        /** A1: nobody held it. */
+        FREE,
+        /** A2: the lease of before had ended. */
+        TAKEOVER,
+        /** A4: handed over at a release. */
+        RELEASE,
+        /** A4: handed over when the lease ended. */
+        EXPIRY,
+        /** A4: handed over when a waiter ahead gave up, or its connection closed. */
+        OTHER
     }
 
-    private static Stream<MetricSnapshot> levels(Sample sample) {
-        return Stream.of(
-                gauge("ticketing_keys", "Keys that are held, expired or reserved.", sample.keys()),
-                gauge("ticketing_holders", "Current grants; one of a key set counts once.", sample.holders()),
-                gauge("ticketing_waiters", "Requests that wait; at a follower none.", sample.waiters()),
-                gauge(
-                        "ticketing_connections",
-                        "Client connections behind their handshake.",
-                        Arrays.stream(WireVersion.values())
-                                .map(wire -> level(
-                                        Labels.of("wire", wire.label()),
-                                        sample.outcomes().connections()[wire.ordinal()]))
-                                .toList()));
+    LockMetrics(FiguresSource figures) {
+        this.figures = figures;
     }
 
-    private static Stream<MetricSnapshot> counts(Sample sample) {
-        OutcomeCounts.Copy outcomes = sample.outcomes();
-        return Stream.of(
-                counter(
-                        "ticketing_rows",
-                        "How often each row of the specification was carried out; A4 counts when the wait begins.",
-                        Arrays.stream(MatrixRow.values())
-                                .map(row -> value(Labels.of("row", row.name()), sample.rows()[row.ordinal()]))
-                                .toList()),
-                counter(
-                        "ticketing_grants",
-                        "Grants, by what let them through.",
-                        Arrays.stream(OutcomeCounts.GrantCause.values())
-                                .map(cause ->
-                                        value(Labels.of("cause", word(cause)), outcomes.grants()[cause.ordinal()]))
-                                .toList()),
-                counter("ticketing_hand_overs", "Grants to a waiter.", outcomes.handOvers()),
-                counter("ticketing_releases", "Releases with the current token.", outcomes.releases()),
-                counter("ticketing_expiries", "Leases that ended and whose keys were taken away.", outcomes.expiries()),
-                counter(
-                        "ticketing_refusals",
-                        "T (rows A3 and A4), B (A5) and N (R3 and R4), by row.",
-                        REFUSING.stream()
-                                .map(row -> value(Labels.of("row", row.name()), outcomes.refusals()[row.ordinal()]))
-                                .toList()),
-                counter(
-                        "ticketing_busy",
-                        "B by the limit that was reached.",
-                        Arrays.stream(Effect.Limit.values())
-                                .map(limit -> value(Labels.of("limit", word(limit)), outcomes.busy()[limit.ordinal()]))
-                                .toList()),
-                counter("ticketing_connections_accepted", "Connections that clients opened.", sample.accepted()),
-                counter(
-                        "ticketing_connections_refused",
-                        "Connections beyond the limit, or with a wrong token.",
-                        sample.turnedAway()),
-                counter(
-                        "ticketing_protocol_errors",
-                        "Requests and handshakes that were none.",
-                        sample.protocolErrors()));
+    @Override
+    public void onEffect(Effect effect, long nowNanos) {
+        switch (effect) {
+            case Effect.Granted granted -> granted(granted, nowNanos);
+            case Effect.TimedOut timedOut -> timedOut(timedOut, nowNanos);
+            case Effect.Released released -> released(released, nowNanos);
+            case Effect.Busy refused -> {
+                busy.add(refused.limit(), 1);
+                refused(refused, nowNanos);
+            }
+            case Effect.NotCurrent refused -> refused(refused, nowNanos);
+            case Effect.OtherKeySet refused -> refused(refused, nowNanos);
+            case Effect.Expired _ -> expiries++;
+            case Effect.Queued _, Effect.Lapsed _, Effect.WaiterDropped _, Effect.GrantReturned _ -> {}
+        }
     }
 
-    private static Stream<MetricSnapshot> times(OutcomeCounts.Copy outcomes) {
-        return Stream.of(
-                histogram(
-                        "ticketing_request_seconds",
-                        "From a request at the lock table to its answer, of those that did not wait; in a cluster with"
-                                + " the time that the log takes.",
-                        outcomes.answering()),
-                histogram("ticketing_wait_seconds", "How long waits lasted, granted or not.", outcomes.waiting()),
-                histogram("ticketing_hold_seconds", "From grant to release.", outcomes.holding()));
+    private void granted(Effect.Granted granted, long atNanos) {
+        grants.add(causeOf(granted), 1);
+        if (granted.row() == MatrixRow.A4) {
+            handOvers++;
+            waiting.add(granted.waitedNanos());
+        } else {
+            answered(atNanos);
+        }
+    }
+
+    private static GrantCause causeOf(Effect.Granted granted) {
+        MatrixRow cause = granted.cause();
+        return switch (cause == null ? granted.row() : cause) {
+            case A1 -> GrantCause.FREE;
+            case A2 -> GrantCause.TAKEOVER;
+            case R1 -> GrantCause.RELEASE;
+            case EXPIRY -> GrantCause.EXPIRY;
+            case A3, A4, A5, R2, R3, R4, DISCONNECT -> GrantCause.OTHER;
+        };
+    }
+
+    private void timedOut(Effect.TimedOut timedOut, long atNanos) {
+        if (timedOut.row() == MatrixRow.A4) {
+            refusals.add(MatrixRow.A4, 1);
+            waiting.add(timedOut.waitedNanos());
+        } else {
+            refused(timedOut, atNanos);
+        }
+    }
+
+    private void released(Effect.Released released, long atNanos) {
+        releases++;
+        holding.add(released.heldNanos());
+        answered(atNanos);
+    }
+
+    private void refused(Effect.Reply refused, long atNanos) {
+        refusals.add(refused.row(), 1);
+        answered(atNanos);
+    }
+
+    private void answered(long atNanos) {
+        answering.add(figures.loop().nowNanos() - atNanos);
+    }
+
+    @Override
+    public void onConnectionOpened(ConnectionInfo connection, long nowNanos) {
+        connections.add(connection.wire(), 1);
+    }
+
+    @Override
+    public void onConnectionClosed(ConnectionInfo connection, long nowNanos) {
+        connections.add(connection.wire(), -1);
+    }
+
+    /** As they stand; immutable, and so free to cross threads. */
+    List<MetricSnapshot> read() {
+        Families out = new Families();
+        ofKeys(figures.loop().state(), out);
+        ofRequests(out);
+        ofConnections(figures.frontEnds(), out);
+        return out.all();
+    }
+
+    private void ofKeys(LockState state, Families out) {
+        out.gauge("ticketing_keys", "Keys that are held, expired or reserved.", state.keyCount());
+        out.gauge("ticketing_holders", "Current grants; one of a key set counts once.", state.holderCount());
+        out.gauge("ticketing_waiters", "Requests that wait; at a follower none.", state.waiterCount());
+        out.counter(
+                "ticketing_grants",
+                "Grants, by what let them through.",
+                by("cause", List.of(GrantCause.values()), Families::word, grants::of));
+        out.counter("ticketing_hand_overs", "Grants to a waiter.", handOvers);
+        out.counter("ticketing_releases", "Releases with the current token.", releases);
+        out.counter("ticketing_expiries", "Leases that ended and whose keys were taken away.", expiries);
+        out.histogram("ticketing_hold_seconds", "From grant to release.", holding);
+    }
+
+    private void ofRequests(Families out) {
+        out.counter(
+                "ticketing_rows",
+                "How often each row of the specification was carried out; A4 counts when the wait begins.",
+                by("row", List.of(MatrixRow.values()), MatrixRow::name, figures.rows()::of));
+        out.counter(
+                "ticketing_refusals",
+                "T (rows A3 and A4), B (A5) and N (R3 and R4), by row.",
+                by("row", REFUSING, MatrixRow::name, refusals::of));
+        out.counter(
+                "ticketing_busy",
+                "B by the limit that was reached.",
+                by("limit", List.of(Effect.Limit.values()), Families::word, busy::of));
+        out.histogram(
+                "ticketing_request_seconds",
+                "From a request at the lock table to its answer, of those that did not wait; in a cluster with"
+                        + " the time that the log takes.",
+                answering);
+        out.histogram("ticketing_wait_seconds", "How long waits lasted, granted or not.", waiting);
+    }
+
+    private void ofConnections(FrontEndFigures seen, Families out) {
+        out.gauge(
+                "ticketing_connections",
+                "Client connections behind their handshake.",
+                by("wire", List.of(WireVersion.values()), WireVersion::label, connections::of));
+        out.counter("ticketing_connections_accepted", "Connections that clients opened.", seen.acceptedCount());
+        out.counter(
+                "ticketing_connections_refused",
+                "Connections beyond the limit, or with a wrong token.",
+                seen.refusedCount());
+        out.counter("ticketing_protocol_errors", "Requests and handshakes that were none.", seen.protocolErrorCount());
     }
 }

@@ -1,12 +1,7 @@
 package io.ticketing.server.metrics;
 
-import io.ticketing.observer.proto.NodeFigures;
-import io.ticketing.protocol.MatrixRow;
-import io.ticketing.server.lock.LockState;
-import io.ticketing.server.loop.FrontEndFigures;
 import io.ticketing.server.loop.LockService;
-import io.ticketing.server.loop.RowCounts;
-import io.ticketing.server.observer.NodeFacts;
+import io.ticketing.server.observer.FiguresSource;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -17,27 +12,23 @@ import org.jspecify.annotations.Nullable;
  */
 final class Sampler {
     private final LockService loop;
-    private final FrontEndFigures frontEnds;
-    private final RowCounts rows;
-    private final NodeFacts node;
-    private final OutcomeCounts outcomes;
+    private final FiguresSource figures;
+    private final LockMetrics locks;
     private final AtomicBoolean asked = new AtomicBoolean();
     private volatile Kept kept = new Kept(null, null);
 
     /** The newest sample and the one before. */
     private record Kept(@Nullable Sample newest, @Nullable Sample before) {}
 
-    Sampler(LockService loop, FrontEndFigures frontEnds, RowCounts rows, NodeFacts node) {
-        this.loop = loop;
-        this.frontEnds = frontEnds;
-        this.rows = rows;
-        this.node = node;
-        this.outcomes = new OutcomeCounts(loop::nowNanos);
+    Sampler(FiguresSource figures) {
+        this.loop = figures.loop();
+        this.figures = figures;
+        this.locks = new LockMetrics(figures);
     }
 
     /** Begins to count. */
     void start() {
-        loop.execute(() -> loop.watch(outcomes));
+        loop.execute(() -> loop.watch(locks));
     }
 
     /** Asks for a sample, unless one is on its way. Does not wait for it. */
@@ -51,29 +42,7 @@ final class Sampler {
     }
 
     private Sample read() {
-        LockState state = loop.state();
-        NodeFigures.Builder place = NodeFigures.newBuilder();
-        node.describe(place);
-        return new Sample(
-                loop.nowNanos(),
-                state.keyCount(),
-                state.holderCount(),
-                state.waiterCount(),
-                frontEnds.acceptedCount(),
-                frontEnds.refusedCount(),
-                frontEnds.protocolErrorCount(),
-                rowCounts(),
-                outcomes.copy(),
-                place.build());
-    }
-
-    private long[] rowCounts() {
-        MatrixRow[] all = MatrixRow.values();
-        long[] counts = new long[all.length];
-        for (MatrixRow row : all) {
-            counts[row.ordinal()] = rows.of(row);
-        }
-        return counts;
+        return new Sample(loop.nowNanos(), locks.read(), figures.place().build());
     }
 
     Optional<Sample> newest() {

@@ -1,8 +1,5 @@
 package io.ticketing.server.metrics;
 
-import static io.ticketing.server.metrics.Families.gauge;
-import static io.ticketing.server.metrics.Families.info;
-
 import io.prometheus.metrics.instrumentation.jvm.JvmGarbageCollectorMetrics;
 import io.prometheus.metrics.instrumentation.jvm.JvmMemoryMetrics;
 import io.prometheus.metrics.instrumentation.jvm.JvmRuntimeInfoMetric;
@@ -10,22 +7,24 @@ import io.prometheus.metrics.instrumentation.jvm.JvmThreadsMetrics;
 import io.prometheus.metrics.instrumentation.jvm.ProcessMetrics;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.Labels;
-import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import io.ticketing.server.expiry.CertificateDates;
 import io.ticketing.server.expiry.ExpiryWatch;
 import io.ticketing.server.loop.Clocks;
+import io.ticketing.server.observer.FiguresSource;
+import io.ticketing.server.raft.RaftNode;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** All that a server can tell of how it does, from samples and from the JVM: never from the lock loop. Thread-safe. */
-final class ServerReport {
-    private final Sampler sampler;
+public final class ServerReport {
+    final Sampler sampler;
     private final IntSupplier observers;
-    private final Supplier<Optional<LogFacts>> log;
+    private final Supplier<Optional<RaftNode>> log;
     private final ExpiryWatch expiry;
     private final Clocks clocks;
     private final String version;
@@ -33,14 +32,15 @@ final class ServerReport {
     private final PrometheusRegistry jvm = new PrometheusRegistry();
     private volatile ServerPhase phase = ServerPhase.STARTING;
 
-    ServerReport(
-            Sampler sampler,
+    /** The number of observers and the log, which a node has once it is open, are asked for from any thread. */
+    public ServerReport(
+            FiguresSource figures,
             IntSupplier observers,
-            Supplier<Optional<LogFacts>> log,
+            Supplier<Optional<RaftNode>> log,
             ExpiryWatch expiry,
             Clocks clocks,
             String version) {
-        this.sampler = sampler;
+        this.sampler = new Sampler(figures);
         this.observers = observers;
         this.log = log;
         this.expiry = expiry;
@@ -65,40 +65,52 @@ final class ServerReport {
 
     Health ready() {
         return HealthCheck.ready(phase, live(), sampler.before(), sampler.newest())
-                .and(HealthCheck.node(log.get().map(LogFacts::findings).orElse(List.of())))
+                .and(HealthCheck.node(log.get().map(RaftNode::findings).orElse(List.of())))
                 .and(HealthCheck.certificates(expiry.notices()));
     }
 
     MetricSnapshots metrics() {
-        List<MetricSnapshot> all = Stream.of(
-                        own(),
-                        CertificateMetrics.of(expiry.dates()),
-                        sampler.newest().stream().flatMap(this::sampled),
-                        jvm.scrape().stream())
-                .flatMap(Function.identity())
-                .toList();
-        return new MetricSnapshots(all);
+        Families out = new Families();
+        ofServer(ready(), out);
+        ofCertificates(out);
+        sampler.newest().ifPresent(sample -> {
+            sample.locks().forEach(out::add);
+            ClusterMetrics.ofPlace(sample.place(), out);
+        });
+        long wallMillis = clocks.wall().millis();
+        log.get().ifPresent(node -> ClusterMetrics.ofLog(node.health(), node.onDisk(), wallMillis, out));
+        jvm.scrape().forEach(out::add);
+        return new MetricSnapshots(out.all());
     }
 
-    private Stream<MetricSnapshot> own() {
-        return Stream.of(
-                info("ticketing_build", "The server's version.", Labels.of("version", version)),
-                gauge("ticketing_live", "1 while the server lives.", live().isWell() ? 1 : 0),
-                gauge("ticketing_ready", "1 while the server is ready.", ready().isWell() ? 1 : 0),
-                gauge(
-                        "ticketing_warnings",
-                        "How many warnings /health/ready lists.",
-                        ready().warnings().size()),
-                gauge("ticketing_observers", "Observers that look at this server.", observers.getAsInt()),
-                gauge(
-                        "ticketing_sample_age_seconds",
-                        "How long ago the lock loop was read; it is once a second.",
-                        sampler.ageNanos().map(nanos -> nanos / 1e9).orElse(Double.NaN)));
+    private void ofServer(Health ready, Families out) {
+        out.info("ticketing_build", "The server's version.", Labels.of("version", version));
+        out.gauge("ticketing_live", "1 while the server lives.", live().isWell() ? 1 : 0);
+        out.gauge("ticketing_ready", "1 while the server is ready.", ready.isWell() ? 1 : 0);
+        out.gauge(
+                "ticketing_warnings",
+                "How many warnings /health/ready lists.",
+                ready.warnings().size());
+        out.gauge("ticketing_observers", "Observers that look at this server.", observers.getAsInt());
+        out.gauge(
+                "ticketing_sample_age_seconds",
+                "How long ago the lock loop was read; it is once a second.",
+                sampler.ageNanos().map(nanos -> nanos / 1e9).orElse(Double.NaN));
     }
 
-    private Stream<MetricSnapshot> sampled(Sample sample) {
-        return Stream.concat(
-                LockMetrics.of(sample),
-                ClusterMetrics.of(sample.place(), log.get(), clocks.wall().millis()));
+    private void ofCertificates(Families out) {
+        // Home-made authorities repeat names and serial numbers, and labels must not repeat.
+        Map<Labels, Long> ends = new HashMap<>();
+        for (CertificateDates one : expiry.dates()) {
+            Labels labels =
+                    Labels.of("use", Families.word(one.use()), "subject", one.subject(), "serial", one.serial());
+            ends.merge(labels, one.end().getEpochSecond(), Math::min);
+        }
+        if (!ends.isEmpty()) {
+            out.gauge(
+                    "ticketing_certificate_expiry_timestamp_seconds",
+                    "When a certificate in use ends, since 1970.",
+                    ends);
+        }
     }
 }

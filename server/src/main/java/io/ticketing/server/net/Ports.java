@@ -1,52 +1,86 @@
 package io.ticketing.server.net;
 
 import io.netty.bootstrap.ServerBootstrap;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.GlobalEventExecutor;
 import io.ticketing.net.PeerProbes;
 import io.ticketing.protocol.HostPort;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
-/** Opens listening ports, all with the same socket options. */
-public final class Ports {
+/**
+ * Listening ports with their connections and one thread, on the JDK's own transport ({@code docs/adr/0006-no-native-transport.md}).
+ * Opened and closed by one thread that is no event loop.
+ */
+public final class Ports implements AutoCloseable {
+    private static final long LAST_WRITES_SECONDS = 2;
     private static final int BACKLOG = 1_024;
     private static final WriteBufferWaterMark WATER_MARK = new WriteBufferWaterMark(64 * 1_024, 256 * 1_024);
 
-    private Ports() {}
+    private final EventLoopGroup threads;
+    private final ChannelGroup accepting = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
+    private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
 
-    /**
-     * Opens a port and waits for that; not to be called on an event loop.
-     *
-     * @param what which port, for the sentence of a failure: "listener 0.3"
-     * @param option how people name another address, for the same sentence: "--listen 0.3=HOST:PORT"
-     * @param connections prepares each accepted connection
-     */
-    public static BindOutcome bind(
-            Transport transport,
-            EventLoopGroup threads,
-            HostPort address,
-            ChannelHandler connections,
-            String what,
-            String option) {
-        ChannelFuture bound = bootstrap(transport, threads)
-                .childHandler(connections)
-                .bind(new InetSocketAddress(address.host(), address.port()))
-                .awaitUninterruptibly();
-        Throwable failure = bound.cause();
-        return failure == null
-                ? new BindOutcome.Bound(bound.channel(), boundAddress(address, bound.channel()))
-                : new BindOutcome.Failed(BindProblem.sentence(what, address, option, failure));
+    /** None is open yet. */
+    public Ports(String threadName) {
+        threads = new MultiThreadIoEventLoopGroup(
+                1, new DefaultThreadFactory(threadName, true), NioIoHandler.newFactory());
     }
 
-    private static ServerBootstrap bootstrap(Transport transport, EventLoopGroup threads) {
+    /** That of all connections. */
+    public EventLoop thread() {
+        return threads.next();
+    }
+
+    /** Where whoever prepares a connection puts it, once it is admitted. */
+    public ChannelGroup connections() {
+        return connections;
+    }
+
+    /**
+     * Opens a port, and returns its address with the port that was taken where 0 was asked for.
+     *
+     * @param what which port, for the sentence of a failure: "the 0.3 listener"
+     * @param option how people name another address, for the same sentence: "--listen 0.3=HOST:PORT"
+     * @throws IOException with that sentence
+     */
+    public HostPort open(HostPort address, String what, String option, Consumer<Channel> prepare) throws IOException {
+        ChannelFuture bound = bootstrap()
+                .childHandler(new ChannelInitializer<>() {
+                    @Override
+                    protected void initChannel(Channel channel) {
+                        prepare.accept(channel);
+                    }
+                })
+                .bind(new InetSocketAddress(address.host(), address.port()))
+                .awaitUninterruptibly();
+        if (!bound.isSuccess()) {
+            throw new IOException(BindProblem.sentence(what, address, option, bound.cause()), bound.cause());
+        }
+        accepting.add(bound.channel());
+        return address.withPort(((InetSocketAddress) bound.channel().localAddress()).getPort());
+    }
+
+    private ServerBootstrap bootstrap() {
         ServerBootstrap bootstrap = new ServerBootstrap()
                 .group(threads)
-                .channel(transport.serverChannel())
+                .channel(NioServerSocketChannel.class)
                 .option(ChannelOption.SO_BACKLOG, BACKLOG)
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childOption(ChannelOption.SO_KEEPALIVE, true)
@@ -55,8 +89,24 @@ public final class Ports {
         return bootstrap;
     }
 
-    private static HostPort boundAddress(HostPort asked, Channel channel) {
-        return channel.localAddress() instanceof InetSocketAddress socket ? asked.withPort(socket.getPort()) : asked;
+    /** The connections stay. */
+    public void stopAccepting() {
+        accepting.close().awaitUninterruptibly();
+    }
+
+    /** Sends what is written and ends each connection; waits for that two seconds at most. */
+    public void drain() {
+        for (Channel connection : connections) {
+            connection.eventLoop().execute(() -> LingeringClose.say(connection, Unpooled.EMPTY_BUFFER));
+        }
+        connections.newCloseFuture().awaitUninterruptibly(LAST_WRITES_SECONDS, TimeUnit.SECONDS);
+    }
+
+    @Override
+    public void close() {
+        stopAccepting();
+        connections.close().awaitUninterruptibly();
+        threads.shutdownGracefully(0, LAST_WRITES_SECONDS, TimeUnit.SECONDS).awaitUninterruptibly();
     }
 
     /** Where a connection comes from, as digits; no name is looked up. */

@@ -27,15 +27,18 @@ final class EventRing implements LockWatcher {
 
     @Override
     public void onCommand(Command command, long nowNanos) {
-        if (command instanceof Command.Acquire || command instanceof Command.Release) {
-            put(new RingEntry.Asked(++lastSequence, nowNanos, command));
+        switch (command) {
+            case Command.Request request -> put(new RingEntry.Asked(++lastSequence, nowNanos, request));
+            case Command.Disconnect _, Command.ReturnGrant _, Command.Advance _, Command.Sweep _ -> {}
         }
     }
 
     @Override
     public void onEffect(Effect effect, long nowNanos) {
-        if (!(effect instanceof Effect.Lapsed)) {
-            put(new RingEntry.Happened(++lastSequence, nowNanos, effect));
+        switch (effect) {
+            case Effect.Reply _, Effect.Queued _, Effect.Expired _, Effect.WaiterDropped _, Effect.GrantReturned _ ->
+                put(new RingEntry.Happened(++lastSequence, nowNanos, effect));
+            case Effect.Lapsed _ -> {}
         }
     }
 

@@ -45,37 +45,42 @@ final class EventTranslator {
         return event.build();
     }
 
-    private void asked(Command command, Event.Builder event) {
-        switch (command) {
-            case Command.Acquire acquire -> {
-                keys(acquire.keys(), event.setKind(EventKind.EVENT_KIND_ACQUIRE_REQUESTED));
-                from(acquire.requester(), event);
-                event.setOwner(acquire.owner())
+    private void asked(Command.Request request, Event.Builder event) {
+        keys(request.keys(), event);
+        from(request.requester(), event);
+        switch (request) {
+            case Command.Acquire acquire ->
+                event.setKind(EventKind.EVENT_KIND_ACQUIRE_REQUESTED)
+                        .setOwner(acquire.owner())
                         .setWaitSeconds(seconds(acquire.waitNanos()))
                         .setLeaseSeconds(seconds(acquire.leaseNanos()));
-            }
-            case Command.Release release -> {
-                keys(release.keys(), event.setKind(EventKind.EVENT_KIND_RELEASE_REQUESTED));
-                from(release.requester(), event);
-                event.setFencingToken(release.fencingToken());
-            }
-            case Command.Disconnect _, Command.ReturnGrant _, Command.Advance _, Command.Sweep _ ->
-                throw new IllegalStateException("The ring keeps requests only, not " + command);
+            case Command.Release release ->
+                event.setKind(EventKind.EVENT_KIND_RELEASE_REQUESTED).setFencingToken(release.fencingToken());
         }
     }
 
     private void happened(Effect effect, Event.Builder event) {
         event.setRow(row(effect.row()));
         keys(effect.keys(), event);
-        if (effect instanceof Effect.Reply reply) {
-            from(reply.requester(), event);
-            reply(reply, event);
-        } else {
-            unasked(effect, event);
+        switch (effect) {
+            case Effect.Reply reply -> reply(reply, event);
+            case Effect.Queued queued -> queued(queued, event);
+            case Effect.Expired expired ->
+                event.setKind(EventKind.EVENT_KIND_EXPIRED)
+                        .setOwner(expired.owner())
+                        .setFencingToken(expired.fencingToken())
+                        .setHeldMillis(millis(expired.heldNanos()));
+            case Effect.WaiterDropped dropped -> dropped(dropped, event);
+            case Effect.GrantReturned returned ->
+                event.setKind(EventKind.EVENT_KIND_GRANT_RETURNED)
+                        .setOwner(returned.owner())
+                        .setFencingToken(returned.fencingToken());
+            case Effect.Lapsed _ -> throw new IllegalStateException("Not an event by itself: " + effect);
         }
     }
 
     private void reply(Effect.Reply reply, Event.Builder event) {
+        from(reply.requester(), event);
         switch (reply) {
             case Effect.Granted granted -> granted(granted, event);
             case Effect.TimedOut timedOut ->
@@ -108,24 +113,6 @@ final class EventTranslator {
                 .setPreviousToken(granted.previousToken())
                 .setLeaseSeconds(seconds(granted.leaseNanos()))
                 .setWaitedMillis(millis(granted.waitedNanos()));
-    }
-
-    private void unasked(Effect effect, Event.Builder event) {
-        switch (effect) {
-            case Effect.Queued queued -> queued(queued, event);
-            case Effect.Expired expired ->
-                event.setKind(EventKind.EVENT_KIND_EXPIRED)
-                        .setOwner(expired.owner())
-                        .setFencingToken(expired.fencingToken())
-                        .setHeldMillis(millis(expired.heldNanos()));
-            case Effect.WaiterDropped dropped -> dropped(dropped, event);
-            case Effect.GrantReturned returned ->
-                event.setKind(EventKind.EVENT_KIND_GRANT_RETURNED)
-                        .setOwner(returned.owner())
-                        .setFencingToken(returned.fencingToken());
-            case Effect.Lapsed _, Effect.Reply _ ->
-                throw new IllegalStateException("Not an event by itself: " + effect);
-        }
     }
 
     private void queued(Effect.Queued queued, Event.Builder event) {

@@ -9,27 +9,25 @@ import io.ticketing.server.loop.LockService;
 import io.ticketing.server.loop.RowCounts;
 
 /** The figures of a server, read on its loop. */
-final class FiguresSource {
+public record FiguresSource(
+        LockService loop, FrontEndFigures frontEnds, RowCounts rows, NodeFacts node, long startedNanos) {
     private static final long NANOS_PER_MILLI = 1_000_000L;
 
-    private final LockService loop;
-    private final FrontEndFigures frontEnds;
-    private final RowCounts rows;
-    private final NodeFacts node;
-    private final long startedNanos;
+    /** Of a server that starts now. */
+    public FiguresSource(LockService loop, FrontEndFigures frontEnds, RowCounts rows, NodeFacts node) {
+        this(loop, frontEnds, rows, node, loop.nowNanos());
+    }
 
-    FiguresSource(LockService loop, FrontEndFigures frontEnds, RowCounts rows, NodeFacts node) {
-        this.loop = loop;
-        this.frontEnds = frontEnds;
-        this.rows = rows;
-        this.node = node;
-        this.startedNanos = loop.nowNanos();
+    /** Its place among others: role, term, leader, indexes, checksum. */
+    public NodeFigures.Builder place() {
+        NodeFigures.Builder place = NodeFigures.newBuilder();
+        node.describe(place);
+        return place;
     }
 
     NodeFigures.Builder read() {
         LockState state = loop.state();
-        NodeFigures.Builder figures = NodeFigures.newBuilder()
-                .setKeys(state.keyCount())
+        NodeFigures.Builder figures = place().setKeys(state.keyCount())
                 .setWaiters(state.waiterCount())
                 .setConnections(frontEnds.openCount())
                 .setHighestToken(state.highestToken())
@@ -37,7 +35,6 @@ final class FiguresSource {
                 .setHeapUsedBytes(heapUsedBytes())
                 .setProtocolErrors(frontEnds.protocolErrorCount())
                 .setConnectionsRefused(frontEnds.refusedCount());
-        node.describe(figures);
         for (MatrixRow row : MatrixRow.values()) {
             figures.addRowCounts(
                     RowCount.newBuilder().setRow(EventTranslator.row(row)).setCount(rows.of(row)));

@@ -1,12 +1,8 @@
 package io.ticketing.server.observer;
 
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoop;
-import io.netty.channel.EventLoopGroup;
 import io.netty.channel.group.ChannelGroup;
-import io.netty.channel.group.DefaultChannelGroup;
-import io.netty.util.concurrent.GlobalEventExecutor;
 import io.netty.util.concurrent.Promise;
 import io.ticketing.observer.ObserverFrames;
 import io.ticketing.observer.ObserverToken;
@@ -14,15 +10,11 @@ import io.ticketing.observer.proto.ObserverRequest;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.server.loop.Clocks;
-import io.ticketing.server.loop.FrontEndFigures;
-import io.ticketing.server.loop.LockService;
-import io.ticketing.server.loop.RowCounts;
-import io.ticketing.server.net.BindOutcome;
 import io.ticketing.server.net.CalmLog;
 import io.ticketing.server.net.Ports;
 import io.ticketing.server.net.ServerTls;
-import io.ticketing.server.net.Transport;
 import io.ticketing.server.observer.ObserverConnection.ServerStops;
+import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -34,34 +26,20 @@ public final class ObserverPort implements AutoCloseable {
     /** Those that have not said Hello yet as well. */
     private static final int MAX_CONNECTIONS = 2 * MAX_OBSERVERS;
 
-    private static final long LAST_WRITES_SECONDS = 1;
     private static final long FINAL_STATE_SECONDS = 5;
 
-    private final Transport transport;
-    private final EventLoopGroup threads;
-    private final EventLoop thread;
+    private final Ports ports = new Ports("ticketing-observers");
+    private final EventLoop thread = ports.thread();
     private final ObserverHub hub;
     private final ObserverToken token;
     private final Optional<ServerTls> tls;
     private final CalmLog log;
     private volatile Optional<HostPort> address = Optional.empty();
-    private final ChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
+    private final ChannelGroup channels = ports.connections();
 
     /** A port that is not open yet. */
-    public ObserverPort(
-            Transport transport,
-            LockService loop,
-            Clocks clocks,
-            FrontEndFigures frontEnds,
-            RowCounts rows,
-            NodeFacts node,
-            ObserverToken token,
-            Optional<ServerTls> tls) {
-        this.transport = transport;
-        this.threads = transport.threads("ticketing-observers", 1);
-        this.thread = threads.next();
-        FiguresSource figures = new FiguresSource(loop, frontEnds, rows, node);
-        this.hub = new ObserverHub(thread, loop, clocks, figures, ObserverHub.RING_EVENTS);
+    public ObserverPort(FiguresSource figures, Clocks clocks, ObserverToken token, Optional<ServerTls> tls) {
+        this.hub = new ObserverHub(thread, figures.loop(), clocks, figures, ObserverHub.RING_EVENTS);
         this.token = token;
         this.tls = tls;
         this.log = new CalmLog(LoggerFactory.getLogger(ObserverPort.class), clocks.nanoTime());
@@ -72,27 +50,12 @@ public final class ObserverPort implements AutoCloseable {
      *
      * @param welcome what every observer is told first, but for the clock and the heartbeat
      */
-    public BindOutcome open(HostPort address, Supplier<Welcome.Builder> welcome) {
-        BindOutcome outcome = Ports.bind(
-                transport,
-                threads,
-                address,
-                new ChannelInitializer<>() {
-                    @Override
-                    protected void initChannel(Channel channel) {
-                        prepare(channel, welcome);
-                    }
-                },
-                "the observer port",
-                "--observer HOST:PORT");
-        if (outcome instanceof BindOutcome.Bound bound) {
-            channels.add(bound.channel());
-            this.address = Optional.of(bound.address());
-            hub.start();
-            var _ = thread.scheduleAtFixedRate(
-                    hub::tick, ObserverHub.TICK_MILLIS, ObserverHub.TICK_MILLIS, TimeUnit.MILLISECONDS);
-        }
-        return outcome;
+    public void open(HostPort asked, Supplier<Welcome.Builder> welcome) throws IOException {
+        address = Optional.of(
+                ports.open(asked, "the observer port", "--observer HOST:PORT", channel -> prepare(channel, welcome)));
+        hub.start();
+        var _ = thread.scheduleAtFixedRate(
+                hub::tick, ObserverHub.TICK_MILLIS, ObserverHub.TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** Where it is open, with the port that was taken where 0 was asked for; empty while it is not. */
@@ -106,7 +69,7 @@ public final class ObserverPort implements AutoCloseable {
     }
 
     private void prepare(Channel channel, Supplier<Welcome.Builder> welcome) {
-        if (channels.size() > MAX_CONNECTIONS) {
+        if (channels.size() >= MAX_CONNECTIONS) {
             log.line("observer {}: closed: too many connections", Ports.remoteOf(channel));
             var _ = channel.close();
             return;
@@ -144,7 +107,6 @@ public final class ObserverPort implements AutoCloseable {
     @Override
     public void close() {
         thread.submit(this::sayGoodbye).awaitUninterruptibly();
-        channels.close().awaitUninterruptibly();
-        threads.shutdownGracefully(0, LAST_WRITES_SECONDS, TimeUnit.SECONDS).awaitUninterruptibly();
+        ports.close();
     }
 }

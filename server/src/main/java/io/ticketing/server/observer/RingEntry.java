@@ -11,7 +11,7 @@ sealed interface RingEntry {
     long atNanos();
 
     /** A request. */
-    record Asked(long sequence, long atNanos, Command command) implements RingEntry {}
+    record Asked(long sequence, long atNanos, Command.Request command) implements RingEntry {}
 
     /** An outcome. */
     record Happened(long sequence, long atNanos, Effect effect) implements RingEntry {}

@@ -13,9 +13,11 @@ class BucketsTest {
         buckets.add(1_001);
         buckets.add(5_000_000_000L);
 
-        Buckets.Copy copy = buckets.copy();
-        assertThat(copy.counts()).containsExactly(2, 1, 1);
-        assertThat(copy.upperSeconds()).containsExactly(1e-6, 1e-3, Double.POSITIVE_INFINITY);
-        assertThat(copy.sumSeconds()).isEqualTo(5.000002001);
+        var copy = buckets.snapshot();
+        assertThat(copy.getClassicBuckets().stream().map(bucket -> bucket.getCount()))
+                .containsExactly(2L, 1L, 1L);
+        assertThat(copy.getClassicBuckets().stream().map(bucket -> bucket.getUpperBound()))
+                .containsExactly(1e-6, 1e-3, Double.POSITIVE_INFINITY);
+        assertThat(copy.getSum()).isEqualTo(5.000002001);
     }
 }

@@ -18,7 +18,7 @@ class HealthCheckTest {
                 .setCommitIndex(committed)
                 .setAppliedIndex(applied)
                 .build();
-        return new Sample(0, 0, 0, 0, 0, 0, 0, new long[0], new OutcomeCounts(() -> 0).copy(), place);
+        return new Sample(0, List.of(), place);
     }
 
     private static List<String> reasons(Sample before, Sample newest) {

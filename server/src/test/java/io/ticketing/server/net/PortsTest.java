@@ -4,11 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelHandler.Sharable;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
-import io.netty.channel.EventLoopGroup;
 import io.ticketing.net.PeerProbes;
 import io.ticketing.protocol.HostPort;
 import java.net.Socket;
@@ -23,10 +19,8 @@ class PortsTest {
     void aClientWhoseMachineVanishedIsNoticedWithinAMinuteAndLosesItsPlace() throws Exception {
         assumeFalse(
                 PeerProbes.times().isEmpty(), "This system does not let a program say when it asks for the other end.");
-        EventLoopGroup threads = Transport.nio().threads("test", 1);
-        HostPort free = new HostPort("127.0.0.1", 0);
-        BindOutcome bound = Ports.bind(Transport.nio(), threads, free, new Acceptance(), "port", "--port");
-        HostPort port = ((BindOutcome.Bound) bound).address();
+        Ports ports = new Ports("test");
+        HostPort port = ports.open(new HostPort("127.0.0.1", 0), "port", "--port", accepted::complete);
         try (Socket _ = new Socket(port.host(), port.port())) {
             Channel channel = accepted.get(1, TimeUnit.MINUTES);
             assertThat(channel.config().getOption(ChannelOption.SO_KEEPALIVE)).isTrue();
@@ -34,15 +28,7 @@ class PortsTest {
                             channel.config().getOption(option))
                     .isEqualTo(value));
         } finally {
-            threads.shutdownGracefully(0, 1, TimeUnit.SECONDS).sync();
-        }
-    }
-
-    @Sharable
-    private final class Acceptance extends ChannelInboundHandlerAdapter {
-        @Override
-        public void channelActive(ChannelHandlerContext context) {
-            accepted.complete(context.channel());
+            ports.close();
         }
     }
 }

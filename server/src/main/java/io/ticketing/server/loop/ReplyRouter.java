@@ -2,15 +2,17 @@ package io.ticketing.server.loop;
 
 import io.ticketing.server.lock.Effect;
 import io.ticketing.server.lock.Requester;
+import java.util.ArrayDeque;
 import java.util.function.Consumer;
 
 /** Brings replies to the connections that are still there, and sends each batch once. Used on the loop only. */
-public final class ReplyDesk {
+public final class ReplyRouter {
     private final ConnectionDirectory connections;
-    private final Outbox outbox = new Outbox();
+    private final ArrayDeque<OpenConnection> written = new ArrayDeque<>();
+    private boolean flushing;
 
     /** Replies to the open connections of this directory. */
-    public ReplyDesk(ConnectionDirectory connections) {
+    public ReplyRouter(ConnectionDirectory connections) {
         this.connections = connections;
     }
 
@@ -40,12 +42,29 @@ public final class ReplyDesk {
             return false;
         }
         writer.accept(connection.sink);
-        outbox.markWritten(connection);
+        if (!connection.written) {
+            connection.written = true;
+            written.add(connection);
+        }
         return true;
     }
 
-    /** Sends what was written, once for each connection. */
+    /**
+     * Sends what was written, once for each connection. A write that fails returns its grants, which may be written to other
+     * connections: those are sent by this call too, and a call from within it does nothing.
+     */
     public void flush() {
-        outbox.flush();
+        if (flushing) {
+            return;
+        }
+        flushing = true;
+        try {
+            for (OpenConnection next = written.poll(); next != null; next = written.poll()) {
+                next.written = false;
+                next.sink.flush();
+            }
+        } finally {
+            flushing = false;
+        }
     }
 }
