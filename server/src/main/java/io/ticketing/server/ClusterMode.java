@@ -117,7 +117,7 @@ final class ClusterMode implements ServingMode {
     public void start() throws IOException {
         try {
             directory = DataDirectory.open(cluster);
-            practise();
+            warmUp();
             raft = RaftStart.of(cluster, replica, new Events(), clocks.nanoTime());
         } catch (DiskUnavailable passing) {
             // As a node that had to stop, which service managers start again; they give up on one that is set up
@@ -126,12 +126,12 @@ final class ClusterMode implements ServingMode {
         }
     }
 
-    private void practise() {
+    private void warmUp() {
         cluster.self().clients().forEach((wire, address) -> WarmUp.on(wireOf(new Listener(wire, address))));
     }
 
     @Override
-    public void takeLeave() {
+    public void handOverLeadership() {
         RaftNode log = raft;
         if (log != null && log.handOver().join()) {
             LOG.info("leadership was handed over");

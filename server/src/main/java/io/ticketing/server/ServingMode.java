@@ -32,7 +32,7 @@ interface ServingMode {
     void start() throws IOException;
 
     /** Leaves to others what others can do, before the ports close. Waits for that a few seconds at most. */
-    void takeLeave();
+    void handOverLeadership();
 
     /** When the ports are closed. */
     void close();

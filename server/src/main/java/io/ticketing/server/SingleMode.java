@@ -67,7 +67,7 @@ final class SingleMode implements ServingMode {
     }
 
     @Override
-    public void takeLeave() {}
+    public void handOverLeadership() {}
 
     @Override
     public void close() {}

@@ -20,9 +20,9 @@ import io.ticketing.server.loop.NettyLoopThread;
 import io.ticketing.server.loop.RowCounts;
 import io.ticketing.server.metrics.MetricsPort;
 import io.ticketing.server.metrics.ServerReport;
-import io.ticketing.server.net.CalmLog;
 import io.ticketing.server.net.FileHandles;
 import io.ticketing.server.net.Ports;
+import io.ticketing.server.net.RateLimitedLog;
 import io.ticketing.server.net.ServerTls;
 import io.ticketing.server.observer.FiguresSource;
 import io.ticketing.server.observer.ObserverPort;
@@ -109,7 +109,7 @@ public final class TicketingServer implements AutoCloseable {
             if (config.observer().isPresent()) {
                 observerPort.open(config.observer().get(), () -> welcome(serverId));
             }
-            openListeners(new CalmLog(LOG, clocks.nanoTime()), random);
+            openListeners(new RateLimitedLog(LOG, clocks.nanoTime()), random);
             mode.start();
         } catch (IOException failed) {
             close();
@@ -119,7 +119,7 @@ public final class TicketingServer implements AutoCloseable {
         return new StartOutcome.Started(this);
     }
 
-    private void openListeners(CalmLog log, SecureRandom random) throws IOException {
+    private void openListeners(RateLimitedLog log, SecureRandom random) throws IOException {
         FrontEndContext context = new FrontEndContext(
                 loop(), config.limits(), config.clientToken(), random, figures(), ports.connections(), log);
         for (Listener listener : config.listeners()) {
@@ -211,7 +211,7 @@ public final class TicketingServer implements AutoCloseable {
     public void close() {
         if (closed.compareAndSet(false, true)) {
             metricsPort.ifPresent(MetricsPort::stopping);
-            mode.takeLeave();
+            mode.handOverLeadership();
             ports.stopAccepting();
             loop().execute(loop()::stop);
             mode.close();

@@ -33,8 +33,8 @@ final class NodeCheck {
     }
 
     private Checked membership() {
-        try (ClusterAdmin membership = ClusterAdmin.of(cluster)) {
-            return judge(membership.list());
+        try (ClusterAdmin admin = ClusterAdmin.of(cluster)) {
+            return judge(admin.list());
         } catch (IOException unusable) {
             return Checked.wrong(CLUSTER, String.valueOf(unusable.getMessage()));
         }

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What the leader decided and has not let out: its decisions go into one log entry, its effects wait for that. */
+/** What the leader decided and has not published: its decisions go into one log entry, its effects wait for that. */
 final class Batch {
     /** Ratis refuses entries above 4 MB, and the leader that proposed one steps down. So many of the longest keys take 1.3 MB. */
     private static final int FULL_KEYS = 8_192;

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClusterLoop extends LockService {
     /** How long a client may wait to hear whether its request happened. */
-    static final long DOUBT_NANOS = 10_000_000_000L;
+    static final long IN_DOUBT_NANOS = 10_000_000_000L;
     /** How soon a take-over that failed is tried again, if this node still leads. */
     static final long RETRY_NANOS = 50_000_000L;
 
@@ -43,15 +43,15 @@ public final class ClusterLoop extends LockService {
     private final DecisionLog log;
 
     private final DeadlineTimer deadline;
-    private final DeadlineTimer gathering;
-    private final InDoubtBatches doubts = new InDoubtBatches();
+    private final DeadlineTimer batchTimer;
+    private final InDoubtBatches inDoubt = new InDoubtBatches();
     private final EarlyCommands early = new EarlyCommands();
-    private @Nullable LeaderTerm reign;
+    private @Nullable LeaderTerm term;
     private int leaderSlot = UNKNOWN_SLOT;
     private boolean mayLead;
     private boolean stopped;
     private long leaderSinceNanos;
-    /** Tells a take-over or reign that has ended from the one that stands. */
+    /** Tells a take-over or leader term that has ended from the one that stands. */
     private long attempt;
 
     /**
@@ -76,25 +76,25 @@ public final class ClusterLoop extends LockService {
         this.replica = replica;
         this.log = log;
         this.deadline = new DeadlineTimer(thread, nanoTime, this::expire);
-        this.gathering = new DeadlineTimer(thread, nanoTime, this::flush);
+        this.batchTimer = new DeadlineTimer(thread, nanoTime, this::flush);
     }
 
     @Override
     public void stop() {
         stopped = true;
-        endReign();
+        endTerm();
         early.close().forEach(this::decline);
     }
 
     /** The leader's own table, a moment ahead of the log; at a follower the replica, which has no queues. */
     @Override
     public LockState state() {
-        return reign == null ? replica : reign.table();
+        return term == null ? replica : term.table();
     }
 
     /** Whether this node decides. */
     public boolean isLeading() {
-        return reign != null;
+        return term != null;
     }
 
     /** The node that leads as far as this one knows, or -1. */
@@ -133,7 +133,7 @@ public final class ClusterLoop extends LockService {
     /** The log will not take entries of ours any more. */
     public void notLeader() {
         mayLead = false;
-        endReign();
+        endTerm();
         leaderIs(UNKNOWN_SLOT);
     }
 
@@ -156,10 +156,10 @@ public final class ClusterLoop extends LockService {
         if (failedAttempt != attempt) {
             return;
         }
-        if (reign != null && failure == DecisionLog.Failure.REFUSED) {
-            didNotHappen(reign.takeRefused());
+        if (term != null && failure == DecisionLog.Failure.REFUSED) {
+            didNotHappen(term.takeRefused());
         }
-        endReign();
+        endTerm();
         long mine = ++attempt;
         var _ = thread.schedule(
                 () -> {
@@ -171,34 +171,34 @@ public final class ClusterLoop extends LockService {
                 RETRY_NANOS);
     }
 
-    private void endReign() {
+    private void endTerm() {
         attempt++;
-        LeaderTerm ended = reign;
+        LeaderTerm ended = term;
         if (ended == null) {
             return;
         }
-        reign = null;
+        term = null;
         deadline.cancel();
-        gathering.cancel();
+        batchTimer.cancel();
         watchers.onStateReplaced(ended.table(), replica, nowNanos());
         ended.table().forEachWaiting(this::decline);
         ended.notProposed().forEach(this::didNotHappen);
-        doubts.add(ended.number(), ended.nextSequence(), ended.inDoubt());
-        if (!doubts.isEmpty()) {
+        inDoubt.add(ended.takeoverIndex(), ended.nextSequence(), ended.inDoubt());
+        if (!inDoubt.isEmpty()) {
             settleInTime();
         }
     }
 
     private void settleInTime() {
-        long endedReign = doubts.reign();
+        long endedIndex = inDoubt.takeoverIndex();
         var _ = thread.schedule(
                 () -> {
-                    if (endedReign == doubts.reign()) {
-                        nobodyTells();
+                    if (endedIndex == inDoubt.takeoverIndex()) {
+                        answerIndeterminate();
                         flush();
                     }
                 },
-                DOUBT_NANOS);
+                IN_DOUBT_NANOS);
     }
 
     @Override
@@ -230,7 +230,7 @@ public final class ClusterLoop extends LockService {
     private final InDoubtBatches.Verdict verdict = new InDoubtBatches.Verdict() {
         @Override
         public void happened(Batch batch) {
-            letOut(batch);
+            publishBatch(batch);
         }
 
         @Override
@@ -239,25 +239,25 @@ public final class ClusterLoop extends LockService {
         }
     };
 
-    /** Ends the reign of before first, if nobody else has: what it has on its way is settled by this as well. */
+    /** Ends the leader term of before first, if nobody else has: what it has on its way is settled by this as well. */
     private void tookOver(LogEntry.Takeover takeover, long index) {
-        endReign();
-        doubts.applied(takeover, verdict);
+        endTerm();
+        inDoubt.applied(takeover, verdict);
         if (takeover.slot() == slot && mayLead) {
-            beginReign(index);
+            beginTerm(index);
         }
     }
 
     /** The replica may be ahead of what this loop was told; if another leader's take-over is in it, ours is over. */
-    private void beginReign(long index) {
+    private void beginTerm(long index) {
         Replica.Copy copy = replica.copy();
-        if (copy.standing().reign() != index || stopped) {
+        if (copy.progress().takeoverIndex() != index || stopped) {
             return;
         }
         long mine = ++attempt;
-        LeaderTerm begun =
-                new LeaderTerm(copy, limits, floor, log, failure -> execute(() -> failed(mine, failure)), this::letOut);
-        reign = begun;
+        LeaderTerm begun = new LeaderTerm(
+                copy, limits, floor, log, failure -> execute(() -> failed(mine, failure)), this::publishBatch);
+        term = begun;
         watchers.onStateReplaced(replica, begun.table(), nowNanos());
         leaderIs(slot);
         early.close().forEach(this::apply);
@@ -265,9 +265,9 @@ public final class ClusterLoop extends LockService {
     }
 
     private void applied(LogEntry.Decisions decisions) {
-        doubts.applied(decisions, verdict);
-        if (reign != null && reign.number() == decisions.reign()) {
-            reign.applied(decisions.sequence(), nowNanos());
+        inDoubt.applied(decisions, verdict);
+        if (term != null && term.takeoverIndex() == decisions.takeoverIndex()) {
+            term.applied(decisions.sequence(), nowNanos());
         } else {
             decisions.decisions().forEach(decision -> watchers.onReplicated(decision.keys(), nowNanos()));
         }
@@ -275,12 +275,12 @@ public final class ClusterLoop extends LockService {
 
     /** A snapshot has replaced the replica: what was in doubt stays unknown. */
     public void replaced() {
-        endReign();
-        nobodyTells();
+        endTerm();
+        answerIndeterminate();
         watchers.onStateReplaced(replica, replica, nowNanos());
     }
 
-    private void letOut(Batch batch) {
+    private void publishBatch(Batch batch) {
         for (Batch.Happened happened : batch.effects()) {
             publish(happened.effect(), happened.atNanos());
         }
@@ -290,8 +290,8 @@ public final class ClusterLoop extends LockService {
         tellAll(batch, whyNotServed());
     }
 
-    private void nobodyTells() {
-        doubts.takeAll().forEach(batch -> tellAll(batch, new NotServed.Indeterminate()));
+    private void answerIndeterminate() {
+        inDoubt.takeAll().forEach(batch -> tellAll(batch, new NotServed.Indeterminate()));
     }
 
     private void tellAll(Batch batch, NotServed why) {
@@ -322,7 +322,7 @@ public final class ClusterLoop extends LockService {
 
     @Override
     protected void applyNext(Command command) {
-        LeaderTerm current = reign;
+        LeaderTerm current = term;
         if (current == null) {
             if (!early.take(command)) {
                 decline(command);
@@ -352,7 +352,7 @@ public final class ClusterLoop extends LockService {
 
     @Override
     public void refuse(Command.Acquire command, Effect.Limit limit) {
-        LeaderTerm current = reign;
+        LeaderTerm current = term;
         if (current == null) {
             decline(command);
         } else if (current.isOverloaded()) {
@@ -366,18 +366,18 @@ public final class ClusterLoop extends LockService {
 
     @Override
     public void flush() {
-        LeaderTerm current = reign;
+        LeaderTerm current = term;
         if (current != null) {
             current.flush(nowNanos());
-            gathering.armAt(current.flushAgainNanos());
+            batchTimer.armAt(current.flushAgainNanos());
             deadline.armAt(current.expiry().nextNanos());
         }
         replies.flush();
     }
 
     private void expire() {
-        if (reign != null) {
-            reign.expiry().due(nowNanos()).ifPresent(this::apply);
+        if (term != null) {
+            term.expiry().due(nowNanos()).ifPresent(this::apply);
         }
         flush();
     }

@@ -5,11 +5,11 @@ import java.util.ArrayDeque;
 import java.util.List;
 
 /**
- * Batches of a reign that has ended here, whose entries may still be applied. The log tells: an entry of that reign that
+ * Batches of a leader term that has ended here, whose entries may still be applied. The log tells: an entry of that leader term that
  * is applied has happened, and once another leader's take-over is applied the others never will. Used on the loop only.
  */
 final class InDoubtBatches {
-    private long reign;
+    private long takeoverIndex;
     private long nextSequence;
     private ArrayDeque<Batch> batches = new ArrayDeque<>();
 
@@ -22,18 +22,18 @@ final class InDoubtBatches {
         void didNotHappen(Batch batch);
     }
 
-    /** The reign that ended last. */
-    long reign() {
-        return reign;
+    /** Of the leader term that ended last. */
+    long takeoverIndex() {
+        return takeoverIndex;
     }
 
     boolean isEmpty() {
         return batches.isEmpty();
     }
 
-    /** These batches of this reign, the first with this sequence, are in doubt. Those of before are settled by then. */
-    void add(long endedReign, long firstSequence, List<Batch> inDoubt) {
-        reign = endedReign;
+    /** These batches of this leader term, the first with this sequence, are in doubt. Those of before are settled by then. */
+    void add(long endedIndex, long firstSequence, List<Batch> inDoubt) {
+        takeoverIndex = endedIndex;
         nextSequence = firstSequence;
         batches = new ArrayDeque<>(inDoubt);
     }
@@ -42,7 +42,9 @@ final class InDoubtBatches {
     void applied(LogEntry entry, Verdict verdict) {
         switch (entry) {
             case LogEntry.Decisions decisions -> {
-                if (decisions.reign() == reign && decisions.sequence() == nextSequence && !batches.isEmpty()) {
+                if (decisions.takeoverIndex() == takeoverIndex
+                        && decisions.sequence() == nextSequence
+                        && !batches.isEmpty()) {
                     nextSequence++;
                     verdict.happened(batches.remove());
                 }

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * One leader's reign: the lock table runs ahead of the log, its decisions are proposed in order, many in one entry and
- * one entry at a time, and nothing is let out before its entry was applied. Used on the loop only.
+ * A leader's time from one take-over: the lock table runs ahead of the log, its decisions are proposed in order, many in one entry and
+ * one entry at a time, and nothing is published before its entry was applied. Used on the loop only.
  */
 final class LeaderTerm {
     /** With a second one clients fall into two halves, whose entries are half as full and cost the log as much. */
@@ -20,15 +20,15 @@ final class LeaderTerm {
     /** So much may wait for the log; it bounds what is kept while nothing is committed. */
     static final int MOST_WAITING = 16_384;
 
-    private final long number;
+    private final long takeoverIndex;
     private final LockTable table;
     private final LeaseExpiry expiry;
     private final DecisionLog log;
     private final Consumer<DecisionLog.Failure> failed;
     private final Consumer<Batch> committed;
     private final ArrayDeque<Batch> inFlight = new ArrayDeque<>();
-    private final BatchingPolicy gathering = new BatchingPolicy();
-    private final UnproposedBatches backlog = new UnproposedBatches();
+    private final BatchingPolicy batching = new BatchingPolicy();
+    private final UnproposedBatches unproposed = new UnproposedBatches();
     private long proposedSequence;
     private long appliedSequence;
     private long nowNanos;
@@ -36,7 +36,7 @@ final class LeaderTerm {
     /**
      * Begins with the holders of the replica.
      *
-     * @param failed called on any thread when an entry may not be applied: the reign is over
+     * @param failed called on any thread when an entry may not be applied: the leader term is over
      * @param committed takes each batch, in order, once it is certain
      */
     LeaderTerm(
@@ -46,10 +46,10 @@ final class LeaderTerm {
             DecisionLog log,
             Consumer<DecisionLog.Failure> failed,
             Consumer<Batch> committed) {
-        this.number = replica.standing().reign();
+        this.takeoverIndex = replica.progress().takeoverIndex();
         this.table = new LockTable(
-                limits, floor.above(replica.standing().highestToken()), replica.holders(), this::happened);
-        this.expiry = new LeaseExpiry(table, backlog);
+                limits, floor.above(replica.progress().highestToken()), replica.holders(), this::happened);
+        this.expiry = new LeaseExpiry(table, unproposed);
         this.log = log;
         this.failed = failed;
         this.committed = committed;
@@ -65,8 +65,8 @@ final class LeaderTerm {
     }
 
     /** The log index of its take-over. */
-    long number() {
-        return number;
+    long takeoverIndex() {
+        return takeoverIndex;
     }
 
     LockTable table() {
@@ -75,12 +75,12 @@ final class LeaderTerm {
 
     /** Whether so much waits for the log that no acquire can be taken. */
     boolean isOverloaded() {
-        return backlog.size() >= MOST_WAITING;
+        return unproposed.size() >= MOST_WAITING;
     }
 
     /** Whether no release can be taken either: each may free a key for others, so they go on for longer. */
     boolean isFull() {
-        return backlog.size() >= 2 * MOST_WAITING;
+        return unproposed.size() >= 2 * MOST_WAITING;
     }
 
     LeaseExpiry expiry() {
@@ -90,7 +90,7 @@ final class LeaderTerm {
     void apply(Command command, long atNanos) {
         nowNanos = atNanos;
         switch (command) {
-            case Command.Request _ -> gathering.asked();
+            case Command.Request _ -> batching.asked();
             case Command.Disconnect _, Command.ReturnGrant _, Command.Advance _, Command.Sweep _ -> {}
         }
         table.apply(command, atNanos);
@@ -103,40 +103,40 @@ final class LeaderTerm {
     }
 
     private void happened(Effect effect) {
-        backlog.add(effect, nowNanos);
+        unproposed.add(effect, nowNanos);
     }
 
     /** Proposes what was decided as far as the log keeps up, when it is full enough. */
     void flush(long atNanos) {
-        if (inFlight.isEmpty() && !backlog.needsLog()) {
-            letOut();
-        } else if (mayPropose() && (backlog.isNextFull() || gathering.isDone(atNanos))) {
+        if (inFlight.isEmpty() && !unproposed.needsLog()) {
+            publishBatch();
+        } else if (mayPropose() && (unproposed.isNextFull() || batching.isDone(atNanos))) {
             propose();
         }
     }
 
     private boolean mayPropose() {
-        return backlog.needsLog() && inFlight.size() < ENTRIES_IN_FLIGHT;
+        return unproposed.needsLog() && inFlight.size() < ENTRIES_IN_FLIGHT;
     }
 
     /** When to flush again at the latest, or {@link Long#MAX_VALUE}: what was decided and could go waits for more. */
     long flushAgainNanos() {
-        return mayPropose() ? gathering.untilNanos() : Long.MAX_VALUE;
+        return mayPropose() ? batching.untilNanos() : Long.MAX_VALUE;
     }
 
-    private void letOut() {
-        if (!backlog.isEmpty()) {
-            committed.accept(backlog.take());
+    private void publishBatch() {
+        if (!unproposed.isEmpty()) {
+            committed.accept(unproposed.take());
         }
     }
 
     private void propose() {
-        Batch batch = backlog.take();
+        Batch batch = unproposed.take();
         inFlight.add(batch);
-        log.propose(new LogEntry.Decisions(number, ++proposedSequence, batch.decisions()), failed);
+        log.propose(new LogEntry.Decisions(takeoverIndex, ++proposedSequence, batch.decisions()), failed);
     }
 
-    /** The entry of this reign with this sequence was applied. */
+    /** The entry of this leader term with this sequence was applied. */
     void applied(long sequence, long atNanos) {
         if (sequence != appliedSequence + 1 || inFlight.isEmpty()) {
             throw new IllegalStateException(
@@ -144,7 +144,7 @@ final class LeaderTerm {
         }
         appliedSequence = sequence;
         Batch batch = inFlight.remove();
-        gathering.answered(batch.answers(), atNanos);
+        batching.answered(batch.answers(), atNanos);
         batch.decisions().forEach(decision -> expiry.committed(decision, atNanos));
         committed.accept(batch);
     }
@@ -166,6 +166,6 @@ final class LeaderTerm {
 
     /** What was decided and not proposed: it has not happened. */
     List<Batch> notProposed() {
-        return backlog.batches();
+        return unproposed.batches();
     }
 }

@@ -86,15 +86,15 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
         replies.write(reply);
     }
 
-    /** The peer does not speak this wire: what was asked before is answered, the last words follow, then the end. */
-    public void end(String reason, Consumer<ByteBuf> lastWords) {
+    /** The peer does not speak this wire: what was asked before is answered, the last reply follows, then the end. */
+    public void end(String reason, Consumer<ByteBuf> lastReply) {
         ended = true;
         complain(reason);
         frontEnd.loop().flush();
         replies.flush();
         ByteBuf out = channel.alloc().buffer();
-        lastWords.accept(out);
-        LingeringClose.say(channel, out);
+        lastReply.accept(out);
+        LingeringClose.after(channel, out);
         replies.closed();
     }
 

@@ -6,8 +6,8 @@ import io.ticketing.protocol.ClientToken;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.loop.FrontEndFigures;
 import io.ticketing.server.loop.LockService;
-import io.ticketing.server.net.CalmLog;
 import io.ticketing.server.net.Ports;
+import io.ticketing.server.net.RateLimitedLog;
 import java.io.IOException;
 import java.security.SecureRandom;
 import org.slf4j.Logger;
@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param random the nonces
  * @param channels every admitted connection is in here while it is open
- * @param log what strangers do
+ * @param log what unknown peers do
  */
 public record FrontEndContext(
         LockService loop,
@@ -27,7 +27,7 @@ public record FrontEndContext(
         SecureRandom random,
         FrontEndFigures figures,
         ChannelGroup channels,
-        CalmLog log) {
+        RateLimitedLog log) {
     private static final Logger LOG = LoggerFactory.getLogger(FrontEndContext.class);
 
     /** A reset and the like are an everyday end, which the figures tell; anything else is a bug and is logged as one. */

@@ -84,7 +84,7 @@ final class HandshakeHandler extends ChannelInboundHandlerAdapter {
             return;
         }
         note(context, reason);
-        LingeringClose.say(context.channel(), written(context, handshake::writeRefusal));
+        LingeringClose.after(context.channel(), written(context, handshake::writeRefusal));
     }
 
     private void note(ChannelHandlerContext context, String reason) {

@@ -4,7 +4,6 @@ import io.ticketing.protocol.Key;
 import io.ticketing.server.lock.KeyView.WaiterView;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /** Who holds and who waits, to be read. By whom and on which thread, its owner tells. */
@@ -33,11 +32,6 @@ public interface LockState {
 
     /** All registered keys, in no order; a copy. */
     List<Key> keys();
-
-    /** Shows every registered key, in no order. */
-    default void forEachKey(Consumer<KeyView> visitor) {
-        keys().forEach(key -> view(key).ifPresent(visitor));
-    }
 
     /** Calls back with the connection of each held key's holder, in no order and as often as it holds one. */
     void forEachHolderConnection(LongConsumer visitor);

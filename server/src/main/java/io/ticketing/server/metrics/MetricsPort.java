@@ -30,22 +30,22 @@ public final class MetricsPort implements AutoCloseable {
 
     private final Ports ports = new Ports("ticketing-metrics");
     private final EventLoop thread = ports.thread();
-    private final ServerReport vitals;
+    private final ServerReport report;
     private final Pages pages;
     private final ChannelGroup connections = ports.connections();
     private volatile Optional<HostPort> address = Optional.empty();
 
     /** A port that is not open yet. */
-    public MetricsPort(ServerReport vitals, Clocks clocks) {
-        this.vitals = vitals;
-        this.pages = new Pages(vitals, clocks.nanoTime());
+    public MetricsPort(ServerReport report, Clocks clocks) {
+        this.report = report;
+        this.pages = new Pages(report, clocks.nanoTime());
     }
 
     /** Opens the port and begins to count. */
     public void open(HostPort asked) throws IOException {
         address = Optional.of(ports.open(asked, "the metrics port", "--metrics HOST:PORT", this::prepare));
-        vitals.sampler.start();
-        var _ = thread.scheduleAtFixedRate(vitals.sampler::ask, 0, SAMPLE_EVERY_MILLIS, TimeUnit.MILLISECONDS);
+        report.sampler.start();
+        var _ = thread.scheduleAtFixedRate(report.sampler::ask, 0, SAMPLE_EVERY_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private void prepare(Channel channel) {
@@ -75,12 +75,12 @@ public final class MetricsPort implements AutoCloseable {
 
     /** From now on clients are served. */
     public void serving() {
-        vitals.become(ServerPhase.SERVING);
+        report.become(ServerPhase.SERVING);
     }
 
     /** From now on whoever asks is told that the server ends, and should send no more clients. */
     public void stopping() {
-        vitals.become(ServerPhase.STOPPING);
+        report.become(ServerPhase.STOPPING);
     }
 
     @Override

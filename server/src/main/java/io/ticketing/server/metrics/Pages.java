@@ -20,7 +20,7 @@ final class Pages {
     private static final String JSON = "application/json; charset=utf-8";
     private static final String INDEX = "/metrics\n/health/live\n/health/ready\n";
 
-    private final ServerReport vitals;
+    private final ServerReport report;
     private final LongSupplier nanoTime;
     private final ExpositionFormatWriter openMetrics =
             OpenMetricsTextFormatWriter.builder().build();
@@ -37,8 +37,8 @@ final class Pages {
         }
     }
 
-    Pages(ServerReport vitals, LongSupplier nanoTime) {
-        this.vitals = vitals;
+    Pages(ServerReport report, LongSupplier nanoTime) {
+        this.report = report;
         this.nanoTime = nanoTime;
     }
 
@@ -46,8 +46,8 @@ final class Pages {
     Page at(String path, String accept) {
         return switch (path) {
             case "/metrics" -> metrics(openMetrics.accepts(accept) ? openMetrics : prometheus);
-            case "/health/live" -> health(vitals.live());
-            case "/health/ready" -> health(vitals.ready());
+            case "/health/live" -> health(report.live());
+            case "/health/ready" -> health(report.ready());
             case "/" -> Page.text(HttpResponseStatus.OK, INDEX);
             default -> Page.text(HttpResponseStatus.NOT_FOUND, "There is no such page here, only:\n" + INDEX);
         };
@@ -66,7 +66,7 @@ final class Pages {
     private Page write(ExpositionFormatWriter format) {
         ByteArrayOutputStream text = new ByteArrayOutputStream(32 * 1024);
         try {
-            format.write(text, vitals.metrics());
+            format.write(text, report.metrics());
         } catch (IOException inMemory) {
             throw new UncheckedIOException(inMemory);
         }

@@ -19,11 +19,11 @@ public final class LingeringClose {
 
     private LingeringClose() {}
 
-    /** Writes the last words, ends the output, and closes when the peer does, or after a second. On the event loop. */
-    public static void say(Channel channel, ByteBuf lastWords) {
+    /** Writes the last reply, ends the output, and closes when the peer does, or after a second. On the event loop. */
+    public static void after(Channel channel, ByteBuf lastReply) {
         channel.pipeline().addFirst(new Discard());
         channel.config().setAutoRead(true);
-        channel.writeAndFlush(lastWords).addListener(_ -> endOutput(channel));
+        channel.writeAndFlush(lastReply).addListener(_ -> endOutput(channel));
         var close = channel.eventLoop().schedule(() -> channel.close(), MOMENT_MILLIS, TimeUnit.MILLISECONDS);
         channel.closeFuture().addListener(_ -> close.cancel(false));
     }
@@ -55,7 +55,7 @@ public final class LingeringClose {
 
         @Override
         public void channelWritabilityChanged(ChannelHandlerContext context) {
-            // reading goes on whether or not the last words have gone
+            // reading goes on whether or not the last reply has gone
         }
     }
 }

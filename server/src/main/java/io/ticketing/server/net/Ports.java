@@ -97,7 +97,7 @@ public final class Ports implements AutoCloseable {
     /** Sends what is written and ends each connection; waits for that two seconds at most. */
     public void drain() {
         for (Channel connection : connections) {
-            connection.eventLoop().execute(() -> LingeringClose.say(connection, Unpooled.EMPTY_BUFFER));
+            connection.eventLoop().execute(() -> LingeringClose.after(connection, Unpooled.EMPTY_BUFFER));
         }
         connections.newCloseFuture().awaitUninterruptibly(LAST_WRITES_SECONDS, TimeUnit.SECONDS);
     }

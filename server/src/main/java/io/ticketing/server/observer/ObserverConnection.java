@@ -14,9 +14,9 @@ import io.ticketing.observer.proto.RefusalReason;
 import io.ticketing.observer.proto.Refused;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.problem.Problem;
-import io.ticketing.server.net.CalmLog;
 import io.ticketing.server.net.PeerErrorText;
 import io.ticketing.server.net.Ports;
+import io.ticketing.server.net.RateLimitedLog;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -32,13 +32,17 @@ final class ObserverConnection extends SimpleChannelInboundHandler<ObserverReque
     private final ObserverToken token;
     private final int maxObservers;
     private final Supplier<Welcome.Builder> welcome;
-    private final CalmLog log;
+    private final RateLimitedLog log;
     private @Nullable ScheduledFuture<?> helloLimit;
     private boolean welcomed;
     private boolean ended;
 
     ObserverConnection(
-            ObserverHub hub, ObserverToken token, int maxObservers, Supplier<Welcome.Builder> welcome, CalmLog log) {
+            ObserverHub hub,
+            ObserverToken token,
+            int maxObservers,
+            Supplier<Welcome.Builder> welcome,
+            RateLimitedLog log) {
         this.hub = hub;
         this.token = token;
         this.maxObservers = maxObservers;
@@ -115,7 +119,7 @@ final class ObserverConnection extends SimpleChannelInboundHandler<ObserverReque
                 context, ObserverReply.newBuilder().setWelcome(welcome.get().setClock(hub.clock())));
     }
 
-    /** The name is whatever a stranger sent: one short line of it goes into the log. */
+    /** The name is whatever an unknown peer sent: one short line of it goes into the log. */
     private static String printable(String name) {
         return name.codePoints()
                 .filter(c -> !Character.isISOControl(c))

@@ -99,7 +99,7 @@ final class ObserverHub {
         return subscribers.size();
     }
 
-    /** How many keys wait to be sent to this subscriber; 0 for a stranger. */
+    /** How many keys wait to be sent to this subscriber; 0 for an unknown peer. */
     int pendingOf(Channel channel) {
         Subscriber subscriber = subscribers.get(channel);
         return subscriber == null ? 0 : subscriber.state.pendingCount();

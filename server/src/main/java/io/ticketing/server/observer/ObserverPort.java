@@ -10,8 +10,8 @@ import io.ticketing.observer.proto.ObserverRequest;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.server.loop.Clocks;
-import io.ticketing.server.net.CalmLog;
 import io.ticketing.server.net.Ports;
+import io.ticketing.server.net.RateLimitedLog;
 import io.ticketing.server.net.ServerTls;
 import io.ticketing.server.observer.ObserverConnection.ServerStops;
 import java.io.IOException;
@@ -33,7 +33,7 @@ public final class ObserverPort implements AutoCloseable {
     private final ObserverHub hub;
     private final ObserverToken token;
     private final Optional<ServerTls> tls;
-    private final CalmLog log;
+    private final RateLimitedLog log;
     private volatile Optional<HostPort> address = Optional.empty();
     private final ChannelGroup channels = ports.connections();
 
@@ -42,7 +42,7 @@ public final class ObserverPort implements AutoCloseable {
         this.hub = new ObserverHub(thread, figures.loop(), clocks, figures, ObserverHub.RING_EVENTS);
         this.token = token;
         this.tls = tls;
-        this.log = new CalmLog(LoggerFactory.getLogger(ObserverPort.class), clocks.nanoTime());
+        this.log = new RateLimitedLog(LoggerFactory.getLogger(ObserverPort.class), clocks.nanoTime());
     }
 
     /**
@@ -99,14 +99,14 @@ public final class ObserverPort implements AutoCloseable {
         sent.awaitUninterruptibly(FINAL_STATE_SECONDS, TimeUnit.SECONDS);
     }
 
-    private void sayGoodbye() {
+    private void announceStop() {
         hub.stop();
         channels.forEach(channel -> channel.pipeline().fireUserEventTriggered(ServerStops.EVENT));
     }
 
     @Override
     public void close() {
-        thread.submit(this::sayGoodbye).awaitUninterruptibly();
+        thread.submit(this::announceStop).awaitUninterruptibly();
         ports.close();
     }
 }

@@ -15,7 +15,7 @@ final class Admission {
     private final int slot;
     private final boolean mayFound;
     private final Set<Integer> notSeenEmpty;
-    private boolean historyExists;
+    private boolean anyHasData;
     private Optional<SurveyedNode> leader = Optional.empty();
 
     /** @param slots of all nodes that are configured */
@@ -29,14 +29,14 @@ final class Admission {
     /** What the other nodes said. */
     void heard(Survey others) {
         for (SurveyedNode node : others.nodes()) {
-            if (node.hasHistory()) {
-                historyExists = true;
+            if (node.hasData()) {
+                anyHasData = true;
             } else {
                 notSeenEmpty.remove(node.slot());
             }
         }
         others.leader()
-                .filter(found -> found.hasHistory() && isConfirmed(found, others))
+                .filter(found -> found.hasData() && isConfirmed(found, others))
                 .filter(found -> leader.isEmpty() || found.term() > leader.get().term())
                 .ifPresent(found -> leader = Optional.of(found));
     }
@@ -54,7 +54,7 @@ final class Admission {
 
     /** @param commitIndex of this node's own log, -1 if that is empty */
     boolean mayVote(long commitIndex) {
-        boolean founds = mayFound && !historyExists && notSeenEmpty.isEmpty();
+        boolean founds = mayFound && !anyHasData && notSeenEmpty.isEmpty();
         return founds
                 || leader.filter(known -> commitIndex >= known.lastIndex()).isPresent();
     }
@@ -64,10 +64,10 @@ final class Admission {
         if (leader.isPresent() && leader.get().members().containsKey(slot)) {
             return "This node started without data; it votes when it has caught up with the leader.";
         }
-        if (leader.isPresent() || (!mayFound && !historyExists)) {
+        if (leader.isPresent() || (!mayFound && !anyHasData)) {
             return "This node is no member yet; take it in with \"ticketing members add " + slot + " HOST:PORT\".";
         }
-        return historyExists
+        return anyHasData
                 ? "This node started without data, and the cluster has a history: it does not vote until a majority"
                         + " that knows that history lets it in. Start the missing nodes; if their data are lost for"
                         + " good, see \"ticketing members recover --help\"."

@@ -35,7 +35,7 @@ public final class ClusterAdmin implements AutoCloseable {
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     /** Long enough for an election, or for another change to end. */
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private static final String NO_LEADER =
             "No node leads, so nothing can be changed. Start the nodes that \"members list\""
@@ -148,7 +148,7 @@ public final class ClusterAdmin implements AutoCloseable {
     /** A reply may be lost with the leader; then the next one shows whether it was done, or is asked again. */
     private MembershipOutcome change(
             Function<Survey, Optional<String>> refusal, Predicate<SurveyedNode> isDone, Request request) {
-        long endNanos = System.nanoTime() + PATIENCE_NANOS;
+        long endNanos = System.nanoTime() + TIMEOUT_NANOS;
         boolean wasAsked = false;
         do {
             Survey survey = survey();

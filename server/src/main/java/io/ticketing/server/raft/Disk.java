@@ -46,7 +46,7 @@ final class Disk {
     /** Flushes a block of its own, so that the time is known of a quiet node too. */
     void measure() {
         try {
-            tendReserve();
+            adjustReserve();
             flush();
             failure = Optional.empty();
         } catch (IOException failed) {
@@ -65,7 +65,7 @@ final class Disk {
         }
     }
 
-    private void tendReserve() throws IOException {
+    private void adjustReserve() throws IOException {
         freeBytes = usableBytes.getAsLong();
         if (freeBytes < NEEDED_BYTES) {
             useReserve();

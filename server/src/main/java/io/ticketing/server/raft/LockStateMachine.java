@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /** Applies committed entries to the replica and tells the node about them. Driven by Ratis' threads. */
 final class LockStateMachine extends BaseStateMachine {
     private static final CompletableFuture<Message> DONE = CompletableFuture.completedFuture(Message.EMPTY);
-    private static final long SNAPSHOT_PATIENCE_MILLIS = 10_000;
+    private static final long SNAPSHOT_TIMEOUT_MILLIS = 10_000;
 
     private final Replica replica;
     private final RaftEvents events;
@@ -100,7 +100,7 @@ final class LockStateMachine extends BaseStateMachine {
     /** Ratis asks by the number of entries alone, and takes it between two entries either way. */
     private void askForSnapshot() {
         SnapshotManagementRequest request = SnapshotManagementRequest.newCreate(
-                ClientId.randomId(), getId(), getGroupId(), CallId.getAndIncrement(), SNAPSHOT_PATIENCE_MILLIS, 1);
+                ClientId.randomId(), getId(), getGroupId(), CallId.getAndIncrement(), SNAPSHOT_TIMEOUT_MILLIS, 1);
         getServer()
                 .thenCompose(server -> server.snapshotManagementAsync(request))
                 .exceptionally(refused -> null);

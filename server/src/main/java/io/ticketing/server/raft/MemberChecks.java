@@ -61,7 +61,7 @@ final class MemberChecks {
                     + ". A node's slot is the place of its --self in its --peers, counted from 0.");
         }
         boolean wasMember = node.report().votes() && node.members().containsKey(slot);
-        return node.hasHistory() && (wasMember || Generations.of(node.term()) != Generations.of(cluster.highestTerm()))
+        return node.hasData() && (wasMember || Generations.of(node.term()) != Generations.of(cluster.highestTerm()))
                 ? Optional.of("The node at " + address
                         + " has data of its own. Stop it, empty its data directory, and start it with --join.")
                 : Optional.empty();

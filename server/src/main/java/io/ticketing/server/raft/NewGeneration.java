@@ -22,8 +22,8 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 
 /**
- * Begins a cluster's history anew on the disk of one node, which is stopped, and which is then the only member. Nodes with data of the
- * history before can never take part in it. Has the data directory to itself until it is closed, and changes no data before
+ * Begins a new generation of a cluster on the disk of one node, which is stopped, and which is then the only member. Nodes with data of the
+ * generation before can never take part in it. Has the data directory to itself until it is closed, and changes no data before
  * {@link #write}. Used by one thread; instants are those of {@link System#nanoTime()}.
  */
 public final class NewGeneration implements AutoCloseable {
@@ -56,13 +56,13 @@ public final class NewGeneration implements AutoCloseable {
     }
 
     private static NewGeneration open(ClusterConfig cluster, boolean fromOwnData) throws IOException {
-        NewGeneration history = new NewGeneration(cluster);
+        NewGeneration generation = new NewGeneration(cluster);
         try {
-            history.read(fromOwnData);
-            history.checkOthers();
-            return history;
+            generation.read(fromOwnData);
+            generation.checkOthers();
+            return generation;
         } catch (IOException | RuntimeException failure) {
-            history.close();
+            generation.close();
             throw failure;
         }
     }
@@ -70,7 +70,7 @@ public final class NewGeneration implements AutoCloseable {
     private void read(boolean fromOwnData) throws IOException {
         NodeFiles files = NodeFiles.of(cluster);
         StoredData stored = new StoredData(files);
-        if (stored.hasHistory() != fromOwnData) {
+        if (stored.hasData() != fromOwnData) {
             throw new IOException(
                     cluster.dataDirectory()
                             + (fromOwnData
@@ -89,17 +89,17 @@ public final class NewGeneration implements AutoCloseable {
         return new GrantAgesFile(files.grantAges(), System::nanoTime, Uptime::now);
     }
 
-    /** Nodes that run with data could go on granting beside the new history. */
+    /** Nodes that run with data could go on granting beside the new generation. */
     private void checkOthers() throws IOException {
-        try (ClusterAdmin membership = ClusterAdmin.of(cluster)) {
-            Survey others = membership.survey();
+        try (ClusterAdmin admin = ClusterAdmin.of(cluster)) {
+            Survey others = admin.survey();
             if (others.leader().isPresent()) {
                 throw new IOException("The cluster has a leader, at slot "
                         + others.leader().get().slot()
                         + ", and needs no new history. Start this node; without data it learns all from the others.");
             }
             List<Integer> running = others.nodes().stream()
-                    .filter(SurveyedNode::hasHistory)
+                    .filter(SurveyedNode::hasData)
                     .map(SurveyedNode::slot)
                     .toList();
             if (!running.isEmpty()) {
@@ -120,7 +120,7 @@ public final class NewGeneration implements AutoCloseable {
     }
 
     /**
-     * Writes the new history; an interruption leaves the old data whole, in their place or beside it.
+     * Writes the new generation; an interruption leaves the old data whole, in their place or beside it.
      *
      * @param holders who holds keys at its beginning, no two the same key
      * @param aboveToken unsigned; its tokens lie above this, the holders' and all that this node knows of
@@ -133,7 +133,7 @@ public final class NewGeneration implements AutoCloseable {
                 .orElseThrow();
         Path current = NodeFiles.of(cluster).directory();
         NodeFiles staged = new NodeFiles(Files.createTempDirectory(cluster.dataDirectory(), "new-history-"));
-        fill(staged, Replica.Copy.of(replica.standing().appliedIndex() + 1, highestToken, holders));
+        fill(staged, Replica.Copy.of(replica.progress().appliedIndex() + 1, highestToken, holders));
         Files.createDirectories(RaftSettings.directoryOf(cluster));
         Optional<Path> kept = Optional.empty();
         if (Files.exists(current)) {
@@ -149,7 +149,7 @@ public final class NewGeneration implements AutoCloseable {
 
     private void fill(NodeFiles files, Replica.Copy state) throws IOException {
         long firstTerm = Generations.firstTermAfter(term, Clocks.system().since2026());
-        long index = state.standing().appliedIndex();
+        long index = state.progress().appliedIndex();
         Path snapshot = Files.createDirectory(files.snapshots())
                 .resolve(SimpleStateMachineStorage.getSnapshotFileName(firstTerm, index));
         WholeFile.write(snapshot, out -> SnapshotCodec.write(state, out));

@@ -71,15 +71,15 @@ final class PeerWatch {
             learnGrantTimes(own.term());
         }
         if (admission.mayVote(own.commitIndex())) {
-            admit(own.hasHistory());
+            admit(own.hasData());
         }
     }
 
-    private void admit(boolean hasHistory) {
+    private void admit(boolean hasData) {
         try {
             participation.admit();
             LOG.info(
-                    hasHistory
+                    hasData
                             ? "this node has caught up with the leader, and votes"
                             : "no node has any data: this node takes part in founding the cluster");
         } catch (IOException failed) {
@@ -91,7 +91,7 @@ final class PeerWatch {
         long term = own.term();
         Map<Integer, RaftPeer> members = own.members();
         // One whose adding was interrupted has a log and is no member; it waits for the next attempt.
-        boolean takesItselfForMember = own.hasHistory() && members.containsKey(cluster.slot());
+        boolean takesItselfForMember = own.hasData() && members.containsKey(cluster.slot());
         latest = surveyor.ask(members.keySet().stream().filter(this::isOther).toList());
         learnGrantTimes(term);
         if (takesItselfForMember) {

@@ -67,7 +67,7 @@ public final class RaftStart {
         sockets.peers().neverFallBackTo(addresses::has);
         NodeEnd end = new NodeEnd(files, events::broken);
         Surveyor surveyor = new Surveyor(sockets.peers(), group.getGroupId(), nanoTime);
-        boolean mayFound = !cluster.joins() && !stored.hasHistory();
+        boolean mayFound = !cluster.joins() && !stored.hasData();
         PeerWatch peers = new PeerWatch(cluster, surveyor, participation, replica, end, mayFound, nanoTime);
         Leadership leadership = new Leadership(events, cluster.slot());
         RaftServer server = RaftServer.newBuilder()

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 final class Snapshots {
     private static final Logger LOG = LoggerFactory.getLogger(Snapshots.class);
     /** A disk without room for it has none a moment later either, and each attempt keeps entries from being applied. */
-    private static final long REST_NANOS = 60_000_000_000L;
+    private static final long BACK_OFF_NANOS = 60_000_000_000L;
 
     private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
     private final LongSupplier nanoTime;
@@ -73,7 +73,7 @@ final class Snapshots {
      * @return whether it is there
      */
     boolean save(TermIndex at, Supplier<Replica.Copy> copy) {
-        if (isResting()) {
+        if (isBackingOff()) {
             return false;
         }
         Path file = storage.getSnapshotFile(at.getTerm(), at.getIndex()).toPath();
@@ -91,8 +91,8 @@ final class Snapshots {
         }
     }
 
-    private boolean isResting() {
-        return failedNanos.isPresent() && nanoTime.getAsLong() - failedNanos.getAsLong() < REST_NANOS;
+    private boolean isBackingOff() {
+        return failedNanos.isPresent() && nanoTime.getAsLong() - failedNanos.getAsLong() < BACK_OFF_NANOS;
     }
 
     private void write(TermIndex at, Replica.Copy copy, Path file) throws IOException {

@@ -70,7 +70,7 @@ final class StatusReader {
                 .noneMatch(peer -> peer.getId().equals(division.getId()));
     }
 
-    boolean hasHistory() {
+    boolean hasData() {
         return division.getRaftLog().getNextIndex() > 0;
     }
 

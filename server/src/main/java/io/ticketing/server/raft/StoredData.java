@@ -42,7 +42,7 @@ final class StoredData {
      * @throws DamagedData if the node must not start with it
      */
     void check() throws IOException {
-        if (isThere() || hasHistory()) {
+        if (isThere() || hasData()) {
             checkLog();
             mendMetadata();
             metadata.check();
@@ -50,7 +50,7 @@ final class StoredData {
     }
 
     /** Whether there is a log or a snapshot, sound or not. */
-    boolean hasHistory() throws IOException {
+    boolean hasData() throws IOException {
         return !logFiles().isEmpty() || newestSnapshot().isPresent();
     }
 

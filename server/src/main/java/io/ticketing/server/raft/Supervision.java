@@ -56,8 +56,8 @@ final class Supervision implements AutoCloseable {
     void start() {
         every(LOOK_MILLIS, this::lookAtLog);
         every(LOOK_MILLIS, () -> parts.peers().look(status));
-        every(DISK_MILLIS, this::tendDisk);
-        every(HEALTH_MILLIS, this::tendHealth);
+        every(DISK_MILLIS, this::checkDisk);
+        every(HEALTH_MILLIS, this::checkHealth);
         every(HEALTH_MILLIS, this::markGrants);
     }
 
@@ -100,7 +100,7 @@ final class Supervision implements AutoCloseable {
         }
     }
 
-    private void tendDisk() {
+    private void checkDisk() {
         parts.disk().measure();
         saveGrantAges();
     }
@@ -123,7 +123,7 @@ final class Supervision implements AutoCloseable {
         parts.replica().learn(GrantTimes.upTo(highestToken, nowNanos), nowNanos);
     }
 
-    private void tendHealth() {
+    private void checkHealth() {
         long nowNanos = parts.nanoTime().getAsLong();
         NodeHealth health = health();
         log.tell(findings(health), nowNanos);

@@ -52,7 +52,7 @@ record SurveyedNode(
         return Peers.slotOf(RaftPeerId.valueOf(peer.getId()));
     }
 
-    boolean hasHistory() {
+    boolean hasData() {
         return lastIndex >= 0;
     }
 

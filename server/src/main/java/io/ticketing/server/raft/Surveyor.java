@@ -19,7 +19,7 @@ import org.apache.ratis.protocol.RaftPeer;
 
 /** Asks nodes how they stand, all at once. Thread-safe. */
 final class Surveyor {
-    private static final int PATIENCE_MILLIS = 3_000;
+    private static final int TIMEOUT_MILLIS = 3_000;
 
     private final PeerMap peers;
     private final RaftGroupId group;
@@ -74,7 +74,7 @@ final class Surveyor {
 
     private Optional<SurveyedNode> askAt(RaftPeer member) {
         try {
-            return Optional.of(SurveyedNode.of(peers.infoAt(member, group, PATIENCE_MILLIS), nanoTime.getAsLong()));
+            return Optional.of(SurveyedNode.of(peers.infoAt(member, group, TIMEOUT_MILLIS), nanoTime.getAsLong()));
         } catch (IOException noAnswer) {
             return Optional.empty();
         }
@@ -92,7 +92,7 @@ final class Surveyor {
     /** Whichever node of this cluster is there. */
     Optional<SurveyedNode> askAtAddressOf(int slot) {
         try {
-            NodeInfo info = peers.info(Peers.idOf(slot), group, PATIENCE_MILLIS);
+            NodeInfo info = peers.info(Peers.idOf(slot), group, TIMEOUT_MILLIS);
             return Optional.of(SurveyedNode.of(info, nanoTime.getAsLong()));
         } catch (IOException noAnswer) {
             return Optional.empty();

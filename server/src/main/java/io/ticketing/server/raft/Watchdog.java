@@ -7,13 +7,13 @@ import java.util.Optional;
  * and not time, so that a process that was paused is not taken for stuck. Pure; used by one thread.
  */
 final class Watchdog {
-    private final long patienceLooks;
+    private final long timeoutLooks;
     private long lastMessages;
     private long idleLooks;
     private long unstoredLooks;
 
-    Watchdog(long patienceLooks) {
-        this.patienceLooks = patienceLooks;
+    Watchdog(long timeoutLooks) {
+        this.timeoutLooks = timeoutLooks;
     }
 
     /**
@@ -27,10 +27,10 @@ final class Watchdog {
         idleLooks = needsLeader && messages == lastMessages ? idleLooks + 1 : 0;
         unstoredLooks = isTermStored ? 0 : unstoredLooks + 1;
         lastMessages = messages;
-        if (unstoredLooks > patienceLooks) {
+        if (unstoredLooks > timeoutLooks) {
             return failure("This node could not write its term.");
         }
-        return idleLooks > patienceLooks
+        return idleLooks > timeoutLooks
                 ? failure("This node hears no leader, and its elections have stopped.")
                 : Optional.empty();
     }

@@ -38,7 +38,7 @@ public final class EntryCodec {
     }
 
     private static void write(LogEntry.Decisions entry, DataOutputStream out) throws IOException {
-        out.writeLong(entry.reign());
+        out.writeLong(entry.takeoverIndex());
         out.writeLong(entry.sequence());
         out.writeInt(entry.decisions().size());
         for (Decision decision : entry.decisions()) {
@@ -93,14 +93,14 @@ public final class EntryCodec {
     }
 
     private static LogEntry readDecisions(DataInputStream in) throws IOException {
-        long reign = in.readLong();
+        long takeoverIndex = in.readLong();
         long sequence = in.readLong();
         int count = in.readInt();
         List<Decision> decisions = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             decisions.add(readDecision(in));
         }
-        return new LogEntry.Decisions(reign, sequence, decisions);
+        return new LogEntry.Decisions(takeoverIndex, sequence, decisions);
     }
 
     private static Decision readDecision(DataInputStream in) throws IOException {

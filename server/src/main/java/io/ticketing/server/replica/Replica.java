@@ -24,7 +24,7 @@ import java.util.function.LongConsumer;
  */
 public final class Replica implements LockState {
     private final Map<Key, Held> holders = new HashMap<>();
-    private Standing standing = Standing.NEW;
+    private Progress progress = Progress.NEW;
     private GrantTimes grantTimes = GrantTimes.NONE;
     private int grants;
     private long checksum;
@@ -33,13 +33,13 @@ public final class Replica implements LockState {
      * How far the replica is.
      *
      * @param appliedIndex of the last entry that was applied, 0 for none
-     * @param reign of the leader whose decisions count, 0 before the first
+     * @param takeoverIndex of the leader whose decisions count, 0 before the first
      * @param sequence of that leader's last decisions
      * @param leaderSlot of that leader, -1 before the first
      * @param highestToken of all grants ever, unsigned
      */
-    public record Standing(long appliedIndex, long reign, long sequence, int leaderSlot, long highestToken) {
-        static final Standing NEW = new Standing(0, 0, 0, -1, 0);
+    public record Progress(long appliedIndex, long takeoverIndex, long sequence, int leaderSlot, long highestToken) {
+        static final Progress NEW = new Progress(0, 0, 0, -1, 0);
     }
 
     /**
@@ -48,12 +48,12 @@ public final class Replica implements LockState {
      * @param checksum equal on all nodes at the same applied index
      * @param holders each once, however many keys it has
      */
-    public record Copy(Standing standing, long checksum, List<Held> holders) {
-        /** What a new history begins with at this log index; {@code highestToken} is no lower than any holder's. */
+    public record Copy(Progress progress, long checksum, List<Held> holders) {
+        /** What a new generation begins with at this log index; {@code highestToken} is no lower than any holder's. */
         public static Copy of(long index, long highestToken, List<Held> holders) {
             long checksum =
                     holders.stream().mapToLong(Checksums::of).reduce(Checksums.mixed(highestToken), (a, b) -> a ^ b);
-            return new Copy(new Standing(index, 0, 0, -1, highestToken), checksum, holders);
+            return new Copy(new Progress(index, 0, 0, -1, highestToken), checksum, holders);
         }
     }
 
@@ -65,12 +65,12 @@ public final class Replica implements LockState {
      *
      * @param index of the entry in the log, rising
      * @param nowNanos by this node's monotonic clock
-     * @return whether it counted; decisions of another reign, or after a gap, do not
+     * @return whether it counted; decisions of another leader term, or after a gap, do not
      */
     public synchronized boolean apply(LogEntry entry, long index, long nowNanos) {
         return switch (entry) {
             case LogEntry.Takeover takeover -> {
-                standing = new Standing(index, index, 0, takeover.slot(), standing.highestToken());
+                progress = new Progress(index, index, 0, takeover.slot(), progress.highestToken());
                 yield true;
             }
             case LogEntry.Decisions decisions -> apply(decisions, index, nowNanos);
@@ -78,13 +78,14 @@ public final class Replica implements LockState {
     }
 
     private boolean apply(LogEntry.Decisions entry, long index, long nowNanos) {
-        boolean counts = entry.reign() == standing.reign() && entry.sequence() == standing.sequence() + 1;
-        standing = new Standing(
+        boolean counts =
+                entry.takeoverIndex() == progress.takeoverIndex() && entry.sequence() == progress.sequence() + 1;
+        progress = new Progress(
                 index,
-                standing.reign(),
-                counts ? entry.sequence() : standing.sequence(),
-                standing.leaderSlot(),
-                standing.highestToken());
+                progress.takeoverIndex(),
+                counts ? entry.sequence() : progress.sequence(),
+                progress.leaderSlot(),
+                progress.highestToken());
         if (counts) {
             entry.decisions().forEach(decision -> apply(decision, nowNanos));
         }
@@ -114,9 +115,13 @@ public final class Replica implements LockState {
     }
 
     private void raiseTokenTo(long token) {
-        if (Long.compareUnsigned(token, standing.highestToken()) > 0) {
-            standing = new Standing(
-                    standing.appliedIndex(), standing.reign(), standing.sequence(), standing.leaderSlot(), token);
+        if (Long.compareUnsigned(token, progress.highestToken()) > 0) {
+            progress = new Progress(
+                    progress.appliedIndex(),
+                    progress.takeoverIndex(),
+                    progress.sequence(),
+                    progress.leaderSlot(),
+                    token);
         }
     }
 
@@ -138,22 +143,22 @@ public final class Replica implements LockState {
         holders.clear();
         grants = 0;
         checksum = 0;
-        standing = snapshot.standing();
+        progress = snapshot.progress();
         snapshot.holders().forEach(this::begin);
         if (checksum() != snapshot.checksum()) {
-            throw new IllegalStateException("The snapshot at entry " + standing.appliedIndex()
+            throw new IllegalStateException("The snapshot at entry " + progress.appliedIndex()
                     + " has another checksum than its holders have.");
         }
     }
 
     /** An entry that holds no decisions, such as a change of the configuration, was applied. */
     public synchronized void passed(long index) {
-        standing = new Standing(
-                Math.max(index, standing.appliedIndex()),
-                standing.reign(),
-                standing.sequence(),
-                standing.leaderSlot(),
-                standing.highestToken());
+        progress = new Progress(
+                Math.max(index, progress.appliedIndex()),
+                progress.takeoverIndex(),
+                progress.sequence(),
+                progress.leaderSlot(),
+                progress.highestToken());
     }
 
     /** Learns when grants were made, also of those that it has yet to apply. */
@@ -167,8 +172,8 @@ public final class Replica implements LockState {
     }
 
     /** How far it is. */
-    public synchronized Standing standing() {
-        return standing;
+    public synchronized Progress progress() {
+        return progress;
     }
 
     /** All of it at one instant. */
@@ -179,17 +184,17 @@ public final class Replica implements LockState {
                 each.add(grantTimes.dated(held));
             }
         });
-        return new Copy(standing, checksum(), each);
+        return new Copy(progress, checksum(), each);
     }
 
     /** How far it is, with the checksum at that place. */
     public synchronized Mark mark() {
-        return new Mark(standing.appliedIndex(), checksum());
+        return new Mark(progress.appliedIndex(), checksum());
     }
 
     /** Of the holders and the highest token. */
     public synchronized long checksum() {
-        return checksum ^ Checksums.mixed(standing.highestToken());
+        return checksum ^ Checksums.mixed(progress.highestToken());
     }
 
     @Override
@@ -209,7 +214,7 @@ public final class Replica implements LockState {
 
     @Override
     public long highestToken() {
-        return standing().highestToken();
+        return progress().highestToken();
     }
 
     @Override

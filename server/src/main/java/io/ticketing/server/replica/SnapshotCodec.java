@@ -29,7 +29,7 @@ public final class SnapshotCodec {
         CheckedOutputStream checked = new CheckedOutputStream(new BufferedOutputStream(target), new CRC32C());
         DataOutputStream out = new DataOutputStream(checked);
         out.writeLong(MAGIC);
-        write(copy.standing(), out);
+        write(copy.progress(), out);
         out.writeLong(copy.checksum());
         out.writeInt(copy.holders().size());
         for (Held held : copy.holders()) {
@@ -39,12 +39,12 @@ public final class SnapshotCodec {
         out.flush();
     }
 
-    private static void write(Replica.Standing standing, DataOutputStream out) throws IOException {
-        out.writeLong(standing.appliedIndex());
-        out.writeLong(standing.reign());
-        out.writeLong(standing.sequence());
-        out.writeInt(standing.leaderSlot());
-        out.writeLong(standing.highestToken());
+    private static void write(Replica.Progress progress, DataOutputStream out) throws IOException {
+        out.writeLong(progress.appliedIndex());
+        out.writeLong(progress.takeoverIndex());
+        out.writeLong(progress.sequence());
+        out.writeInt(progress.leaderSlot());
+        out.writeLong(progress.highestToken());
     }
 
     private static void write(Held held, DataOutputStream out) throws IOException {
@@ -71,8 +71,8 @@ public final class SnapshotCodec {
         if (magic != MAGIC) {
             throw new IOException("This is no snapshot of a Ticketing server.");
         }
-        Replica.Standing standing =
-                new Replica.Standing(in.readLong(), in.readLong(), in.readLong(), in.readInt(), in.readLong());
+        Replica.Progress progress =
+                new Replica.Progress(in.readLong(), in.readLong(), in.readLong(), in.readInt(), in.readLong());
         long checksum = in.readLong();
         int count = in.readInt();
         List<Held> holders = new ArrayList<>(Math.clamp(count, 0, MAX_HOLDERS_PLANNED));
@@ -83,7 +83,7 @@ public final class SnapshotCodec {
         if (in.readLong() != expected) {
             throw new IOException("The snapshot is damaged: its checksum is wrong.");
         }
-        return new Replica.Copy(standing, checksum, holders);
+        return new Replica.Copy(progress, checksum, holders);
     }
 
     /** Every format ends in the checksum of all before it. That tells a newer one from a damaged byte of the version. */

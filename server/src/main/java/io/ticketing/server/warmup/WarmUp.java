@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 
 /**
  * A node that follows, is elected, leads and serves, all by itself and in memory. Java loads and links code when it is used first,
- * which takes longer than the use: without practice all of that would come when a node is elected, while clients wait.
+ * which takes longer than the use: without a warm-up all of that would come when a node is elected, while clients wait.
  */
 public final class WarmUp {
     private static final int TURNS = 20;
@@ -27,7 +27,7 @@ public final class WarmUp {
             new ClusterLoop(LockLimits.DEFAULT, TokenFloor.NONE, SELF, replica, this::commit, thread, thread::nanoTime);
     private long index;
 
-    /** Practises with clients of this wire; takes some tenths of a second on the calling thread, or less where Java has a cache. */
+    /** Warms up with clients of this wire; takes some tenths of a second on the calling thread, or less where Java has a cache. */
     public static void on(ServerWire wire) {
         var _ = new WarmUp().run(wire);
     }
@@ -49,7 +49,7 @@ public final class WarmUp {
         client.leave();
         tell(loop::notLeader);
         loop.stop();
-        return replica.copy().standing().highestToken();
+        return replica.copy().progress().highestToken();
     }
 
     private void tell(Runnable news) {

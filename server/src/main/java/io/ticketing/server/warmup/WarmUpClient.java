@@ -13,13 +13,13 @@ import io.ticketing.server.frontend.FrontEndContext;
 import io.ticketing.server.frontend.ServerWire;
 import io.ticketing.server.loop.FrontEndFigures;
 import io.ticketing.server.loop.LockService;
-import io.ticketing.server.net.CalmLog;
+import io.ticketing.server.net.RateLimitedLog;
 import java.security.SecureRandom;
 import org.slf4j.helpers.NOPLogger;
 
 /** A client behind its handshake, whose bytes go to the server without a network. */
 final class WarmUpClient {
-    private static final Key KEY = Key.of("practice");
+    private static final Key KEY = Key.of("warm-up");
     private static final int SECONDS = 10;
 
     private final ServerWire wire;
@@ -35,7 +35,7 @@ final class WarmUpClient {
                 new SecureRandom(),
                 new FrontEndFigures(),
                 new DefaultChannelGroup(ImmediateEventExecutor.INSTANCE),
-                new CalmLog(NOPLogger.NOP_LOGGER, System::nanoTime));
+                new RateLimitedLog(NOPLogger.NOP_LOGGER, System::nanoTime));
         channel.pipeline().addLast(wire.requestDecoder(), ClientConnection.open(context, wire, channel));
     }
 

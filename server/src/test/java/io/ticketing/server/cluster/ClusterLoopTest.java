@@ -122,7 +122,7 @@ class ClusterLoopTest {
     }
 
     @Test
-    void aReignDoesNotBeginOnAReplicaThatIsFurther() {
+    void aTermDoesNotBeginOnAReplicaThatIsFurther() {
         Bench node = new Bench();
         node.loop.leaderReady();
         node.loop.leaderReady();
@@ -393,7 +393,7 @@ class ClusterLoopTest {
     }
 
     @Test
-    void anEntryThatMayBeMissingEndsTheReignAndBeginsAnother() {
+    void anEntryThatMayBeMissingEndsTheTermAndBeginsAnother() {
         Bench node = Bench.leading();
         node.acquire("a", 0, 5);
         LogEntry missing = node.fail();
@@ -417,7 +417,7 @@ class ClusterLoopTest {
     }
 
     @Test
-    void aFailureThatComesAfterItsReignChangesNothing() {
+    void aFailureThatComesAfterItsTermChangesNothing() {
         Bench node = Bench.leading();
         node.acquire("a", 0, 5);
         Consumer<DecisionLog.Failure> failed = node.proposed.element().failed();
@@ -429,7 +429,7 @@ class ClusterLoopTest {
         node.thread.runTasks();
 
         assertThat(node.loop.isLeading()).isTrue();
-        assertThat(node.thread.timerCount()).as("doubts, lease").isEqualTo(2);
+        assertThat(node.thread.timerCount()).as("in doubt, lease").isEqualTo(2);
     }
 
     // ---- the end

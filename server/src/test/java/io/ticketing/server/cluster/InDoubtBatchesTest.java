@@ -12,7 +12,7 @@ class InDoubtBatchesTest {
     private final Batch fourth = new Batch();
     private final List<Batch> happened = new ArrayList<>();
     private final List<Batch> not = new ArrayList<>();
-    private final InDoubtBatches doubts = new InDoubtBatches();
+    private final InDoubtBatches inDoubt = new InDoubtBatches();
     private final InDoubtBatches.Verdict verdict = new InDoubtBatches.Verdict() {
         @Override
         public void happened(Batch batch) {
@@ -25,39 +25,39 @@ class InDoubtBatchesTest {
         }
     };
 
-    private static LogEntry decisions(long reign, long sequence) {
-        return new LogEntry.Decisions(reign, sequence, List.of());
+    private static LogEntry decisions(long takeoverIndex, long sequence) {
+        return new LogEntry.Decisions(takeoverIndex, sequence, List.of());
     }
 
     @Test
     void whatIsAppliedHasHappenedAndATakeOverSettlesTheRest() {
-        doubts.add(9, 3, List.of(third, fourth));
-        doubts.applied(decisions(9, 3), verdict);
-        doubts.applied(new LogEntry.Takeover(0), verdict);
+        inDoubt.add(9, 3, List.of(third, fourth));
+        inDoubt.applied(decisions(9, 3), verdict);
+        inDoubt.applied(new LogEntry.Takeover(0), verdict);
 
         assertThat(happened).containsExactly(third);
         assertThat(not).containsExactly(fourth);
-        assertThat(doubts.isEmpty()).isTrue();
+        assertThat(inDoubt.isEmpty()).isTrue();
     }
 
     @Test
-    void entriesOfOtherReignsAndPlacesTellNothing() {
-        doubts.add(9, 3, List.of(third));
-        doubts.applied(decisions(8, 3), verdict);
-        doubts.applied(decisions(9, 4), verdict);
-        doubts.applied(decisions(9, 2), verdict);
+    void entriesOfOtherTermsAndPlacesTellNothing() {
+        inDoubt.add(9, 3, List.of(third));
+        inDoubt.applied(decisions(8, 3), verdict);
+        inDoubt.applied(decisions(9, 4), verdict);
+        inDoubt.applied(decisions(9, 2), verdict);
 
         assertThat(happened).isEmpty();
         assertThat(not).isEmpty();
-        assertThat(doubts.takeAll()).containsExactly(third);
-        assertThat(doubts.isEmpty()).isTrue();
+        assertThat(inDoubt.takeAll()).containsExactly(third);
+        assertThat(inDoubt.isEmpty()).isTrue();
     }
 
     @Test
     void entriesBehindTheLastInDoubtTellNothing() {
-        doubts.add(9, 3, List.of(third));
-        doubts.applied(decisions(9, 3), verdict);
-        doubts.applied(decisions(9, 4), verdict);
+        inDoubt.add(9, 3, List.of(third));
+        inDoubt.applied(decisions(9, 3), verdict);
+        inDoubt.applied(decisions(9, 4), verdict);
 
         assertThat(happened).containsExactly(third);
     }

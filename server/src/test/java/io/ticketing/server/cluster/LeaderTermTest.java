@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 
 class LeaderTermTest {
     private final List<LogEntry> proposed = new ArrayList<>();
-    private final List<Batch> letOut = new ArrayList<>();
-    private final LeaderTerm reign = begun();
+    private final List<Batch> publishBatch = new ArrayList<>();
+    private final LeaderTerm term = begun();
 
     private LeaderTerm begun() {
         Replica replica = new Replica();
@@ -28,36 +28,36 @@ class LeaderTermTest {
                 TokenFloor.NONE,
                 (entry, _) -> proposed.add(entry),
                 _ -> {},
-                letOut::add);
+                publishBatch::add);
     }
 
     private void acquire(String key, long wait) {
-        reign.apply(new Command.Acquire(new Requester(1, 1), KeySet.of(Key.of(key)), 1, wait, 10), 0);
-        reign.flush(0);
+        term.apply(new Command.Acquire(new Requester(1, 1), KeySet.of(Key.of(key)), 1, wait, 10), 0);
+        term.flush(0);
     }
 
     @Test
-    void entriesCarryTheReignAndAreNumbered() {
+    void entriesCarryTheTermAndAreNumbered() {
         acquire("a", 0);
-        reign.applied(1, 0);
+        term.applied(1, 0);
         acquire("b", 0);
 
         assertThat(proposed)
-                .extracting(
-                        entry -> ((LogEntry.Decisions) entry).reign() + "/" + ((LogEntry.Decisions) entry).sequence())
+                .extracting(entry ->
+                        ((LogEntry.Decisions) entry).takeoverIndex() + "/" + ((LogEntry.Decisions) entry).sequence())
                 .containsExactly("6/1", "6/2");
     }
 
     @Test
     void theEntryThatSpreadsTheTakeOverIsTheFirstAndDecidesNothing() {
-        reign.spreadTakeover();
+        term.spreadTakeover();
         acquire("a", 0);
         assertThat(proposed).containsExactly(new LogEntry.Decisions(6, 1, List.of()));
-        reign.applied(1, 0);
-        reign.flush(0);
+        term.applied(1, 0);
+        term.flush(0);
 
         assertThat(((LogEntry.Decisions) proposed.getLast()).sequence()).isEqualTo(2);
-        assertThat(letOut).singleElement().satisfies(batch -> assertThat(batch.isEmpty())
+        assertThat(publishBatch).singleElement().satisfies(batch -> assertThat(batch.isEmpty())
                 .isTrue());
     }
 
@@ -67,8 +67,8 @@ class LeaderTermTest {
         acquire("b", 0);
         acquire("c", 0);
         assertThat(proposed).hasSize(1);
-        reign.applied(1, 0);
-        reign.flush(0);
+        term.applied(1, 0);
+        term.flush(0);
 
         assertThat(proposed).hasSize(2);
         assertThat(((LogEntry.Decisions) proposed.getLast()).decisions()).hasSize(2);
@@ -77,12 +77,12 @@ class LeaderTermTest {
     @Test
     void theBatchOnItsWayIsInDoubtUntilItIsApplied() {
         acquire("a", 0);
-        List<Batch> onItsWay = reign.inDoubt();
-        reign.applied(1, 0);
+        List<Batch> onItsWay = term.inDoubt();
+        term.applied(1, 0);
 
-        assertThat(letOut).isEqualTo(onItsWay).hasSize(1);
-        assertThat(reign.inDoubt()).isEmpty();
-        assertThat(reign.nextSequence()).isEqualTo(2);
+        assertThat(publishBatch).isEqualTo(onItsWay).hasSize(1);
+        assertThat(term.inDoubt()).isEmpty();
+        assertThat(term.nextSequence()).isEqualTo(2);
     }
 
     @Test
@@ -90,39 +90,39 @@ class LeaderTermTest {
         answerEight();
         acquire("again", 0);
         assertThat(proposed).hasSize(2);
-        assertThat(reign.flushAgainNanos()).isEqualTo(BatchingPolicy.MOMENT_NANOS);
-        reign.flush(BatchingPolicy.MOMENT_NANOS);
+        assertThat(term.flushAgainNanos()).isEqualTo(BatchingPolicy.MOMENT_NANOS);
+        term.flush(BatchingPolicy.MOMENT_NANOS);
 
         assertThat(proposed).hasSize(3);
-        assertThat(reign.flushAgainNanos()).isEqualTo(Long.MAX_VALUE);
+        assertThat(term.flushAgainNanos()).isEqualTo(Long.MAX_VALUE);
     }
 
     private void answerEight() {
         for (int i = 0; i <= 8; i++) {
             acquire("key-" + i, 0);
         }
-        reign.applied(1, 0);
-        reign.flush(0);
-        reign.applied(2, 0);
+        term.applied(1, 0);
+        term.flush(0);
+        term.applied(2, 0);
     }
 
     @Test
     void whatAnswersNobodyWaitsForWhatWasDecidedBeforeIt() {
         acquire("a", 0);
         acquire("a", 9);
-        assertThat(letOut).isEmpty();
-        reign.applied(1, 0);
-        reign.flush(0);
+        assertThat(publishBatch).isEmpty();
+        term.applied(1, 0);
+        term.flush(0);
 
-        assertThat(letOut).hasSize(2);
+        assertThat(publishBatch).hasSize(2);
         assertThat(proposed).hasSize(1);
     }
 
     @Test
     void entriesThatWereNeverProposedOrComeOutOfOrderAreABug() {
-        assertThatThrownBy(() -> reign.applied(1, 0)).isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(() -> term.applied(1, 0)).isInstanceOf(IllegalStateException.class);
         acquire("a", 0);
         acquire("b", 0);
-        assertThatThrownBy(() -> reign.applied(2, 0)).isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(() -> term.applied(2, 0)).isInstanceOf(IllegalStateException.class);
     }
 }

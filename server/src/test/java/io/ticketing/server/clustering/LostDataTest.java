@@ -73,8 +73,8 @@ final class LostDataTest {
                 .containsOnly(0L);
 
         cluster.stop(2);
-        try (NewGeneration history = NewGeneration.recovering(cluster.placeOf(2))) {
-            history.write(history.known().holders(), 1L << 60);
+        try (NewGeneration generation = NewGeneration.recovering(cluster.placeOf(2))) {
+            generation.write(generation.known().holders(), 1L << 60);
         }
         cluster.start(2);
         assertThat(cluster.acquire("other")).isEqualTo((1L << 60) + 1);
@@ -90,7 +90,7 @@ final class LostDataTest {
     }
 
     @Test
-    void noNewHistoryIsBegunBesideOneThatRuns() throws IOException {
+    void noNewGenerationIsBegunBesideOneThatRuns() throws IOException {
         assertThatThrownBy(() -> NewGeneration.recovering(cluster.placeOf(0))).hasMessageContaining("in use");
         cluster.stop(0);
         cluster.awaitLeader();
@@ -112,8 +112,8 @@ final class LostDataTest {
         cluster.awaitPage(1, READY, "has not heard from the nodes at slots [2]");
 
         cluster.stop(0);
-        try (NewGeneration history = NewGeneration.founding(cluster.placeOf(0))) {
-            history.write(List.of(), 0);
+        try (NewGeneration generation = NewGeneration.founding(cluster.placeOf(0))) {
+            generation.write(List.of(), 0);
         }
         cluster.start(0);
         add(1);

@@ -28,18 +28,18 @@ final class MembershipTest {
     private Path directory;
 
     private TestCluster cluster;
-    private ClusterAdmin membership;
+    private ClusterAdmin admin;
 
     @BeforeEach
     void startThreeNodes() throws Exception {
         cluster = TestCluster.start(directory);
         cluster.awaitLeader();
-        membership = ClusterAdmin.of(cluster.placeOf(0));
+        admin = ClusterAdmin.of(cluster.placeOf(0));
     }
 
     @AfterEach
     void stopThem() {
-        membership.close();
+        admin.close();
         cluster.close();
     }
 
@@ -47,16 +47,16 @@ final class MembershipTest {
     void theNodesAreListedAsTheClusterHasThem() {
         int leader = cluster.awaitLeader();
 
-        assertThat(membership.list()).extracting(Member::slot).containsExactly(0, 1, 2);
-        assertThat(membership.list().get(leader).role()).contains(Role.LEADER);
+        assertThat(admin.list()).extracting(Member::slot).containsExactly(0, 1, 2);
+        assertThat(admin.list().get(leader).role()).contains(Role.LEADER);
     }
 
     @Test
     void leadershipGoesToTheNodeThatWasNamed() {
-        int heir = (cluster.awaitLeader() + 1) % TestCluster.SIZE;
+        int successor = (cluster.awaitLeader() + 1) % TestCluster.SIZE;
 
-        assertThat(membership.transferTo(heir)).isEqualTo(DONE);
-        await().atMost(TestCluster.PATIENCE).until(() -> cluster.awaitLeader() == heir);
+        assertThat(admin.transferTo(successor)).isEqualTo(DONE);
+        await().atMost(TestCluster.PATIENCE).until(() -> cluster.awaitLeader() == successor);
     }
 
     @Test
@@ -64,11 +64,11 @@ final class MembershipTest {
         int replaced = follower();
         cluster.acquire("before");
 
-        assertThat(membership.remove(replaced)).isEqualTo(DONE);
+        assertThat(admin.remove(replaced)).isEqualTo(DONE);
         assertThat(cluster.awaitEnd(replaced)).startsWith("This node was taken out of its cluster.");
         cluster.acquire("between");
         cluster.startSuccessor(replaced);
-        assertThat(membership.add(replaced, cluster.raftAddress(replaced))).isEqualTo(DONE);
+        assertThat(admin.add(replaced, cluster.raftAddress(replaced))).isEqualTo(DONE);
 
         cluster.awaitAgreement();
         assertThat(cluster.<Integer>onLoop(
@@ -78,7 +78,7 @@ final class MembershipTest {
 
     @Test
     void aSlotThatIsTakenIsNotGivenAway() {
-        assertThat(membership.add(1, cluster.raftAddress(1)))
+        assertThat(admin.add(1, cluster.raftAddress(1)))
                 .isInstanceOfSatisfying(MembershipOutcome.Failed.class, failed -> assertThat(failed.sentence())
                         .contains("members remove"));
     }
@@ -87,15 +87,15 @@ final class MembershipTest {
     void aClusterThatIsNotThereIsSaidToBeSo() {
         cluster.stopAll();
 
-        assertThat(membership.list()).isEmpty();
-        assertThat(membership.remove(1)).isInstanceOf(MembershipOutcome.Failed.class);
+        assertThat(admin.list()).isEmpty();
+        assertThat(admin.remove(1)).isInstanceOf(MembershipOutcome.Failed.class);
     }
 
     @Test
     void aLeaderThatIsTakenOutEndsSaysSoAndDoesNotStartAgain() {
         int leader = cluster.awaitLeader();
 
-        assertThat(membership.remove(leader)).isEqualTo(DONE);
+        assertThat(admin.remove(leader)).isEqualTo(DONE);
 
         String why = cluster.awaitEnd(leader);
         assertThat(why).startsWith("This node was taken out of its cluster.");
@@ -110,23 +110,23 @@ final class MembershipTest {
         long token = cluster.acquire("before");
         ServerConfig old = cluster.onFreePorts(dead);
         cluster.stop(dead);
-        assertRefused(membership.remove(alive), "the cluster would stop");
-        assertRefused(membership.transferTo(dead), "does not answer");
-        assertThat(membership.remove(dead)).isEqualTo(DONE);
+        assertRefused(admin.remove(alive), "the cluster would stop");
+        assertRefused(admin.transferTo(dead), "does not answer");
+        assertThat(admin.remove(dead)).isEqualTo(DONE);
         cluster.moveLog(dead);
         cluster.startSuccessor(dead);
 
-        assertRefused(membership.add(dead, TestPorts.next()), "No node of this cluster answers at");
-        assertRefused(membership.add(3, cluster.raftAddress(alive)), "has slot " + alive + ", not 3");
-        assertRefused(membership.add(7, cluster.raftAddress(dead)), "A slot is 0 to 4");
-        assertRefused(membership.remove(4), "no node at slot 4");
-        assertThat(membership.list()).hasSize(2);
-        assertThat(membership.add(dead, cluster.raftAddress(dead))).isEqualTo(DONE);
+        assertRefused(admin.add(dead, TestPorts.next()), "No node of this cluster answers at");
+        assertRefused(admin.add(3, cluster.raftAddress(alive)), "has slot " + alive + ", not 3");
+        assertRefused(admin.add(7, cluster.raftAddress(dead)), "A slot is 0 to 4");
+        assertRefused(admin.remove(4), "no node at slot 4");
+        assertThat(admin.list()).hasSize(2);
+        assertThat(admin.add(dead, cluster.raftAddress(dead))).isEqualTo(DONE);
 
         cluster.awaitVoters();
-        assertThat(membership.transferTo(dead)).isEqualTo(DONE);
+        assertThat(admin.transferTo(dead)).isEqualTo(DONE);
         assertThat(cluster.holder(dead, "before").orElseThrow().fencingToken()).isEqualTo(token);
-        assertThat(membership.transferTo(alive)).isEqualTo(DONE);
+        assertThat(admin.transferTo(alive)).isEqualTo(DONE);
         try (TicketingServer revived = ((StartOutcome.Started) TicketingServer.start(old)).server()) {
             assertThat(revived.broken())
                     .succeedsWithin(TestCluster.PATIENCE)

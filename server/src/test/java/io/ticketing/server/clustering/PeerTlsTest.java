@@ -58,10 +58,10 @@ final class PeerTlsTest {
 
             try (ClusterAdmin members = ClusterAdmin.of(cluster.placeOf(0))) {
                 assertThat(members.list()).extracting(Member::slot).containsExactly(0, 1, 2);
-                int heir = (leader + 1) % TestCluster.SIZE;
-                assertThat(members.transferTo(heir)).isEqualTo(new MembershipOutcome.Done());
+                int successor = (leader + 1) % TestCluster.SIZE;
+                assertThat(members.transferTo(successor)).isEqualTo(new MembershipOutcome.Done());
                 await().atMost(TestCluster.PATIENCE)
-                        .until(() -> members.list().get(heir).role().equals(Optional.of(Role.LEADER)));
+                        .until(() -> members.list().get(successor).role().equals(Optional.of(Role.LEADER)));
             }
             assertThat(log.lines()).noneMatch(line -> line.contains("refused"));
         }
@@ -90,31 +90,31 @@ final class PeerTlsTest {
 
     private PeerTls ofAnotherAuthority() throws Exception {
         Pki other = new Pki(Files.createDirectory(directory.resolve("other")));
-        return of(other, "stranger", Pki.ofLoopback());
+        return of(other, "peer", Pki.ofLoopback());
     }
 
     @Test
     void aNodeWithoutTlsTakesNoPartAndIsNamedOnceByEachOther() throws Exception {
-        withStranger(Optional.empty(), "from 127.0.0.1, was refused: it comes without TLS");
+        withUntrustedNode(Optional.empty(), "from 127.0.0.1, was refused: it comes without TLS");
     }
 
     @Test
     void aNodeOfAnotherAuthorityTakesNoPartAndIsNamedOnceByEachOther() throws Exception {
-        withStranger(
+        withUntrustedNode(
                 Optional.of(ofAnotherAuthority()),
                 "was refused: it does not take this node's certificate (Received fatal alert");
     }
 
     @Test
     void aNodeThatTrustsTheOthersButIsNotVouchedForTakesNoPart() throws Exception {
-        withStranger(
+        withUntrustedNode(
                 Optional.of(new PeerTls(pki.caFile(), ofAnotherAuthority().own())),
                 "from 127.0.0.1, was refused: it has a certificate of an authority that is not trusted here");
     }
 
-    private void withStranger(Optional<PeerTls> strange, String words) throws Exception {
+    private void withUntrustedNode(Optional<PeerTls> untrusted, String words) throws Exception {
         try (TestCluster cluster = TestCluster.start(directory, List.of(good, good, good))) {
-            cluster.restartWith(2, strange);
+            cluster.restartWith(2, untrusted);
             long applied = cluster.figures(2).getAppliedIndex();
             assertThat(cluster.awaitLeader()).isNotEqualTo(2);
             cluster.acquire("stock");

@@ -263,7 +263,7 @@ class BadInput04Test {
                 garbage[0] = (byte) "ARSG".charAt(round / 2 % 4);
                 garbage[1] = 0;
             }
-            try (RawSocket peer = round % 3 == 0 ? server.stranger(WireVersion.V0_4) : client()) {
+            try (RawSocket peer = round % 3 == 0 ? server.beforeHandshake(WireVersion.V0_4) : client()) {
                 peer.say(garbage);
                 peer.endOutput();
                 peer.readToTheEnd();
@@ -282,7 +282,7 @@ class BadInput04Test {
     @ParameterizedTest
     @MethodSource("wrongAnswers")
     void aWrongAnswerIsRejectedInOneByteAndNothingBehindItIsCarriedOut(byte[] answer) throws IOException {
-        try (RawSocket peer = server.stranger(WireVersion.V0_4)) {
+        try (RawSocket peer = server.beforeHandshake(WireVersion.V0_4)) {
             peer.read(28);
             peer.say(all(answer, release(1, 1, "mine"), acquire(2, 0, 30, "k")));
             peer.hears(new byte[] {0});
@@ -294,8 +294,8 @@ class BadInput04Test {
 
     @Test
     void anAnswerToAnotherHelloIsRejected() throws IOException {
-        try (RawSocket first = server.stranger(WireVersion.V0_4);
-                RawSocket second = server.stranger(WireVersion.V0_4)) {
+        try (RawSocket first = server.beforeHandshake(WireVersion.V0_4);
+                RawSocket second = server.beforeHandshake(WireVersion.V0_4)) {
             byte[] helloOfFirst = first.read(28);
             second.read(28);
             second.say(RawSocket.answerTo(helloOfFirst)).hears(new byte[] {0});
@@ -306,7 +306,7 @@ class BadInput04Test {
     @Test
     void aPeerThatGoesInTheMiddleOfItsAnswerLeavesNothing() throws IOException {
         for (int length = 0; length < 32; length++) {
-            try (RawSocket peer = server.stranger(WireVersion.V0_4)) {
+            try (RawSocket peer = server.beforeHandshake(WireVersion.V0_4)) {
                 peer.say(Arrays.copyOf(RawSocket.answerTo(peer.read(28)), length));
                 peer.endOutput();
                 peer.hearsTheEnd();

@@ -169,7 +169,7 @@ class BadInputTest {
             byte[] garbage = new byte[1 + random.nextInt(400)];
             random.nextBytes(garbage);
             garbage[0] = (byte) (round % 3 == 0 ? 'A' : round % 3 == 1 ? 'R' : garbage[0]);
-            try (RawSocket peer = round % 2 == 0 ? server.client() : server.stranger()) {
+            try (RawSocket peer = round % 2 == 0 ? server.client() : server.beforeHandshake()) {
                 peer.say(garbage);
                 peer.endOutput();
                 peer.readToTheEnd();
@@ -184,7 +184,7 @@ class BadInputTest {
     @ParameterizedTest
     @ValueSource(strings = {"\n", "no\n", "GET / HTTP/1.1\r\n", "TCKCLI3\0\n"})
     void aWrongHandshakeIsRefusedInOneLine(String answer) throws IOException {
-        try (RawSocket peer = server.stranger()) {
+        try (RawSocket peer = server.beforeHandshake()) {
             peer.readLine();
             peer.say(answer);
             peer.hears(error("auth_failed"));
@@ -195,7 +195,7 @@ class BadInputTest {
 
     @Test
     void aHandshakeWithoutAnEndIsRefused() throws IOException {
-        try (RawSocket peer = server.stranger()) {
+        try (RawSocket peer = server.beforeHandshake()) {
             peer.readLine();
             peer.say("x".repeat(193));
             peer.hears(error("auth_failed"));
@@ -206,7 +206,7 @@ class BadInputTest {
 
     @Test
     void nothingBehindAWrongHandshakeIsCarriedOut() throws IOException {
-        try (RawSocket peer = server.stranger()) {
+        try (RawSocket peer = server.beforeHandshake()) {
             peer.readLine();
             peer.say(all("no\n".getBytes(US_ASCII), release(1, "mine"), acquire(0, 30, 9, "k")));
             peer.hears(error("auth_failed"));

@@ -20,8 +20,8 @@ class BothWiresTest {
     @Test
     void onWire04TheHelloSaysSingleModeAndANonceOfItsOwn() throws IOException {
         byte[] start = Frames.all("TCKCLI3\0".getBytes(US_ASCII), new byte[] {0, 3, 0, (byte) 0xFF});
-        try (RawSocket one = server.stranger(WireVersion.V0_4);
-                RawSocket other = server.stranger(WireVersion.V0_4)) {
+        try (RawSocket one = server.beforeHandshake(WireVersion.V0_4);
+                RawSocket other = server.beforeHandshake(WireVersion.V0_4)) {
             one.hears(start);
             other.hears(start);
             assertThat(one.read(16)).isNotEqualTo(other.read(16));
@@ -30,8 +30,8 @@ class BothWiresTest {
 
     @Test
     void onWire03ItIsALineWithANonceOfItsOwn() throws IOException {
-        try (RawSocket one = server.stranger(WireVersion.V0_3);
-                RawSocket other = server.stranger(WireVersion.V0_3)) {
+        try (RawSocket one = server.beforeHandshake(WireVersion.V0_3);
+                RawSocket other = server.beforeHandshake(WireVersion.V0_3)) {
             assertThat(one.readLine()).matches("TICKETING [!-~]{32}").isNotEqualTo(other.readLine());
         }
     }

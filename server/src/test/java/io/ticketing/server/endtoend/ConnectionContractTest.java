@@ -143,7 +143,7 @@ class ConnectionContractTest extends WireContract {
      */
     private boolean releaseBehindAReset(TicketingServer busy, CuttableRelay relay, long token) {
         relay.reset();
-        try (RawSocket _ = server.stranger(wire.version())) {
+        try (RawSocket _ = server.beforeHandshake(wire.version())) {
             busy.loop().apply(new Command.Release(new Requester(0, 0), keys("k"), token));
             busy.loop().flush();
             return true;

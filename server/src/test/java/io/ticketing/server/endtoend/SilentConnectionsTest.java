@@ -59,7 +59,7 @@ class SilentConnectionsTest {
     void noOtherClientNoticesThemAndAfterTenSecondsTheyAreGone(WireVersion wire) throws IOException {
         try (Worker worker = new Worker(server.client(wire), wire)) {
             for (int i = 0; i < SILENT; i++) {
-                silent.add(server.stranger(wire));
+                silent.add(server.beforeHandshake(wire));
                 if (i % 50 == 0) {
                     worker.acquireAndRelease();
                 }
@@ -81,11 +81,11 @@ class SilentConnectionsTest {
     void oneOverTheLimitIsClosedAtOnceAndToldOnceInTheLog(WireVersion wire) throws IOException {
         try (Worker worker = new Worker(server.client(wire), wire)) {
             for (int i = 0; i < SILENT; i++) {
-                silent.add(server.stranger(wire));
+                silent.add(server.beforeHandshake(wire));
             }
             server.awaitConnections(SILENT + 1);
             log.forget();
-            try (RawSocket over = server.stranger(wire)) {
+            try (RawSocket over = server.beforeHandshake(wire)) {
                 over.hearsTheEnd();
             }
             worker.acquireAndRelease();

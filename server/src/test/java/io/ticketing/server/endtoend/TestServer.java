@@ -100,12 +100,12 @@ final class TestServer implements AutoCloseable {
     }
 
     /** A connection to the 0.3 listener that has said nothing. */
-    RawSocket stranger() throws IOException {
-        return stranger(WireVersion.V0_3);
+    RawSocket beforeHandshake() throws IOException {
+        return beforeHandshake(WireVersion.V0_3);
     }
 
     /** A connection to the listener of this wire that has said nothing. */
-    RawSocket stranger(WireVersion wire) throws IOException {
+    RawSocket beforeHandshake(WireVersion wire) throws IOException {
         return RawSocket.open(address(wire));
     }
 

@@ -18,8 +18,8 @@ import io.ticketing.server.config.Listener.WaitZero;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.loop.FrontEndFigures;
 import io.ticketing.server.loop.ManualLoopThread;
-import io.ticketing.server.net.CalmLog;
 import io.ticketing.server.net.LingeringClose;
+import io.ticketing.server.net.RateLimitedLog;
 import io.ticketing.server.net.ServerTls;
 import io.ticketing.server.single.LockLoop;
 import io.ticketing.server.tls.Pki;
@@ -65,7 +65,7 @@ class TimeLimitsTest {
             new SecureRandom(),
             figures,
             channels,
-            new CalmLog(LoggerFactory.getLogger(TimeLimitsTest.class), ticker::nanoTime));
+            new RateLimitedLog(LoggerFactory.getLogger(TimeLimitsTest.class), ticker::nanoTime));
 
     @AfterEach
     void close() {
@@ -123,7 +123,7 @@ class TimeLimitsTest {
             assertCutOff(peer);
 
             EmbeddedChannel atAStop = connect(WireVersion.V0_4, Optional.of(tls));
-            LingeringClose.say(atAStop, Unpooled.EMPTY_BUFFER);
+            LingeringClose.after(atAStop, Unpooled.EMPTY_BUFFER);
             pass(atAStop, 1_000);
             assertThat(heard(atAStop)).isEmpty();
             assertThat(atAStop.isOpen()).isFalse();

@@ -21,7 +21,7 @@ import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.loop.FrontEndFigures;
 import io.ticketing.server.loop.ManualLoopThread;
 import io.ticketing.server.loop.RowCounts;
-import io.ticketing.server.net.CalmLog;
+import io.ticketing.server.net.RateLimitedLog;
 import io.ticketing.server.net.ServerTls;
 import io.ticketing.server.single.LockLoop;
 import io.ticketing.server.tls.Pki;
@@ -69,7 +69,7 @@ class TlsGrantsTest {
                 new SecureRandom(),
                 new FrontEndFigures(),
                 channels,
-                new CalmLog(LoggerFactory.getLogger(TlsGrantsTest.class), thread));
+                new RateLimitedLog(LoggerFactory.getLogger(TlsGrantsTest.class), thread));
         server = new EmbeddedChannel(new FrontEnd(context, new ServerWire03(WaitZero.SPECIFICATION), Optional.of(tls)));
         server.pipeline().addFirst(socket);
         client = new EmbeddedChannel(SslContextBuilder.forClient()

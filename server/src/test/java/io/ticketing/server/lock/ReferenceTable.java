@@ -67,7 +67,10 @@ public final class ReferenceTable {
         this.limits = limits;
         this.leasesBeginAtOnce = false;
         this.highestToken = state.highestToken();
-        state.forEachKey(view -> restore(view.key(), view.holder()));
+        state.keys().stream()
+                .map(state::view)
+                .map(Optional::orElseThrow)
+                .forEach(view -> restore(view.key(), view.holder()));
     }
 
     private void restore(Key key, KeyView.@Nullable HolderView holder) {

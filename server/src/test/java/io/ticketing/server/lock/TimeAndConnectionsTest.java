@@ -10,6 +10,7 @@ import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Advance, sweep, disconnect, and what observers read. Source: {@code docs/matrix.md}, when expiry is processed. */
@@ -153,7 +154,10 @@ class TimeAndConnectionsTest {
         driver.hold(1, 30, "k");
         driver.hold(1, 30, "l", "m");
         List<Key> shown = new ArrayList<>();
-        driver.table.forEachKey(view -> shown.add(view.key()));
+        driver.table.keys().stream()
+                .map(driver.table::view)
+                .map(Optional::orElseThrow)
+                .forEach(view -> shown.add(view.key()));
         assertThat(shown).containsExactlyInAnyOrder(Key.of("k"), Key.of("l"), Key.of("m"));
         assertThat(driver.table.keys()).containsExactlyInAnyOrderElementsOf(shown);
     }

@@ -17,7 +17,7 @@ import io.ticketing.server.loop.ManualLoopThread;
 import io.ticketing.server.loop.NotServed;
 import io.ticketing.server.loop.ReplySink;
 import io.ticketing.server.loop.RowCounts;
-import io.ticketing.server.net.CalmLog;
+import io.ticketing.server.net.RateLimitedLog;
 import io.ticketing.server.single.LockLoop;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -37,7 +37,7 @@ final class Bench implements AutoCloseable {
 
     private final List<Effect.Granted> grants = new ArrayList<>();
     private final List<ConnectionInfo> clients = new ArrayList<>();
-    private final CalmLog log = new CalmLog(LoggerFactory.getLogger(Bench.class), time);
+    private final RateLimitedLog log = new RateLimitedLog(LoggerFactory.getLogger(Bench.class), time);
     private final ObserverToken token;
     private final List<Observer> observers = new ArrayList<>();
     private final List<Runnable> underWay = new ArrayList<>();
@@ -113,7 +113,7 @@ final class Bench implements AutoCloseable {
     }
 
     /** A connection that has not said Hello. */
-    Observer stranger() {
+    Observer beforeHandshake() {
         Observer observer = new Observer(new ObserverConnection(hub, token, MAX_OBSERVERS, Welcome::newBuilder, log));
         observers.add(observer);
         return observer;
@@ -121,7 +121,7 @@ final class Bench implements AutoCloseable {
 
     /** A welcomed observer. */
     Observer observer() {
-        Observer observer = stranger();
+        Observer observer = beforeHandshake();
         observer.hello(token);
         return observer;
     }

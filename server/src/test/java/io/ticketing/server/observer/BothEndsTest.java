@@ -34,6 +34,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -141,7 +142,10 @@ class BothEndsTest {
     private Map<Key, String> table() {
         return onLoop(loop -> {
             Map<Key, String> table = new TreeMap<>();
-            loop.state().forEachKey(view -> table.put(view.key(), text(view, loop.nowNanos())));
+            loop.state().keys().stream()
+                    .map(loop.state()::view)
+                    .map(Optional::orElseThrow)
+                    .forEach(view -> table.put(view.key(), text(view, loop.nowNanos())));
             return table;
         });
     }

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -124,7 +125,10 @@ class MirrorEqualsTableTest {
 
     private static Map<Key, String> expected(Bench bench, StateFilter filter) {
         List<KeyView> views = new ArrayList<>();
-        bench.loop.state().forEachKey(views::add);
+        bench.loop.state().keys().stream()
+                .map(bench.loop.state()::view)
+                .map(Optional::orElseThrow)
+                .forEach(views::add);
         Stream<KeyView> passing = views.stream().filter(view -> passes(view, filter, bench.time.getAsLong()));
         if (filter.getFirstCount() > 0) {
             passing = passing.sorted(order(filter.getOrder())).limit(filter.getFirstCount());

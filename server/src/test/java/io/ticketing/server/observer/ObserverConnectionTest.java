@@ -41,7 +41,7 @@ class ObserverConnectionTest {
 
     @Test
     void aWrongTokenIsRefusedWithASentenceAndTheConnectionEnds() {
-        Observer observer = bench.stranger();
+        Observer observer = bench.beforeHandshake();
         observer.hello(ObserverToken.of("guess"));
 
         assertThat(refusalOf(observer)).satisfies(refused -> {
@@ -53,7 +53,7 @@ class ObserverConnectionTest {
 
     @Test
     void oneConnectionHasOneGuess() {
-        Observer observer = bench.stranger();
+        Observer observer = bench.beforeHandshake();
         ByteArrayOutputStream both = new ByteArrayOutputStream();
         both.writeBytes(Observer.frame(Observer.hello(1, ObserverToken.of("guess"))));
         both.writeBytes(Observer.frame(Observer.hello(1, TOKEN)));
@@ -73,7 +73,7 @@ class ObserverConnectionTest {
 
     @Test
     void anotherVersionIsRefused() {
-        Observer observer = bench.stranger();
+        Observer observer = bench.beforeHandshake();
         observer.send(Observer.hello(2, TOKEN));
 
         assertThat(refusalOf(observer).getReason()).isEqualTo(RefusalReason.REFUSAL_REASON_VERSION);
@@ -94,7 +94,7 @@ class ObserverConnectionTest {
 
     @Test
     void whoSaysNothingForTenSecondsIsClosedWithoutARefusal() {
-        Observer observer = bench.stranger();
+        Observer observer = bench.beforeHandshake();
         observer.channel.advanceTimeBy(ObserverConnection.HELLO_SECONDS * 1_000 - 1, TimeUnit.MILLISECONDS);
         observer.channel.runScheduledPendingTasks();
         assertThat(observer.channel.isOpen()).isTrue();
@@ -117,7 +117,7 @@ class ObserverConnectionTest {
 
     @Test
     void aRequestBeforeHelloIsRefused() {
-        Observer observer = bench.stranger();
+        Observer observer = bench.beforeHandshake();
         observer.ping(1);
 
         assertThat(refusalOf(observer).getReason()).isEqualTo(RefusalReason.REFUSAL_REASON_MALFORMED);
@@ -160,7 +160,7 @@ class ObserverConnectionTest {
 
     @Test
     void helloMayComeByteByByte() {
-        Observer observer = bench.stranger();
+        Observer observer = bench.beforeHandshake();
         for (byte one : Observer.frame(Observer.hello(1, TOKEN))) {
             assertThat(observer.read()).isEmpty();
             observer.sendBytes(new byte[] {one});
@@ -189,14 +189,14 @@ class ObserverConnectionTest {
     }
 
     @Test
-    void noBytesOfAStrangerDoHarm() {
+    void noBytesOfAnUnknownPeerDoHarm() {
         Seeds.each(300, random -> {
             boolean afterHello = random.nextBoolean();
             byte[] bytes = new byte[200];
             random.nextBytes(bytes);
             bytes[0] &= 0x3F;
             try (Bench own = new Bench(64, TOKEN)) {
-                Observer observer = afterHello ? own.observer() : own.stranger();
+                Observer observer = afterHello ? own.observer() : own.beforeHandshake();
                 observer.sendBytes(bytes);
                 own.hold(1, 30, "a");
                 own.pass(0.2);

@@ -17,7 +17,7 @@ class RemovalTest {
     }
 
     @Test
-    void aHistoryThatIsFoundedLaterEndsTheOneBeforeThoughItKnowsNothingOfIt() {
+    void aGenerationThatIsFoundedLaterEndsTheOneBeforeThoughItKnowsNothingOfIt() {
         long before = Generations.firstTermAfter(0, Duration.ofDays(1)) + 9;
         long later = Generations.firstTermAfter(0, Duration.ofDays(2));
 

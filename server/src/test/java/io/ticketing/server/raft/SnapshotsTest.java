@@ -92,16 +92,16 @@ class SnapshotsTest {
         await().atMost(PATIENCE).until(() -> {
             int leader = ready.get();
             if (leader >= 0) {
-                running.get(leader).propose(next(leader, replicas.get(leader).standing()), _ -> {});
+                running.get(leader).propose(next(leader, replicas.get(leader).progress()), _ -> {});
             }
             return replicas.stream().allMatch(replica -> replica.view(KEY).isPresent());
         });
     }
 
-    private static LogEntry next(int leader, Replica.Standing standing) {
+    private static LogEntry next(int leader, Replica.Progress progress) {
         Decision granted = new Decision.Granted(KeySet.of(KEY), 7, 1, 1_000_000_000_000L);
-        return standing.leaderSlot() == leader
-                ? new LogEntry.Decisions(standing.reign(), 1, List.of(granted))
+        return progress.leaderSlot() == leader
+                ? new LogEntry.Decisions(progress.takeoverIndex(), 1, List.of(granted))
                 : new LogEntry.Takeover(leader);
     }
 

@@ -24,8 +24,8 @@ class ReplicaTest {
         return replica;
     }
 
-    private static LogEntry decisions(long reign, long sequence, Decision... decisions) {
-        return new LogEntry.Decisions(reign, sequence, List.of(decisions));
+    private static LogEntry decisions(long takeoverIndex, long sequence, Decision... decisions) {
+        return new LogEntry.Decisions(takeoverIndex, sequence, List.of(decisions));
     }
 
     private static Decision granted(KeySet keys, long token) {
@@ -38,16 +38,16 @@ class ReplicaTest {
 
     @Test
     void aNewReplicaKnowsNobody() {
-        assertThat(new Replica().standing()).isEqualTo(new Replica.Standing(0, 0, 0, -1, 0));
+        assertThat(new Replica().progress()).isEqualTo(new Replica.Progress(0, 0, 0, -1, 0));
     }
 
     @Test
-    void decisionsOfTheReignCountInTheirOrder() {
+    void decisionsOfTheTermCountInTheirOrder() {
         assertThat(replica.apply(decisions(1, 1, granted(A, 5)), 2, 40)).isTrue();
         assertThat(replica.apply(decisions(1, 2, granted(BC, 6), released(A, 5)), 3, 50))
                 .isTrue();
 
-        assertThat(replica.standing()).isEqualTo(new Replica.Standing(3, 1, 2, 2, 6));
+        assertThat(replica.progress()).isEqualTo(new Replica.Progress(3, 1, 2, 2, 6));
         assertThat(replica.copy().holders()).containsExactly(new Held(BC, 7, 6, 50, 100));
         assertThat(replica.keys()).containsExactlyInAnyOrderElementsOf(BC.keys());
         assertThat(replica.view(Key.of("c")).map(KeyView::holder).orElseThrow())
@@ -56,11 +56,11 @@ class ReplicaTest {
     }
 
     @Test
-    void decisionsOfAReignThatIsOverDoNotCount() {
+    void decisionsOfATermThatIsOverDoNotCount() {
         replica.apply(new LogEntry.Takeover(0), 2, 0);
 
         assertThat(replica.apply(decisions(1, 1, granted(A, 5)), 3, 0)).isFalse();
-        assertThat(replica.standing()).isEqualTo(new Replica.Standing(3, 2, 0, 0, 0));
+        assertThat(replica.progress()).isEqualTo(new Replica.Progress(3, 2, 0, 0, 0));
         assertThat(replica.keyCount()).isZero();
     }
 
@@ -100,7 +100,7 @@ class ReplicaTest {
     void aSnapshotThatDoesNotAddUpIsNotTaken() {
         replica.apply(decisions(1, 1, granted(A, 5)), 2, 0);
         Replica.Copy copy = replica.copy();
-        Replica.Copy wrong = new Replica.Copy(copy.standing(), copy.checksum(), List.of());
+        Replica.Copy wrong = new Replica.Copy(copy.progress(), copy.checksum(), List.of());
 
         assertThatThrownBy(() -> new Replica().load(wrong))
                 .isInstanceOf(IllegalStateException.class)
@@ -121,7 +121,7 @@ class ReplicaTest {
         replica.passed(9);
         replica.passed(4);
 
-        assertThat(replica.standing()).isEqualTo(new Replica.Standing(9, 1, 0, 2, 0));
+        assertThat(replica.progress()).isEqualTo(new Replica.Progress(9, 1, 0, 2, 0));
     }
 
     @Test

@@ -50,7 +50,7 @@ class SnapshotCodecTest {
         Replica after = new Replica();
         after.load(read(written(before)));
 
-        assertThat(after.standing()).isEqualTo(before.standing());
+        assertThat(after.progress()).isEqualTo(before.progress());
         assertThat(after.mark()).isEqualTo(before.mark());
         assertThat(after.copy().holders())
                 .containsExactlyInAnyOrder(

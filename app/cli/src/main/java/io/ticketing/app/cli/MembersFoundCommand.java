@@ -47,11 +47,11 @@ final class MembersFoundCommand extends NewGenerationCommand {
     @Override
     ExitCode run(ClusterConfig node, ObserverToken token) throws IOException, InterruptedException {
         Optional<ObserverOptions> server = Optional.ofNullable(from).map(address -> observerAt(address, token));
-        try (NewGeneration history = NewGeneration.founding(node)) {
+        try (NewGeneration generation = NewGeneration.founding(node)) {
             if (!isConfirmed(LOSS)) {
                 return declined();
             }
-            return server.isPresent() ? follow(server.get(), node, history) : begin(node, history, List.of(), 0);
+            return server.isPresent() ? follow(server.get(), node, generation) : begin(node, generation, List.of(), 0);
         }
     }
 
@@ -65,7 +65,7 @@ final class MembersFoundCommand extends NewGenerationCommand {
         }
     }
 
-    private ExitCode follow(ObserverOptions server, ClusterConfig node, NewGeneration history)
+    private ExitCode follow(ObserverOptions server, ClusterConfig node, NewGeneration generation)
             throws IOException, InterruptedException {
         ServerCopy copy = new ServerCopy();
         try (var _ = ObserverClient.open(server, ObserverSubscription.EVERYTHING.withoutEvents(), copy)) {
@@ -75,17 +75,18 @@ final class MembersFoundCommand extends NewGenerationCommand {
             }
             words().line("Following the locks of " + server.address()
                     + ". Stop that server now, with SIGTERM or Ctrl-C, and see that nothing starts it again.");
-            return beginWith(copy.awaitEnd(), node, history);
+            return beginWith(copy.awaitEnd(), node, generation);
         }
     }
 
-    private ExitCode beginWith(ServerCopy.Result copy, ClusterConfig node, NewGeneration history) throws IOException {
+    private ExitCode beginWith(ServerCopy.Result copy, ClusterConfig node, NewGeneration generation)
+            throws IOException {
         Optional<String> doubt = copy.doubt();
         words().line("Kept: the server's " + (doubt.isEmpty() ? "final state" : "state as last seen") + "; holders: "
                 + copy.holders().size() + "; highest fencing token: " + copy.highestToken() + ".");
         try {
-            ExitCode done =
-                    begin(node, history, copy.holders(), copy.highestToken() + (doubt.isEmpty() ? 0 : UNSEEN_TOKENS));
+            ExitCode done = begin(
+                    node, generation, copy.holders(), copy.highestToken() + (doubt.isEmpty() ? 0 : UNSEEN_TOKENS));
             return doubt.map(this::unconfirmed).orElse(done);
         } catch (IOException failed) {
             throw new IOException(

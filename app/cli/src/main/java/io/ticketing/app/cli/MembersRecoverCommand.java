@@ -17,16 +17,16 @@ import picocli.CommandLine;
 final class MembersRecoverCommand extends NewGenerationCommand {
     @Override
     ExitCode run(ClusterConfig node, ObserverToken token) throws IOException {
-        try (NewGeneration history = NewGeneration.recovering(node)) {
-            Replica.Copy known = history.known();
-            words().line("Kept: the log up to term " + history.lastTerm() + ", entry "
-                    + known.standing().appliedIndex() + "; holders: "
+        try (NewGeneration generation = NewGeneration.recovering(node)) {
+            Replica.Copy known = generation.known();
+            words().line("Kept: the log up to term " + generation.lastTerm() + ", entry "
+                    + known.progress().appliedIndex() + "; holders: "
                     + known.holders().size() + "; highest fencing token: "
-                    + Long.toUnsignedString(known.standing().highestToken()) + ".");
+                    + Long.toUnsignedString(known.progress().highestToken()) + ".");
             return isConfirmed(
                             "every grant and release after that entry. Such a key would be granted again while its holder"
                                     + " works, so start this node no sooner than the longest lease after the cluster stopped.")
-                    ? begin(node, history, known.holders(), 0)
+                    ? begin(node, generation, known.holders(), 0)
                     : declined();
         }
     }

@@ -87,11 +87,11 @@ abstract class NewGenerationCommand extends BaseCommand {
         return fail(ExitCode.DECLINED, "Nothing was changed.");
     }
 
-    /** Writes the history, whose tokens also lie above {@code highestToken}, and says what to do next. */
-    final ExitCode begin(ClusterConfig node, NewGeneration history, List<Held> holders, long highestToken)
+    /** Writes the generation, whose tokens also lie above {@code highestToken}, and says what to do next. */
+    final ExitCode begin(ClusterConfig node, NewGeneration generation, List<Held> holders, long highestToken)
             throws IOException {
-        history.write(holders, Math.max(highestToken, aboveToken))
-                .ifPresent(kept -> words().line("The data of before are kept in " + kept + "."));
+        generation.write(holders, Math.max(highestToken, aboveToken)).ifPresent(kept -> words().line(
+                        "The data of before are kept in " + kept + "."));
         words().line("The node at slot " + node.slot() + " is the cluster's only member now. Start it, start the others"
                 + " empty and with --join, and take them in:");
         for (int slot = 0; slot < node.nodes().size(); slot++) {

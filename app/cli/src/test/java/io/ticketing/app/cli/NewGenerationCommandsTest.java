@@ -154,7 +154,7 @@ final class NewGenerationCommandsTest {
         RunningCommand confirmed = members("recover", "--above", "99", "--yes").endedWith(0);
         assertThat(confirmed.out()).startsWith(declined).contains("kept in " + directory.resolve("given-up-"));
         assertThat(confirmed.err()).isEmpty();
-        assertThat(written().standing().highestToken()).isEqualTo(99);
+        assertThat(written().progress().highestToken()).isEqualTo(99);
     }
 
     @Test
@@ -190,7 +190,7 @@ final class NewGenerationCommandsTest {
         assertThat(found.endedWith(0).out())
                 .contains("the server's final state; holders: 2; highest fencing token: 3.");
         Replica.Copy written = written();
-        assertThat(written.standing().highestToken()).isEqualTo(3);
+        assertThat(written.progress().highestToken()).isEqualTo(3);
         assertThat(written.holders())
                 .extracting(Held::keys, Held::owner, Held::fencingToken, Held::leaseNanos)
                 .containsExactlyInAnyOrder(
@@ -221,7 +221,7 @@ final class NewGenerationCommandsTest {
         assertThat(found.endedWith(13).err())
                 .contains("last grants and releases may be missing", "no sooner than the longest lease");
         assertThat(written().holders()).hasSize(1);
-        assertThat(written().standing().highestToken()).isEqualTo(1_000_000_001L);
+        assertThat(written().progress().highestToken()).isEqualTo(1_000_000_001L);
     }
 
     @Test
@@ -312,9 +312,9 @@ final class NewGenerationCommandsTest {
                 .with(ServerSettings.PEERS, List.of(plan.addressList()))
                 .with(DATA_DIRECTORY, directory.toString());
         var read = (ConfigOutcome.Valid) ServerConfigReader.read(Optional.empty(), System.getenv(), node);
-        try (NewGeneration history =
+        try (NewGeneration generation =
                 NewGeneration.recovering(read.config().cluster().orElseThrow())) {
-            return history.known();
+            return generation.known();
         }
     }
 

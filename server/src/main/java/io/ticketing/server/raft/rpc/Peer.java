@@ -35,25 +35,25 @@ final class Peer implements Closeable {
      *
      * @throws IOException if there is no reply in time, or the peer says that it could not do it
      */
-    RaftNettyServerReplyProto ask(RaftNettyServerRequestProto request, int patienceMillis) throws IOException {
+    RaftNettyServerReplyProto ask(RaftNettyServerRequestProto request, int timeoutMillis) throws IOException {
         PeerSocket kept = takeFree();
         if (kept != null) {
             try {
-                return askOn(kept, request, patienceMillis);
+                return askOn(kept, request, timeoutMillis);
             } catch (SocketTimeoutException | Refused answered) {
                 throw answered;
             } catch (IOException ended) {
                 dropFree();
             }
         }
-        return askOn(takeNew(patienceMillis), request, patienceMillis);
+        return askOn(takeNew(timeoutMillis), request, timeoutMillis);
     }
 
-    private RaftNettyServerReplyProto askOn(PeerSocket socket, RaftNettyServerRequestProto request, int patienceMillis)
+    private RaftNettyServerReplyProto askOn(PeerSocket socket, RaftNettyServerRequestProto request, int timeoutMillis)
             throws IOException {
         boolean isWhole = false;
         try {
-            RaftNettyServerReplyProto reply = socket.ask(request, patienceMillis);
+            RaftNettyServerReplyProto reply = socket.ask(request, timeoutMillis);
             isWhole = true;
             if (reply.hasExceptionReply()) {
                 throw new Refused(reply.getExceptionReply().getException().toStringUtf8());
@@ -72,8 +72,8 @@ final class Peer implements Closeable {
         return socket;
     }
 
-    private PeerSocket takeNew(int patienceMillis) throws IOException {
-        PeerSocket socket = PeerSocket.open(address, security, patienceMillis);
+    private PeerSocket takeNew(int timeoutMillis) throws IOException {
+        PeerSocket socket = PeerSocket.open(address, security, timeoutMillis);
         synchronized (this) {
             if (!closed) {
                 inUse.add(socket);

@@ -18,14 +18,14 @@ import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerRequestProto;
 
 /** Where the other nodes come to this one. Each connection has a thread, and its requests are answered one after the other. */
 final class PeerListener implements Closeable {
-    /** Of a cluster of five there are some ten; more are strangers, or connections of nodes that were held still. */
+    /** Of a cluster of five there are some ten; more are unknown peers, or connections of nodes that were held still. */
     private static final int MOST_CONNECTIONS = 128;
 
-    private final ServerSocket door = new ServerSocket();
+    private final ServerSocket port = new ServerSocket();
     private final InetSocketAddress address;
     private final PeerSecurity security;
     private final Answers answers;
-    private final TurnedAway turnedAway;
+    private final RefusalListener refusals;
     private final int longestSilenceMillis;
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
 
@@ -34,21 +34,21 @@ final class PeerListener implements Closeable {
             InetSocketAddress address,
             PeerSecurity security,
             Answers answers,
-            TurnedAway turnedAway,
+            RefusalListener refusals,
             int longestSilenceMillis)
             throws IOException {
         this.address = address;
         this.security = security;
         this.answers = answers;
-        this.turnedAway = turnedAway;
+        this.refusals = refusals;
         this.longestSilenceMillis = longestSilenceMillis;
     }
 
     /** @throws java.net.BindException if the address is taken */
     void open() throws IOException {
-        door.setReuseAddress(true);
-        door.bind(address);
-        thread("ticketing-raft-door", this::accept);
+        port.setReuseAddress(true);
+        port.bind(address);
+        thread("ticketing-raft-listener", this::accept);
     }
 
     private static void thread(String name, Runnable work) {
@@ -56,9 +56,9 @@ final class PeerListener implements Closeable {
     }
 
     private void accept() {
-        while (!door.isClosed()) {
+        while (!port.isClosed()) {
             try {
-                admit(door.accept());
+                admit(port.accept());
             } catch (IOException noMore) {
                 pauseUnlessClosed();
             }
@@ -68,7 +68,7 @@ final class PeerListener implements Closeable {
     /** When the process has no file handles left, accept fails at once and would be tried again without end. */
     private void pauseUnlessClosed() {
         try {
-            if (!door.isClosed()) {
+            if (!port.isClosed()) {
                 Thread.sleep(100);
             }
         } catch (InterruptedException ending) {
@@ -83,7 +83,7 @@ final class PeerListener implements Closeable {
         }
         open.add(plain);
         thread("ticketing-raft-peer-" + plain.getPort(), () -> serve(plain));
-        if (door.isClosed()) {
+        if (port.isClosed()) {
             plain.close();
         }
     }
@@ -97,7 +97,7 @@ final class PeerListener implements Closeable {
             // This node stops, or the peer did, or has nothing to say: a connection that is kept for later ends so.
         } catch (IOException why) {
             if (Causes.find(EOFException.class, why).isEmpty()) {
-                turnedAway.tell((InetSocketAddress) plain.getRemoteSocketAddress(), why);
+                refusals.tell((InetSocketAddress) plain.getRemoteSocketAddress(), why);
             }
         } finally {
             open.remove(plain);
@@ -127,7 +127,7 @@ final class PeerListener implements Closeable {
 
     @Override
     public void close() throws IOException {
-        door.close();
+        port.close();
         for (Socket socket : open) {
             socket.close();
         }

@@ -77,14 +77,14 @@ public final class PeerMap implements Closeable {
      *
      * @throws IOException if no node of this group answers in time
      */
-    public NodeInfo info(RaftPeerId id, RaftGroupId group, int patienceMillis) throws IOException {
-        return NodeInfo.of(ask(id, infoRequest(id, group), patienceMillis));
+    public NodeInfo info(RaftPeerId id, RaftGroupId group, int timeoutMillis) throws IOException {
+        return NodeInfo.of(ask(id, infoRequest(id, group), timeoutMillis));
     }
 
     /** The same at the address that is given, which is not kept. */
-    public NodeInfo infoAt(RaftPeer node, RaftGroupId group, int patienceMillis) throws IOException {
+    public NodeInfo infoAt(RaftPeer node, RaftGroupId group, int timeoutMillis) throws IOException {
         try (Peer once = new Peer(addressOf(node), security)) {
-            return NodeInfo.of(once.ask(infoRequest(node.getId(), group), patienceMillis));
+            return NodeInfo.of(once.ask(infoRequest(node.getId(), group), timeoutMillis));
         }
     }
 
@@ -92,11 +92,11 @@ public final class PeerMap implements Closeable {
         return SocketClientRpc.envelope(new GroupInfoRequest(ClientId.emptyClientId(), id, group, 0));
     }
 
-    RaftNettyServerReplyProto ask(RaftPeerId id, RaftNettyServerRequestProto request, int patienceMillis)
+    RaftNettyServerReplyProto ask(RaftPeerId id, RaftNettyServerRequestProto request, int timeoutMillis)
             throws IOException {
         HostPort address = addressOf(id).orElseThrow(() -> new IOException("No address of node " + id + " is known."));
         try {
-            return connectionTo(address).ask(request, patienceMillis);
+            return connectionTo(address).ask(request, timeoutMillis);
         } catch (IOException failure) {
             if (!(failure instanceof Peer.Refused)) {
                 tryOtherThan(id, address);

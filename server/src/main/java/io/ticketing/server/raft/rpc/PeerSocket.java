@@ -21,12 +21,12 @@ final class PeerSocket implements Closeable {
     }
 
     /** Looks the host up and connects, in so many milliseconds or not at all. */
-    static PeerSocket open(HostPort peer, PeerSecurity security, int patienceMillis) throws IOException {
+    static PeerSocket open(HostPort peer, PeerSecurity security, int timeoutMillis) throws IOException {
         Socket plain = new Socket();
         try {
             plain.setTcpNoDelay(true);
-            plain.setSoTimeout(patienceMillis);
-            plain.connect(new InetSocketAddress(peer.host(), peer.port()), patienceMillis);
+            plain.setSoTimeout(timeoutMillis);
+            plain.connect(new InetSocketAddress(peer.host(), peer.port()), timeoutMillis);
             return new PeerSocket(security.opened(plain, peer));
         } catch (IOException | RuntimeException failure) {
             plain.close();
@@ -34,8 +34,8 @@ final class PeerSocket implements Closeable {
         }
     }
 
-    RaftNettyServerReplyProto ask(RaftNettyServerRequestProto request, int patienceMillis) throws IOException {
-        socket.setSoTimeout(patienceMillis);
+    RaftNettyServerReplyProto ask(RaftNettyServerRequestProto request, int timeoutMillis) throws IOException {
+        socket.setSoTimeout(timeoutMillis);
         Envelopes.write(request, socket.getOutputStream());
         return RaftNettyServerReplyProto.parseFrom(Envelopes.read(in));
     }

@@ -16,10 +16,10 @@ import org.apache.ratis.protocol.TransferLeadershipRequest;
 
 /** What who looks after a cluster asks of its nodes. */
 final class SocketClientRpc implements RaftClientRpc {
-    private static final int PATIENCE_MILLIS = 5_000;
+    private static final int TIMEOUT_MILLIS = 5_000;
 
     /** A change of members is answered when the new one has caught up. */
-    private static final int CHANGE_PATIENCE_MILLIS = 60_000;
+    private static final int CHANGE_TIMEOUT_MILLIS = 60_000;
 
     private final PeerMap peers;
 
@@ -34,8 +34,8 @@ final class SocketClientRpc implements RaftClientRpc {
 
     @Override
     public RaftClientReply sendRequest(RaftClientRequest request) throws IOException {
-        int patienceMillis = request instanceof SetConfigurationRequest ? CHANGE_PATIENCE_MILLIS : PATIENCE_MILLIS;
-        return ClientProtoUtils.toRaftClientReply(peers.ask(request.getServerId(), envelope(request), patienceMillis)
+        int timeoutMillis = request instanceof SetConfigurationRequest ? CHANGE_TIMEOUT_MILLIS : TIMEOUT_MILLIS;
+        return ClientProtoUtils.toRaftClientReply(peers.ask(request.getServerId(), envelope(request), timeoutMillis)
                 .getRaftClientReply());
     }
 

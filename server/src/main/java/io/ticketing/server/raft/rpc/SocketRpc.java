@@ -29,16 +29,16 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 /** What a node's log asks of its peers, and where they ask it. */
 final class SocketRpc implements RaftServerRpc {
     /** A peer whose disk is slow answers late, and is not lost. */
-    private static final int PATIENCE_MILLIS = 3_000;
+    private static final int TIMEOUT_MILLIS = 3_000;
     /** The last part of a snapshot is answered when all of it is in place. */
-    private static final int SNAPSHOT_PATIENCE_MILLIS = (int) TimeUnit.MINUTES.toMillis(1);
+    private static final int SNAPSHOT_TIMEOUT_MILLIS = (int) TimeUnit.MINUTES.toMillis(1);
 
     /** Peers speak several times a second. One that is silent for so long is gone, and comes again if it is not. */
     private static final int LONGEST_SILENCE_MILLIS = (int) TimeUnit.MINUTES.toMillis(1);
 
     private final PeerMap peers;
     private final InetSocketAddress address;
-    private final PeerListener door;
+    private final PeerListener listener;
     private final PeerRules rules;
     private final Map<ByteString, FollowerInfo> followers = new ConcurrentHashMap<>();
 
@@ -46,12 +46,8 @@ final class SocketRpc implements RaftServerRpc {
         this.peers = settings.peers();
         this.rules = settings.rules();
         this.address = settings.address();
-        this.door = new PeerListener(
-                address,
-                settings.security(),
-                new Answers(server, rules),
-                settings.turnedAway(),
-                LONGEST_SILENCE_MILLIS);
+        this.listener = new PeerListener(
+                address, settings.security(), new Answers(server, rules), settings.refusals(), LONGEST_SILENCE_MILLIS);
     }
 
     @Override
@@ -66,7 +62,7 @@ final class SocketRpc implements RaftServerRpc {
 
     @Override
     public void start() throws IOException {
-        door.open();
+        listener.open();
     }
 
     @Override
@@ -79,8 +75,8 @@ final class SocketRpc implements RaftServerRpc {
     public void handleException(RaftPeerId peer, Exception failure, boolean reconnect) {}
 
     private RaftNettyServerReplyProto ask(
-            ByteString peer, RaftNettyServerRequestProto.Builder request, int patienceMillis) throws IOException {
-        return peers.ask(RaftPeerId.valueOf(peer), request.build(), patienceMillis);
+            ByteString peer, RaftNettyServerRequestProto.Builder request, int timeoutMillis) throws IOException {
+        return peers.ask(RaftPeerId.valueOf(peer), request.build(), timeoutMillis);
     }
 
     private static RaftNettyServerRequestProto.Builder request() {
@@ -90,7 +86,7 @@ final class SocketRpc implements RaftServerRpc {
     @Override
     public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto entries) throws IOException {
         ByteString peer = entries.getServerRequest().getReplyId();
-        AppendEntriesReplyProto reply = ask(peer, request().setAppendEntriesRequest(entries), PATIENCE_MILLIS)
+        AppendEntriesReplyProto reply = ask(peer, request().setAppendEntriesRequest(entries), TIMEOUT_MILLIS)
                 .getAppendEntriesReply();
         if (reply.getResult() == AppendResult.INCONSISTENCY) {
             forgetLostEntries(peer, reply.getNextIndex());
@@ -115,7 +111,7 @@ final class SocketRpc implements RaftServerRpc {
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto vote) throws IOException {
         rules.beforeAskingForVote(vote.getCandidateTerm());
         RequestVoteReplyProto reply = ask(
-                        vote.getServerRequest().getReplyId(), request().setRequestVoteRequest(vote), PATIENCE_MILLIS)
+                        vote.getServerRequest().getReplyId(), request().setRequestVoteRequest(vote), TIMEOUT_MILLIS)
                 .getRequestVoteReply();
         if (reply.getShouldShutdown()) {
             rules.toldToLeave();
@@ -128,7 +124,7 @@ final class SocketRpc implements RaftServerRpc {
         return ask(
                         part.getServerRequest().getReplyId(),
                         request().setInstallSnapshotRequest(part),
-                        SNAPSHOT_PATIENCE_MILLIS)
+                        SNAPSHOT_TIMEOUT_MILLIS)
                 .getInstallSnapshotReply();
     }
 
@@ -137,13 +133,13 @@ final class SocketRpc implements RaftServerRpc {
         return ask(
                         start.getServerRequest().getReplyId(),
                         request().setStartLeaderElectionRequest(start),
-                        PATIENCE_MILLIS)
+                        TIMEOUT_MILLIS)
                 .getStartLeaderElectionReply();
     }
 
     @Override
     public void close() throws IOException {
-        door.close();
+        listener.close();
         peers.close();
     }
 }

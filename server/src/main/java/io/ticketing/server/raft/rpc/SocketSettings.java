@@ -13,10 +13,10 @@ public sealed interface SocketSettings {
      *
      * @param address where it listens
      * @param peers closed with the node
-     * @param turnedAway hears whom it turned away
+     * @param refusals hears whom it turned away
      */
     record OfNode(
-            InetSocketAddress address, PeerSecurity security, PeerMap peers, PeerRules rules, TurnedAway turnedAway)
+            InetSocketAddress address, PeerSecurity security, PeerMap peers, PeerRules rules, RefusalListener refusals)
             implements SocketSettings {}
 
     /** Of somebody who only asks. */

@@ -57,7 +57,7 @@ final class Process {
     }
 
     long applied() {
-        return replica.standing().appliedIndex();
+        return replica.progress().appliedIndex();
     }
 
     Replica.Copy copy() {

@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Within a reign, what a node lets out is what the reference model does on the same commands, in the same order: the queues
+ * Within a leader term, what a node lets out is what the reference model does on the same commands, in the same order: the queues
  * are fair, and nothing is left out or told twice.
  */
 final class QueueOrder implements LockWatcher {
@@ -26,7 +26,7 @@ final class QueueOrder implements LockWatcher {
         this.nanoTime = nanoTime;
     }
 
-    /** Only a leader's own table takes commands; what the last reign has not let out yet may still be. */
+    /** Only a leader's own table takes commands; what the last leader term has not published yet may still be. */
     @Override
     public void onStateReplaced(LockState before, LockState after, long nowNanos) {
         if (after instanceof Replica) {

@@ -18,7 +18,7 @@ final class SimCluster {
     private final List<byte @Nullable []> snapshots = new ArrayList<>();
     private final List<SimConnection> connections = new ArrayList<>();
     private final Set<Trouble> troubles = EnumSet.noneOf(Trouble.class);
-    private boolean calm;
+    private boolean faultsStopped;
 
     SimCluster(int size, Agenda agenda, Truth truth, Flaw flaw) {
         this.agenda = agenda;
@@ -72,7 +72,7 @@ final class SimCluster {
     }
 
     private void disturb() {
-        if (calm) {
+        if (faultsStopped) {
             return;
         }
         int slot = agenda.pick(size());
@@ -256,8 +256,8 @@ final class SimCluster {
     // ---- the end
 
     /** Nothing more goes wrong, and what is wrong is mended. */
-    void calmDown() {
-        calm = true;
+    void stopFaults() {
+        faultsStopped = true;
         for (int slot = 0; slot < size(); slot++) {
             startAgain(slot);
         }

@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** One run: a cluster, its clients, some seconds of trouble, then calm. The seed decides everything. */
+/** One run: a cluster, its clients, some seconds of trouble, then none. The seed decides everything. */
 final class Simulation {
     private static final long TROUBLE = 8 * Agenda.SECOND;
     /** Longer than any wait, lease, or doubt. */
-    private static final long CALM = 40 * Agenda.SECOND;
+    private static final long RECOVERY = 40 * Agenda.SECOND;
     /** A node's clock is fast by at most one part in two thousand; both its ends may be. */
     private static final long SLACK = SimCluster.LONGEST_LEASE / 1_000;
 
@@ -44,8 +44,8 @@ final class Simulation {
     /** Throws an {@link AssertionError} if a promise was broken. */
     BoundedHistory run() {
         agenda.runUntil(TROUBLE);
-        cluster.calmDown();
-        agenda.runUntil(TROUBLE + CALM);
+        cluster.stopFaults();
+        agenda.runUntil(TROUBLE + RECOVERY);
         clients.forEach(SimClient::isAnswered);
         cluster.isSettled();
         checkHistory();

@@ -21,7 +21,7 @@ final class Truth {
     private final Set<Long> ended = new HashSet<>();
     private final Map<Long, Long> checksums = new HashMap<>();
     private final boolean silent;
-    private long reign;
+    private long takeoverIndex;
     private long sequence;
     private long highestToken;
 
@@ -45,11 +45,11 @@ final class Truth {
     private void judge(LogEntry entry, long index) {
         switch (entry) {
             case LogEntry.Takeover _ -> {
-                reign = index;
+                takeoverIndex = index;
                 sequence = 0;
             }
             case LogEntry.Decisions decisions -> {
-                if (decisions.reign() == reign && decisions.sequence() == sequence + 1) {
+                if (decisions.takeoverIndex() == takeoverIndex && decisions.sequence() == sequence + 1) {
                     sequence++;
                     decisions.decisions().forEach(this::decided);
                 }
@@ -103,7 +103,7 @@ final class Truth {
             held.keys().keys().forEach(key -> told.put(key, held.fencingToken()));
         }
         require(told.equals(holders), "A replica has the holders of the log: " + told + " for " + holders);
-        require(copy.standing().highestToken() == highestToken, "A replica has the highest token of the log");
+        require(copy.progress().highestToken() == highestToken, "A replica has the highest token of the log");
     }
 
     /** Long after the last request every lease has ended. */

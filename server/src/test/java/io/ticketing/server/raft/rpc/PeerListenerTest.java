@@ -20,21 +20,21 @@ import org.junit.jupiter.api.Test;
 /** Connections that never come to a request, so that nothing is asked of the log. */
 class PeerListenerTest {
 
-    private final List<IOException> turnedAway = new CopyOnWriteArrayList<>();
+    private final List<IOException> refusals = new CopyOnWriteArrayList<>();
     private InetSocketAddress address;
-    private PeerListener door;
+    private PeerListener listener;
 
     @BeforeEach
     void open() throws IOException {
         address = new InetSocketAddress(
                 InetAddress.getLoopbackAddress(), TestPorts.next().port());
-        door = new PeerListener(
+        listener = new PeerListener(
                 address,
                 new PeerSecurity.None(),
                 new Answers(unused(RaftServer.class), unused(PeerRules.class)),
-                (_, why) -> turnedAway.add(why),
+                (_, why) -> refusals.add(why),
                 100);
-        door.open();
+        listener.open();
     }
 
     private static <T> T unused(Class<T> type) {
@@ -43,7 +43,7 @@ class PeerListenerTest {
 
     @AfterEach
     void close() throws IOException {
-        door.close();
+        listener.close();
     }
 
     private Socket connected() throws IOException {
@@ -58,8 +58,8 @@ class PeerListenerTest {
         connected().close();
         try (Socket browser = connected()) {
             browser.getOutputStream().write("GET / HTTP/1.1".getBytes(StandardCharsets.US_ASCII));
-            await().until(() -> !turnedAway.isEmpty());
+            await().until(() -> !refusals.isEmpty());
         }
-        assertThat(turnedAway).singleElement().isInstanceOf(OtherProtocol.class);
+        assertThat(refusals).singleElement().isInstanceOf(OtherProtocol.class);
     }
 }

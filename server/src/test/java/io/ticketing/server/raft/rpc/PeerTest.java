@@ -31,26 +31,26 @@ class PeerTest {
             .build();
 
     private final AtomicInteger heard = new AtomicInteger();
-    private ServerSocket door;
+    private ServerSocket port;
     private Peer peer;
 
     @BeforeEach
     void open() throws IOException {
-        door = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
-        peer = new Peer(new HostPort("127.0.0.1", door.getLocalPort()), new PeerSecurity.None());
+        port = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
+        peer = new Peer(new HostPort("127.0.0.1", port.getLocalPort()), new PeerSecurity.None());
     }
 
     @AfterEach
     void close() throws IOException {
         peer.close();
-        door.close();
+        port.close();
     }
 
     /** Takes the next connection and answers so many requests on it; then ends it. */
     private CompletableFuture<Void> answering(int requests, RaftNettyServerReplyProto reply) {
         return CompletableFuture.runAsync(
                 () -> {
-                    try (Socket socket = door.accept()) {
+                    try (Socket socket = port.accept()) {
                         for (int i = 0; i < requests; i++) {
                             Envelopes.read(socket.getInputStream());
                             heard.incrementAndGet();
@@ -66,7 +66,7 @@ class PeerTest {
     private CompletableFuture<Void> silent() {
         return CompletableFuture.runAsync(
                 () -> {
-                    try (Socket socket = door.accept()) {
+                    try (Socket socket = port.accept()) {
                         while (true) {
                             Envelopes.read(socket.getInputStream());
                             heard.incrementAndGet();

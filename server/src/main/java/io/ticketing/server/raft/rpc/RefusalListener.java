@@ -5,7 +5,7 @@ import java.net.InetSocketAddress;
 
 /** Hears whom a node turned away at the port of its log. */
 @FunctionalInterface
-public interface TurnedAway {
+public interface RefusalListener {
     /**
      * A connection was closed for what came on it. Called on that connection's thread.
      *

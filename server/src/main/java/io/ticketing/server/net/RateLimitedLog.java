@@ -4,10 +4,10 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 
 /**
- * A log that strangers cannot flood: some lines a second, then one line that tells how many were left out. Used on one
+ * A log that unknown peers cannot flood: some lines a second, then one line that tells how many were left out. Used on one
  * thread.
  */
-public final class CalmLog {
+public final class RateLimitedLog {
     private static final int LINES_A_SECOND = 10;
     private static final long SECOND_NANOS = 1_000_000_000L;
 
@@ -18,7 +18,7 @@ public final class CalmLog {
     private long leftOut;
 
     /** Lines go to this log. */
-    public CalmLog(Logger log, LongSupplier nanoTime) {
+    public RateLimitedLog(Logger log, LongSupplier nanoTime) {
         this.log = log;
         this.nanoTime = nanoTime;
         this.secondStartNanos = nanoTime.getAsLong();

@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-class CalmLogTest {
+class RateLimitedLogTest {
     private final AtomicLong nowNanos = new AtomicLong();
-    private final Logger logger = new LoggerContext().getLogger("strangers");
+    private final Logger logger = new LoggerContext().getLogger("peers");
     private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
-    private final CalmLog log = new CalmLog(logger, nowNanos::get);
+    private final RateLimitedLog log = new RateLimitedLog(logger, nowNanos::get);
 
-    CalmLogTest() {
+    RateLimitedLogTest() {
         logger.setLevel(Level.INFO);
         logger.addAppender(lines);
         lines.start();
@@ -26,20 +26,20 @@ class CalmLogTest {
     @Test
     void aFloodLeavesTenLinesASecondAndThenTheCountOfTheOthers() {
         for (int i = 0; i < 1_000; i++) {
-            log.line("stranger {}", i);
+            log.line("peer {}", i);
         }
-        assertThat(texts()).hasSize(10).first().isEqualTo("stranger 0");
+        assertThat(texts()).hasSize(10).first().isEqualTo("peer 0");
 
         nowNanos.addAndGet(1_000_000_000L);
-        log.line("stranger {}", 1_000);
+        log.line("peer {}", 1_000);
 
-        assertThat(texts()).hasSize(12).endsWith("990 lines of this kind were left out", "stranger 1000");
+        assertThat(texts()).hasSize(12).endsWith("990 lines of this kind were left out", "peer 1000");
     }
 
     @Test
     void aLineNowAndThenIsNeverLeftOut() {
         for (int i = 0; i < 100; i++) {
-            log.line("stranger {}", i);
+            log.line("peer {}", i);
             nowNanos.addAndGet(200_000_000L);
         }
 
