@@ -35,6 +35,6 @@ public record FrontEndContext(
         if (!(cause instanceof IOException)) {
             LOG.error("{}: connection closed after an unexpected failure", Ports.remoteOf(channel), cause);
         }
-        channel.close();
+        var _ = channel.close();
     }
 }

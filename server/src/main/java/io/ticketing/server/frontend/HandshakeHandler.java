@@ -39,7 +39,7 @@ final class HandshakeHandler extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelActive(ChannelHandlerContext context) {
-        context.writeAndFlush(written(context, handshake::writeHello), context.voidPromise());
+        var _ = context.writeAndFlush(written(context, handshake::writeHello), context.voidPromise());
         limit = context.executor().schedule(() -> timeOut(context), LIMIT_SECONDS, TimeUnit.SECONDS);
     }
 
@@ -70,7 +70,7 @@ final class HandshakeHandler extends ChannelInboundHandlerAdapter {
     /** The decoder goes last: what it still holds are requests, and by then the next handlers are there. */
     private void accept(ChannelHandlerContext context) {
         stopLimit();
-        context.write(written(context, handshake::writeAcceptance), context.voidPromise());
+        var _ = context.write(written(context, handshake::writeAcceptance), context.voidPromise());
         ClientConnection connection = ClientConnection.open(frontEnd, wire, context.channel());
         ChannelPipeline pipeline = context.pipeline();
         pipeline.addLast(wire.requestDecoder(), connection);

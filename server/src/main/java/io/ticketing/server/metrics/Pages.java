@@ -31,6 +31,7 @@ final class Pages {
     private record Written(long atNanos, Page page) {}
 
     /** A page as it is sent. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared or changed
     record Page(HttpResponseStatus status, String contentType, byte[] body) {
         static Page text(HttpResponseStatus status, String words) {
             return new Page(status, "text/plain; charset=utf-8", words.getBytes(StandardCharsets.UTF_8));

@@ -24,7 +24,10 @@ public final class LingeringClose {
         channel.pipeline().addFirst(new Discard());
         channel.config().setAutoRead(true);
         channel.writeAndFlush(lastReply).addListener(_ -> endOutput(channel));
-        var close = channel.eventLoop().schedule(() -> channel.close(), MOMENT_MILLIS, TimeUnit.MILLISECONDS);
+        Runnable hangUp = () -> {
+            var _ = channel.close();
+        };
+        var close = channel.eventLoop().schedule(hangUp, MOMENT_MILLIS, TimeUnit.MILLISECONDS);
         channel.closeFuture().addListener(_ -> close.cancel(false));
     }
 
@@ -40,9 +43,9 @@ public final class LingeringClose {
 
     private static void endBelow(Channel channel) {
         if (channel instanceof DuplexChannel duplex) {
-            duplex.shutdownOutput();
+            var _ = duplex.shutdownOutput();
         } else {
-            channel.close();
+            var _ = channel.close();
         }
     }
 

@@ -33,8 +33,8 @@ final class RefusedPeer {
             case SSLHandshakeException _ ->
                 Causes.find(BadCertificate.class, failure)
                         .map(BadCertificate::words)
-                        .orElse(" does not take this node's certificate (" + failure.getMessage()
-                                + "), or speaks another kind of TLS; its own log says why.");
+                        .orElse(" does not take this node's certificate, or speaks another kind of TLS: "
+                                + failure.getMessage() + ". Its own log says why.");
             default -> " found no way to speak with this node (" + failure.getMessage() + ").";
         };
     }

@@ -100,9 +100,7 @@ final class PeerTlsTest {
 
     @Test
     void aNodeOfAnotherAuthorityTakesNoPartAndIsNamedOnceByEachOther() throws Exception {
-        withUntrustedNode(
-                Optional.of(ofAnotherAuthority()),
-                "was refused: it does not take this node's certificate (Received fatal alert");
+        withUntrustedNode(Optional.of(ofAnotherAuthority()), "was refused: it does not take this node's certificate");
     }
 
     @Test

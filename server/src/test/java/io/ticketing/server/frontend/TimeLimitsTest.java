@@ -69,7 +69,7 @@ class TimeLimitsTest {
 
     @AfterEach
     void close() {
-        channels.close();
+        var _ = channels.close();
     }
 
     @ParameterizedTest

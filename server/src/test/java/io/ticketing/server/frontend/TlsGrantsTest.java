@@ -86,7 +86,7 @@ class TlsGrantsTest {
     void close() {
         client.finishAndReleaseAll();
         server.finishAndReleaseAll();
-        channels.close();
+        var _ = channels.close();
         tls.close();
     }
 
@@ -177,7 +177,7 @@ class TlsGrantsTest {
         public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
             if (left > 0) {
                 left--;
-                context.write(message, promise);
+                var _ = context.write(message, promise);
             } else {
                 ReferenceCountUtil.release(message);
                 promise.setFailure(new IOException("Broken pipe"));
