@@ -1,6 +1,7 @@
 package io.ticketing.client;
 
 import io.ticketing.problem.Problem;
+import io.ticketing.problem.ProblemSentences;
 import io.ticketing.protocol.HostPort;
 
 /** How an acquire ended. Expected endings are values; a future of one never fails. */
@@ -25,15 +26,15 @@ public sealed interface AcquireOutcome {
     record Refused(Refusal refusal) implements AcquireOutcome {}
 
     /** The request was sent and no reply came: the lock may be held until its lease ends. */
-    record Unknown(Problem problem) implements AcquireOutcome {
-        /** With words that have no code. */
-        public Unknown(String what) {
-            this(Problem.verbatim(what));
+    record Unknown(String what) implements AcquireOutcome {
+        /** With the problem in English. */
+        public Unknown(Problem problem) {
+            this(ProblemSentences.sentenceOf(problem));
         }
 
-        /** The problem in English. */
-        public String what() {
-            return problem.toString();
+        /** With its code and parts, to be said in any language. */
+        public Problem problem() {
+            return ProblemSentences.problemOf(what);
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.ticketing.client;
 
 import io.ticketing.problem.Problem;
+import io.ticketing.problem.ProblemSentences;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
 
@@ -13,15 +14,15 @@ public sealed interface ConnectionState {
     record Connected(HostPort address, WireVersion wire, long sinceNanos) implements ConnectionState {}
 
     /** No connection; the next attempt starts at {@code nextTryNanos}. */
-    record Waiting(HostPort address, Problem problem, long nextTryNanos) implements ConnectionState {
-        /** With words that have no code. */
-        public Waiting(HostPort address, String reason, long nextTryNanos) {
-            this(address, Problem.verbatim(reason), nextTryNanos);
+    record Waiting(HostPort address, String reason, long nextTryNanos) implements ConnectionState {
+        /** With the problem in English. */
+        public Waiting(HostPort address, Problem problem, long nextTryNanos) {
+            this(address, ProblemSentences.sentenceOf(problem), nextTryNanos);
         }
 
-        /** The problem in English. */
-        public String reason() {
-            return problem.toString();
+        /** With its code and parts, to be said in any language. */
+        public Problem problem() {
+            return ProblemSentences.problemOf(reason);
         }
     }
 

@@ -1,22 +1,23 @@
 package io.ticketing.client;
 
 import io.ticketing.problem.Problem;
+import io.ticketing.problem.ProblemSentences;
 
 /**
  * Why a request did nothing.
  *
  * @param reason for programs
- * @param problem for people: what happened, to what, and the next move
+ * @param sentence for people: what happened, to what, and the next move
  */
-public record Refusal(Reason reason, Problem problem) {
-    /** With words that have no code. */
-    public Refusal(Reason reason, String sentence) {
-        this(reason, Problem.verbatim(sentence));
+public record Refusal(Reason reason, String sentence) {
+    /** With the problem in English. */
+    public Refusal(Reason reason, Problem problem) {
+        this(reason, ProblemSentences.sentenceOf(problem));
     }
 
-    /** The problem in English. */
-    public String sentence() {
-        return problem.toString();
+    /** With its code and parts, to be said in any language. */
+    public Problem problem() {
+        return ProblemSentences.problemOf(sentence);
     }
 
     /** The kinds of refusal. */

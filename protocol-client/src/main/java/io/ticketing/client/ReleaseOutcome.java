@@ -1,6 +1,7 @@
 package io.ticketing.client;
 
 import io.ticketing.problem.Problem;
+import io.ticketing.problem.ProblemSentences;
 import io.ticketing.protocol.HostPort;
 
 /** How a release ended. Expected endings are values; a future of one never fails. */
@@ -21,15 +22,15 @@ public sealed interface ReleaseOutcome {
     record Refused(Refusal refusal) implements ReleaseOutcome {}
 
     /** The request was sent and no reply came: it may have been released. */
-    record Unknown(Problem problem) implements ReleaseOutcome {
-        /** With words that have no code. */
-        public Unknown(String what) {
-            this(Problem.verbatim(what));
+    record Unknown(String what) implements ReleaseOutcome {
+        /** With the problem in English. */
+        public Unknown(Problem problem) {
+            this(ProblemSentences.sentenceOf(problem));
         }
 
-        /** The problem in English. */
-        public String what() {
-            return problem.toString();
+        /** With its code and parts, to be said in any language. */
+        public Problem problem() {
+            return ProblemSentences.problemOf(what);
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.ticketing.history;
 
 import io.ticketing.problem.Problem;
+import io.ticketing.problem.ProblemSentences;
 import java.util.List;
 
 /** What the check of a history found. */
@@ -11,16 +12,16 @@ public sealed interface Verdict {
     /** No correct service could have: at least one violation. */
     record Broken(List<Violation> violations) implements Verdict {}
 
-    /** Nothing wrong was found, but not all could be looked at.  */
-    record GaveUp(Problem problem) implements Verdict {
-        /** With words that have no code. */
-        public GaveUp(String reason) {
-            this(Problem.verbatim(reason));
+    /** Nothing wrong was found, but not all could be looked at. */
+    record GaveUp(String reason) implements Verdict {
+        /** With the problem in English. */
+        public GaveUp(Problem problem) {
+            this(ProblemSentences.sentenceOf(problem));
         }
 
-        /** The problem in English. */
-        public String reason() {
-            return problem.toString();
+        /** With its code and parts, to be said in any language. */
+        public Problem problem() {
+            return ProblemSentences.problemOf(reason);
         }
     }
 }

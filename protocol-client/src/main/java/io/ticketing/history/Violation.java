@@ -1,24 +1,25 @@
 package io.ticketing.history;
 
 import io.ticketing.problem.Problem;
+import io.ticketing.problem.ProblemSentences;
 import java.util.Comparator;
 import java.util.List;
 
 /**
  * Something that no correct lock service does.
  *
- * @param problem what happened, to what
+ * @param sentence what happened, to what
  * @param evidence the operations that show it, by their calls; none of them can be left out
  */
-public record Violation(Rule rule, Problem problem, List<Operation> evidence) {
-    /** With words that have no code. */
-    public Violation(Rule rule, String sentence, List<Operation> evidence) {
-        this(rule, Problem.verbatim(sentence), evidence);
+public record Violation(Rule rule, String sentence, List<Operation> evidence) {
+    /** With the problem in English. */
+    public Violation(Rule rule, Problem problem, List<Operation> evidence) {
+        this(rule, ProblemSentences.sentenceOf(problem), evidence);
     }
 
-    /** The problem in English. */
-    public String sentence() {
-        return problem.toString();
+    /** With its code and parts, to be said in any language. */
+    public Problem problem() {
+        return ProblemSentences.problemOf(sentence);
     }
 
     /** Puts the evidence in order. */

@@ -3,6 +3,7 @@ package io.ticketing.observer;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.problem.Problem;
+import io.ticketing.problem.ProblemSentences;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import java.util.List;
@@ -16,15 +17,15 @@ public sealed interface ObserverSignal {
     record Connected(HostPort address, Welcome welcome) implements ObserverSignal {}
 
     /** The server refused for good, or is no observer port. No attempt follows; the sentence names what to try. */
-    record Refused(HostPort address, Problem problem) implements ObserverSignal {
-        /** With words that have no code. */
-        public Refused(HostPort address, String sentence) {
-            this(address, Problem.verbatim(sentence));
+    record Refused(HostPort address, String sentence) implements ObserverSignal {
+        /** With the problem in English. */
+        public Refused(HostPort address, Problem problem) {
+            this(address, ProblemSentences.sentenceOf(problem));
         }
 
-        /** The problem in English. */
-        public String sentence() {
-            return problem.toString();
+        /** With its code and parts, to be said in any language. */
+        public Problem problem() {
+            return ProblemSentences.problemOf(sentence);
         }
     }
 
@@ -35,15 +36,15 @@ public sealed interface ObserverSignal {
     record Heard() implements ObserverSignal {}
 
     /** The connection is gone or was not made; the next attempt starts at {@code nextTryNanos} and ends in a full snapshot. */
-    record Lost(HostPort address, Problem problem, long nextTryNanos) implements ObserverSignal {
-        /** With words that have no code. */
-        public Lost(HostPort address, String reason, long nextTryNanos) {
-            this(address, Problem.verbatim(reason), nextTryNanos);
+    record Lost(HostPort address, String reason, long nextTryNanos) implements ObserverSignal {
+        /** With the problem in English. */
+        public Lost(HostPort address, Problem problem, long nextTryNanos) {
+            this(address, ProblemSentences.sentenceOf(problem), nextTryNanos);
         }
 
-        /** The problem in English. */
-        public String reason() {
-            return problem.toString();
+        /** With its code and parts, to be said in any language. */
+        public Problem problem() {
+            return ProblemSentences.problemOf(reason);
         }
     }
 

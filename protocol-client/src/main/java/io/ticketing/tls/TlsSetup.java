@@ -6,6 +6,7 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.ticketing.problem.Problem;
+import io.ticketing.problem.ProblemSentences;
 import io.ticketing.protocol.HostPort;
 import java.io.IOException;
 import javax.net.ssl.SSLException;
@@ -31,15 +32,15 @@ public sealed interface TlsSetup {
     }
 
     /** It cannot be done; the sentence says why, and the next move. */
-    record Broken(Problem problem) implements TlsSetup {
-        /** With words that have no code. */
-        public Broken(String sentence) {
-            this(Problem.verbatim(sentence));
+    record Broken(String sentence) implements TlsSetup {
+        /** With the problem in English. */
+        public Broken(Problem problem) {
+            this(ProblemSentences.sentenceOf(problem));
         }
 
-        /** The problem in English. */
-        public String sentence() {
-            return problem.toString();
+        /** With its code and parts, to be said in any language. */
+        public Problem problem() {
+            return ProblemSentences.problemOf(sentence);
         }
     }
 
