@@ -6,6 +6,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
@@ -15,7 +16,7 @@ import io.ticketing.server.loop.Clocks;
 import io.ticketing.server.raft.NewGeneration;
 
 /** The rules of docs/architecture.md for the server. */
-@AnalyzeClasses(packages = "io.ticketing.server", importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(packages = "io.ticketing.server", importOptions = ArchitectureTest.MainClasses.class)
 class ArchitectureTest {
     @ArchTest
     static final ArchRule THE_LOCK_TABLE_IS_A_PURE_CORE = classes()
@@ -101,4 +102,12 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("..server.raft..", "io.netty..");
+
+    /** ArchUnit's own option does not know the folder of the checked build. */
+    static final class MainClasses implements ImportOption {
+        @Override
+        public boolean includes(Location location) {
+            return !location.contains("/test-classes/");
+        }
+    }
 }

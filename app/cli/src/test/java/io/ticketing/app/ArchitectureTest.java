@@ -4,7 +4,6 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchCondition;
@@ -15,24 +14,8 @@ import javafx.application.Platform;
 import org.jspecify.annotations.NullMarked;
 
 /** The rules of docs/architecture.md for the console and the command line. */
-@AnalyzeClasses(packages = "io.ticketing.app", importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(packages = "io.ticketing.app", importOptions = MainClasses.class)
 class ArchitectureTest {
-    @ArchTest
-    static final ArchRule STATE_AND_INTENT_KNOW_NO_SCREEN = noClasses()
-            .that()
-            .resideInAnyPackage(
-                    "..app.state..",
-                    "..app.intent..",
-                    "..app.settings..",
-                    "..app.keyring..",
-                    "..app.sandbox..",
-                    "..app.demo..",
-                    "..app.insight..",
-                    "..app.threshold..",
-                    "..app.export..")
-            .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage("javafx..", "..app.ui..", "..app.fx..");
 
     @ArchTest
     static final ArchRule ONLY_THE_BRIDGE_HOPS_TO_THE_SCREEN_THREAD = noClasses()

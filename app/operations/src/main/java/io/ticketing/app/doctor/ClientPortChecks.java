@@ -74,7 +74,15 @@ final class ClientPortChecks {
                 diagnosis.failed(AUTHENTICATION, refusal.sentence(), tokenAdvice());
                 yield true;
             }
-            default -> unknown(refusal.sentence(), "");
+            case NO_CONNECTION,
+                    TLS,
+                    NOT_TICKETING,
+                    OTHER_WIRE,
+                    NOT_ACTIVE,
+                    NO_LEADER,
+                    TOO_MANY_IN_FLIGHT,
+                    OWNER_IN_USE,
+                    CLOSED -> unknown(refusal.sentence(), "");
         };
     }
 

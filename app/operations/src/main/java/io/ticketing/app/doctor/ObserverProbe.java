@@ -59,7 +59,13 @@ final class ObserverProbe implements AutoCloseable {
                 described.complete(newest);
             }
             case ObserverSignal.RoundTrip trip when trips.incrementAndGet() >= TRIPS -> measured.complete(trip);
-            default -> {}
+            case ObserverSignal.Connecting _,
+                    ObserverSignal.Silent _,
+                    ObserverSignal.Heard _,
+                    ObserverSignal.Snapshot _,
+                    ObserverSignal.Delta _,
+                    ObserverSignal.Events _,
+                    ObserverSignal.RoundTrip _ -> {}
         }
     }
 
