@@ -1,7 +1,7 @@
 package io.ticketing.app.cli;
 
 import io.ticketing.app.console.ConsoleLauncher;
-import io.ticketing.app.demo.DemoLoad;
+import io.ticketing.app.demo.Story;
 import io.ticketing.app.intent.Sandbox;
 import io.ticketing.app.sandbox.EmbeddedSandbox;
 import io.ticketing.app.state.Target;
@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
         name = "demo",
         description = "Start a server with a believable load in this process, and open the console on it; "
                 + "without a display, the live table in the terminal.",
-        footer = {"  ticketing demo", "  ticketing demo --seconds 30"})
+        footer = {"  ticketing demo", "  ticketing demo --seconds 30", "  ticketing demo --story payments"})
 final class DemoCommand extends BaseCommand {
     private static final int HIGHEST_PORT = 65_535 - HostPort.OBSERVER_PORT_OFFSET;
 
@@ -38,6 +38,14 @@ final class DemoCommand extends BaseCommand {
                             + " (default: ${DEFAULT-VALUE}).")
     private int port = HostPort.DEFAULT_CLIENT_PORT;
 
+    @Option(
+            names = "--story",
+            paramLabel = "NAME",
+            description =
+                    "What the clients do: everyday (the default), or payments: a holder hangs, 40 clients queue behind it,"
+                            + " two wait for each other, and one dies with its key.")
+    private Story story = Story.EVERYDAY;
+
     @Override
     ExitCode run() throws InterruptedException {
         if (port < 0 || port > HIGHEST_PORT) {
@@ -50,7 +58,7 @@ final class DemoCommand extends BaseCommand {
             String missing = ConsoleLauncher.hasToolkit() ? "display" : "JavaFX";
             errors().line("ticketing: There is no " + missing + " here, so the demo is shown in the terminal.");
         }
-        try (Sandbox sandbox = new EmbeddedSandbox(DemoLoad::start, port, errors()::line)) {
+        try (Sandbox sandbox = new EmbeddedSandbox(story::start, port, errors()::line)) {
             return switch (sandbox.start(true)) {
                 case Sandbox.Start.Failed failed ->
                     fail(ExitCode.USAGE, failed.problem().toString());
@@ -60,7 +68,7 @@ final class DemoCommand extends BaseCommand {
     }
 
     private boolean isShownInConsole() {
-        List<String> arguments = new ArrayList<>(List.of("--sandbox=load", "--port=" + port));
+        List<String> arguments = new ArrayList<>(List.of("--sandbox=load", "--port=" + port, "--story=" + story));
         if (endAfter.seconds() > 0) {
             arguments.add("--seconds=" + endAfter.seconds());
         }

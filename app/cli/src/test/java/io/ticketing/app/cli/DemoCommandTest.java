@@ -68,6 +68,12 @@ class DemoCommandTest {
     }
 
     @Test
+    void anUnknownStoryIsAnsweredWithThoseThereAre() {
+        assertThat(run("demo --terminal --story refunds")).isEqualTo(2);
+        assertThat(out.toString()).containsIgnoringCase("payments");
+    }
+
+    @Test
     void refusesAPortWithoutRoomForObservers() {
         assertThat(run("demo --terminal --port 65436")).isEqualTo(2);
         assertThat(out.toString()).contains("--port is 0 to 65435");

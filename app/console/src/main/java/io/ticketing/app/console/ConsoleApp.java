@@ -3,7 +3,7 @@ package io.ticketing.app.console;
 import io.ticketing.app.archive.DiskArchive;
 import io.ticketing.app.audit.AuditFile;
 import io.ticketing.app.audit.AuditTrail;
-import io.ticketing.app.demo.DemoLoad;
+import io.ticketing.app.demo.Story;
 import io.ticketing.app.desktop.NotifySend;
 import io.ticketing.app.drill.DrillRunner;
 import io.ticketing.app.drill.Drills;
@@ -55,7 +55,7 @@ import org.slf4j.LoggerFactory;
  * The desktop console. Named parameters: {@code --client=HOST:PORT,...} and {@code --observer=HOST:PORT,...} connect at the
  * start, {@code --profile=NAME} opens a saved server, {@code --link=LINK} a {@link ProfileLink}, {@code --recording=FILE} a
  * recording, {@code --sandbox=load} or {@code --sandbox=quiet} starts the embedded server, on {@code --port=PORT} if that is
- * free, {@code --settings=FILE} names another settings file, {@code --read-only=true} has it only look,
+ * free and with the load of {@code --story=STORY}, {@code --settings=FILE} names another settings file, {@code --read-only=true} has it only look,
  * {@code --seconds=COUNT} closes the window after that time.
  */
 public final class ConsoleApp extends Application {
@@ -115,12 +115,13 @@ public final class ConsoleApp extends Application {
                 FxBridge::later,
                 InstantSource.system());
         audit = new AuditFile(file.auditPath());
+        Story story = Story.valueOf(named().getOrDefault("story", Story.EVERYDAY.name()));
         runner = new IntentRunner(
                 store,
                 new TappedNetwork(new TcpNetwork(secrets.identity()), recorder.tap()),
                 Optional.ofNullable(named().get("port"))
-                        .map(port -> new EmbeddedSandbox(DemoLoad::start, Integer.parseInt(port), System.err::println))
-                        .orElseGet(() -> new EmbeddedSandbox(DemoLoad::start)),
+                        .map(port -> new EmbeddedSandbox(story::start, Integer.parseInt(port), System.err::println))
+                        .orElseGet(() -> new EmbeddedSandbox(story::start)),
                 nanoTime,
                 AuditTrail.ofThisProcess(audit, this::complainLater),
                 named().containsKey("read-only"));

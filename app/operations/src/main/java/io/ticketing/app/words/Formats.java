@@ -67,6 +67,11 @@ public final class Formats {
         return CLOCK.format(time) + decimalSign + MILLIS.format(time);
     }
 
+    /** The time of day of an instant, in the machine's zone, to the second. */
+    public static String clockTime(long wallMillis) {
+        return CLOCK.format(Instant.ofEpochMilli(wallMillis).atZone(ZoneId.systemDefault()));
+    }
+
     /** The day, as ISO 8601 has it, and the time of day as above. */
     public static String dayAndTime(long wallMillis) {
         return Instant.ofEpochMilli(wallMillis).atZone(ZoneId.systemDefault()).toLocalDate() + " "

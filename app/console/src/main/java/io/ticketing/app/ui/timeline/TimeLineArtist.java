@@ -2,12 +2,14 @@ package io.ticketing.app.ui.timeline;
 
 import io.ticketing.app.drawing.Ink;
 import io.ticketing.app.drawing.Sketch;
+import io.ticketing.app.drawing.Ticks;
 import io.ticketing.app.insight.Bar;
 import io.ticketing.app.insight.Gap;
 import io.ticketing.app.words.Formats;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /** Draws the bars, the hand-overs between them, gaps and the axis, and knows afterwards what is where. */
 final class TimeLineArtist {
@@ -80,7 +82,10 @@ final class TimeLineArtist {
 
     private void drawAxis() {
         int most = (int) ((sketch.width() - left) / (TICK_EMS * sketch.em()));
-        for (Ticks.Tick tick : Ticks.of(model.span(), model.wallAt(model.span().endNanos()), most)) {
+        for (Ticks.Tick tick : Ticks.of(
+                TimeUnit.NANOSECONDS.toMillis(model.span().lengthNanos()),
+                model.wallAt(model.span().endNanos()),
+                most)) {
             double x = left + (sketch.width() - left) * tick.share();
             sketch.line(x, axis() - 6, x, sketch.height(), Ink.LINE);
             String time = Formats.timeOfDay(tick.wallMillis());

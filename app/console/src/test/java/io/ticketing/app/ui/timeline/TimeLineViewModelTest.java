@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.ticketing.app.EventScript;
 import io.ticketing.app.drawing.Mark;
 import io.ticketing.app.drawing.Sketch;
+import io.ticketing.app.drawing.Ticks;
 import io.ticketing.app.export.Rows;
 import io.ticketing.app.export.Written;
 import io.ticketing.app.insight.Bar;
@@ -197,14 +198,13 @@ class TimeLineViewModelTest {
     @Test
     void theAxisHasRoundTimesHoweverFarOneLooks() {
         Span minute = new Span(START, 60 * SECOND);
-        assertThat(Ticks.of(minute, 1_764_590_465_250L, 10))
+        assertThat(Ticks.of(minute.lengthNanos() / 1_000_000, 1_764_590_465_250L, 10))
                 .extracting(Ticks.Tick::wallMillis)
                 .allMatch(wall -> wall % 10_000 == 0);
-        assertThat(Ticks.of(new Span(START, Span.MIN_NANOS), 1_764_590_465_250L, 10))
+        assertThat(Ticks.of(Span.MIN_NANOS / 1_000_000, 1_764_590_465_250L, 10))
                 .hasSize(11)
                 .allMatch(Ticks.Tick::isFine);
-        assertThat(Ticks.of(new Span(START, Span.MAX_NANOS), 1_764_590_465_250L, 10))
-                .hasSizeBetween(3, 10);
+        assertThat(Ticks.of(Span.MAX_NANOS / 1_000_000, 1_764_590_465_250L, 10)).hasSizeBetween(3, 10);
     }
 
     private void handOn() {

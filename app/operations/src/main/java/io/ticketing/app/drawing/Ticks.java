@@ -1,15 +1,14 @@
-package io.ticketing.app.ui.timeline;
+package io.ticketing.app.drawing;
 
 import java.util.ArrayList;
 import java.util.List;
 
-/** Where the axis has its marks: at round times of the server's wall clock. */
-final class Ticks {
+/** Where an axis of time has its marks: at round times of the wall clock. */
+public final class Ticks {
     private static final long[] STEPS_MILLIS = {
         1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 15_000, 30_000, 60_000, 120_000, 300_000,
         600_000, 1_800_000, 3_600_000, 7_200_000
     };
-    private static final long NANOS_PER_MILLI = 1_000_000L;
 
     private Ticks() {}
 
@@ -19,11 +18,10 @@ final class Ticks {
      * @param share where, from 0 to 1
      * @param isFine whether milliseconds tell it from the next
      */
-    record Tick(double share, long wallMillis, boolean isFine) {}
+    public record Tick(double share, long wallMillis, boolean isFine) {}
 
-    /** At most so many marks over this span, whose end the wall clock shows as this. */
-    static List<Tick> of(Span span, long endWallMillis, int most) {
-        long lengthMillis = span.lengthNanos() / NANOS_PER_MILLI;
+    /** About so many marks over a time of this length, above 0, whose end the wall clock shows as this. */
+    public static List<Tick> of(long lengthMillis, long endWallMillis, int most) {
         long step = step(lengthMillis / Math.max(1, most));
         long begin = endWallMillis - lengthMillis;
         List<Tick> ticks = new ArrayList<>();

@@ -1,0 +1,154 @@
+package io.ticketing.app.demo;
+
+import io.ticketing.client.AcquireOutcome;
+import io.ticketing.client.AcquireRequest;
+import io.ticketing.client.ClientOptions;
+import io.ticketing.client.NettyTicketingClient;
+import io.ticketing.client.ReleaseRequest;
+import io.ticketing.client.TicketingClient;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeySet;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * An incident, the same at every run. After 5 seconds the holder of {@code payment:settle} hangs. From second 10 a client gets
+ * stuck behind it every two seconds until they are 40, four of them through an invoice that the first one holds. At second 20 the
+ * holder of {@code refund:batch} dies, and at 30 two transfers wait for each other's account. Whoever gets a key after all gives
+ * everything back, so three forced releases end the incident. One thread at a time.
+ */
+public final class PaymentsStory implements AutoCloseable {
+    private static final String SETTLE = "payment:settle";
+    private static final String INVOICE = "invoice:2026-1042";
+    private static final String REFUNDS = "refund:batch";
+    private static final int HANGS_AT_SECOND = 5;
+    private static final int QUEUE_FROM_SECOND = 10;
+    private static final int DIES_AT_SECOND = 20;
+    private static final int CYCLE_AT_SECOND = 30;
+    private static final int BLOCKED_CLIENTS = 40;
+    private static final int LEASE_SECONDS = 1_800;
+    private static final int WAIT_SECONDS = 3_600;
+
+    private final Supplier<TicketingClient> connect;
+    private final Random random = new Random(20_261_224L);
+    private final List<TicketingClient> clients = new ArrayList<>();
+    private final Worker shop;
+    private int second;
+    private int orders;
+
+    /** @param connect opens another client of the server, on wire 0.3 */
+    public PaymentsStory(Supplier<TicketingClient> connect) {
+        this.connect = connect;
+        this.shop = new Worker();
+    }
+
+    /** Plays it by the machine's clock. */
+    static AutoCloseable start(HostPort server) {
+        PaymentsStory story = new PaymentsStory(() -> NettyTicketingClient.open(ClientOptions.to(server)));
+        ScheduledExecutorService clock =
+                Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().factory());
+        var _ = clock.scheduleAtFixedRate(story::playSecond, 0, 1, TimeUnit.SECONDS);
+        return () -> {
+            clock.close();
+            story.close();
+        };
+    }
+
+    /** Does what happens in the next second, the first being 0; returns when only requests that have to wait lack a reply. */
+    public void playSecond() {
+        takeOrders();
+        if (second == HANGS_AT_SECOND) {
+            new Worker().hold(SETTLE);
+        } else if (second == DIES_AT_SECOND) {
+            dieWhileHolding();
+        } else if (second == CYCLE_AT_SECOND) {
+            waitForEachOther();
+        }
+        int queueSeconds = second - QUEUE_FROM_SECOND;
+        if (queueSeconds >= 0 && queueSeconds % 2 == 0 && queueSeconds / 2 < BLOCKED_CLIENTS) {
+            getStuck(queueSeconds / 2);
+        }
+        second++;
+    }
+
+    /** The usual business, which slows down while nothing can be settled. */
+    private void takeOrders() {
+        boolean isSettled = shop.hold(SETTLE);
+        shop.releaseAll().join();
+        for (int left = random.nextInt(3) + (isSettled ? 14 : 5); left > 0; left--) {
+            shop.hold("order:" + ++orders);
+        }
+    }
+
+    private void getStuck(int place) {
+        Worker worker = new Worker();
+        if (place == 0) {
+            worker.hold(INVOICE);
+        }
+        worker.waitFor(place % 10 == 5 ? INVOICE : SETTLE);
+    }
+
+    private void dieWhileHolding() {
+        Worker dying = new Worker();
+        dying.hold(REFUNDS);
+        dying.client.close();
+        for (int i = 0; i < 3; i++) {
+            new Worker().waitFor(REFUNDS);
+        }
+    }
+
+    private void waitForEachOther() {
+        Worker one = new Worker();
+        Worker other = new Worker();
+        one.hold("account:alice");
+        other.hold("account:bob");
+        one.waitFor("account:bob");
+        other.waitFor("account:alice");
+    }
+
+    @Override
+    public void close() {
+        clients.forEach(TicketingClient::close);
+    }
+
+    /** A process with a connection and an owner of its own. */
+    private final class Worker {
+        private final TicketingClient client = connect.get();
+        private final long owner = random.nextLong();
+        private final List<ReleaseRequest> held = new CopyOnWriteArrayList<>();
+
+        Worker() {
+            clients.add(client);
+        }
+
+        /** Whether the key was free. */
+        boolean hold(String key) {
+            return acquire(key, 0).join();
+        }
+
+        void waitFor(String key) {
+            var _ = acquire(key, WAIT_SECONDS).thenCompose(_ -> releaseAll());
+        }
+
+        private CompletableFuture<Boolean> acquire(String key, int waitSeconds) {
+            KeySet keys = KeySet.of(Key.of(key));
+            return client.acquire(new AcquireRequest(keys, waitSeconds, LEASE_SECONDS, owner))
+                    .thenApply(outcome -> outcome instanceof AcquireOutcome.Granted(long token)
+                            && held.add(new ReleaseRequest(keys, token)));
+        }
+
+        CompletableFuture<Void> releaseAll() {
+            CompletableFuture<?>[] replies = held.stream().map(client::release).toArray(CompletableFuture<?>[]::new);
+            held.clear();
+            return CompletableFuture.allOf(replies);
+        }
+    }
+}
