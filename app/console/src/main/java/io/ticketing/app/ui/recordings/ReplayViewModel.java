@@ -88,6 +88,12 @@ public final class ReplayViewModel {
         isHeld = isInHand;
     }
 
+    /** Stands at this instant of the recording's clock. */
+    public void moveTo(long nanos) {
+        player.pause();
+        player.moveTo(nanos);
+    }
+
     void playOrPause() {
         if (player.status().isPlaying()) {
             player.pause();

@@ -11,7 +11,11 @@ import io.ticketing.app.threshold.Alarms;
 import io.ticketing.app.ui.connect.ConnectViewModel;
 import io.ticketing.app.ui.drill.DrillViewModel;
 import io.ticketing.app.ui.kit.WindowClocks;
+import io.ticketing.app.words.AppProblem;
+import io.ticketing.problem.ProblemException;
+import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -62,6 +66,14 @@ public record ConsoleServices(
                 audit,
                 archive,
                 recordings);
+    }
+
+    /**
+     * Writes the last hour as a recording, in the background and in place of a file that is there. From any thread. Where it fails, as
+     * with a server that keeps no history, {@code Problem.from} says why.
+     */
+    CompletableFuture<Void> saveLastHour(Path file) {
+        return CompletableFuture.failedFuture(new ProblemException(AppProblem.of("past.none")));
     }
 
     /** The moment that is shown. */

@@ -15,7 +15,13 @@ import io.ticketing.protocol.Key;
 import java.util.Optional;
 
 /** Leads from what one view shows to the view that has more of it. On the JavaFX thread. */
-record Navigation(Views views, KeysViewModel keys, NodesViewModel nodes, TimeLineView timeLine, RequestsView requests) {
+record Navigation(
+        Views views,
+        KeysViewModel keys,
+        NodesViewModel nodes,
+        TimeLineView timeLine,
+        RequestsView requests,
+        ConsoleServices services) {
     /** Between these views, each with its model. */
     static Navigation between(Views views, ConsoleServices services) {
         return new Navigation(
@@ -27,7 +33,8 @@ record Navigation(Views views, KeysViewModel keys, NodesViewModel nodes, TimeLin
                         services.clocks().pace(),
                         views::openConnect,
                         () -> views.open("contention")),
-                new RequestsView(services.intents(), services.owners()));
+                new RequestsView(services.intents(), services.owners()),
+                services);
     }
 
     void lead(Subject subject) {
@@ -37,6 +44,14 @@ record Navigation(Views views, KeysViewModel keys, NodesViewModel nodes, TimeLin
         } else {
             showTimeLine(subject);
         }
+    }
+
+    /** Takes the whole window to this instant of the clock that it shows, with this key selected if there is one. */
+    void showAt(Optional<Key> key, long atNanos) {
+        if (services.recordings() instanceof RecordingsPart.OfPast past) {
+            past.model().moveTo(atNanos);
+        }
+        key.map(Subject.OfKey::new).ifPresent(this::lead);
     }
 
     void lead(Alarm alarm) {
