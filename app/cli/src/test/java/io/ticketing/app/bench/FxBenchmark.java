@@ -8,6 +8,8 @@ import io.ticketing.app.fx.Ticker;
 import io.ticketing.app.insight.InsightFeed;
 import io.ticketing.app.intent.Intent;
 import io.ticketing.app.keyring.FakeKeyRing;
+import io.ticketing.app.names.ReverseNames;
+import io.ticketing.app.names.ServerNames;
 import io.ticketing.app.recording.BackgroundRecorder;
 import io.ticketing.app.replay.Replay;
 import io.ticketing.app.settings.Settings;
@@ -94,6 +96,7 @@ public final class FxBenchmark extends Application {
         ConsoleWindow window = new ConsoleWindow(new ConsoleServices(
                 settings,
                 servers,
+                new ServerNames(ReverseNames.ofSystem()),
                 FxBenchmark::ignore,
                 WindowClocks.ofPresent(System::nanoTime),
                 worker,

@@ -14,6 +14,8 @@ import io.ticketing.app.intent.IntentRunner;
 import io.ticketing.app.intent.TappedNetwork;
 import io.ticketing.app.intent.TcpNetwork;
 import io.ticketing.app.keyring.TokenSafe;
+import io.ticketing.app.names.ReverseNames;
+import io.ticketing.app.names.ServerNames;
 import io.ticketing.app.recording.BackgroundRecorder;
 import io.ticketing.app.sandbox.EmbeddedSandbox;
 import io.ticketing.app.settings.ProfileLink;
@@ -157,6 +159,7 @@ public final class ConsoleApp extends Application {
         ConsoleWindow window = new ConsoleWindow(new ConsoleServices(
                 kept,
                 Objects.requireNonNull(servers),
+                new ServerNames(ReverseNames.ofSystem()),
                 this::run,
                 WindowClocks.ofPresent(nanoTime),
                 worker,

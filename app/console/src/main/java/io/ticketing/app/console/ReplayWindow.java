@@ -6,6 +6,8 @@ import io.ticketing.app.drill.Drills;
 import io.ticketing.app.fx.FxBridge;
 import io.ticketing.app.fx.SteppedBridge;
 import io.ticketing.app.intent.Intent;
+import io.ticketing.app.names.ReverseNames;
+import io.ticketing.app.names.ServerNames;
 import io.ticketing.app.replay.Replay;
 import io.ticketing.app.settings.SettingsKeeper;
 import io.ticketing.app.state.Action;
@@ -45,6 +47,7 @@ public record ReplayWindow(
         ConsoleWindow window = new ConsoleWindow(new ConsoleServices(
                 settings,
                 servers,
+                new ServerNames(ReverseNames.ofSystem()),
                 intent -> carryOut(intent, replay),
                 new WindowClocks(replay::nowNanos, nanoTime),
                 worker,

@@ -14,6 +14,9 @@ public interface View {
     /** Lets times move and takes what is new; only while the view is shown, and before something of it is exported. */
     default void tick(long nowNanos) {}
 
+    /** It was opened by the id of a former view that it has taken in, such as "audit": brings that part to the front. */
+    default void showPart(String formerId) {}
+
     /** What can be exported of it, first what it shows; {@code now} is the moment that is shown. */
     default List<Exportable> exports(Supplier<Instants> now) {
         return List.of();

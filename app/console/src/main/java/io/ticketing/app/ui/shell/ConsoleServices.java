@@ -5,6 +5,7 @@ import io.ticketing.app.audit.AuditFile;
 import io.ticketing.app.export.Instants;
 import io.ticketing.app.insight.Insights;
 import io.ticketing.app.intent.Intent;
+import io.ticketing.app.names.ServerNames;
 import io.ticketing.app.settings.SettingsKeeper;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.threshold.Alarms;
@@ -25,6 +26,7 @@ import java.util.function.Supplier;
  * What a window of the console is given to work with.
  *
  * @param servers the saved servers, and the way to a connection
+ * @param names who is behind the keys and addresses of what is shown
  * @param intents carries out what an operator wants
  * @param worker filters and sorts the keys
  * @param fx brings a worker's result back to the JavaFX thread
@@ -39,6 +41,7 @@ import java.util.function.Supplier;
 public record ConsoleServices(
         SettingsKeeper settings,
         ConnectViewModel servers,
+        ServerNames names,
         Consumer<Intent> intents,
         WindowClocks clocks,
         Executor worker,
@@ -55,6 +58,7 @@ public record ConsoleServices(
         return new ConsoleServices(
                 settings,
                 servers,
+                names,
                 intent -> intents.accept(intent.to(shown.get())),
                 clocks,
                 worker,

@@ -214,10 +214,7 @@ public final class ConsoleWindow extends BorderPane {
         actions.closeDialog();
     }
 
-    /**
-     * Opens the view of this name: keys, contention, waitgraph, timeline, events, requests, nodes, alarms, rows, drill,
-     * audit, recordings or connect.
-     */
+    /** Opens the view of this id, as {@link FeatureMaker} or {@link FormerViews} has it. */
     public void open(String featureId) {
         views.open(featureId);
     }

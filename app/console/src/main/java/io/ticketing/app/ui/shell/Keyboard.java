@@ -2,6 +2,7 @@ package io.ticketing.app.ui.shell;
 
 import io.ticketing.app.settings.Settings.Comfort;
 import io.ticketing.app.ui.recordings.ReplayBar;
+import java.util.List;
 import java.util.Optional;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.input.KeyCode;
@@ -67,9 +68,10 @@ record Keyboard(
 
     private boolean viewShortcut(KeyEvent event) {
         Views views = navigation.views();
-        for (int i = 0; i < views.all().size(); i++) {
+        List<String> ids = views.byDigit();
+        for (int i = 0; i < ids.size(); i++) {
             if (Shortcuts.isView(i, event)) {
-                views.open(views.all().get(i));
+                views.open(ids.get(i));
                 return true;
             }
         }

@@ -7,6 +7,7 @@ import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** What the palette offers: views, actions on the selected key, what the window can, and keys to go to. */
 final class PaletteCommands {
@@ -29,17 +30,23 @@ final class PaletteCommands {
     /** All there is now for what was typed. */
     List<PaletteCommand> offer(String typed) {
         List<PaletteCommand> offered = new ArrayList<>();
-        for (int i = 0; i < views.all().size(); i++) {
-            Feature feature = views.all().get(i);
-            String title = texts.text("palette.view", texts.text("feature." + feature.id()));
-            offered.add(new PaletteCommand(title, Shortcuts.ofView(i), () -> views.open(feature)));
-        }
+        Stream<String> former = typed.isBlank() ? Stream.empty() : FormerViews.ids().stream();
+        Stream.concat(views.all().stream().map(Feature::id), former).distinct().forEach(id -> views.named(id)
+                .ifPresent(feature -> offered.add(show(id, feature))));
         offered.addAll(actions.commands());
         offered.addAll(ofWindow.get());
         if (!typed.isBlank()) {
             offered.addAll(keysWith(typed.strip()));
         }
         return offered;
+    }
+
+    private PaletteCommand show(String id, Feature feature) {
+        String name = texts.text("feature." + id);
+        String title = id.equals(feature.id())
+                ? texts.text("palette.view", name)
+                : texts.text("palette.part", name, texts.text("feature." + feature.id()));
+        return new PaletteCommand(title, views.shortcutOf(id), () -> views.open(id));
     }
 
     private List<PaletteCommand> keysWith(String typed) {

@@ -4,17 +4,22 @@ import io.ticketing.app.intent.Intent;
 import io.ticketing.app.settings.Profile;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.ui.connect.ProfileColours;
+import io.ticketing.app.ui.help.HelpDialog;
+import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.nodes.DivergenceBanner;
 import io.ticketing.app.ui.recordings.ReplayBar;
 import io.ticketing.app.ui.status.ConnectionBar;
 import io.ticketing.app.ui.waitgraph.WaitBadge;
+import io.ticketing.app.words.Texts;
 import java.util.List;
 import java.util.Optional;
 import javafx.scene.Node;
 import javafx.scene.layout.VBox;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
 
 /** What stands above every view: what the console looks at, and what to be careful about. On the JavaFX thread. */
 final class TopBar extends VBox {
+    private final Texts texts = Texts.beside(TopBar.class);
     private final Optional<ReplayBar> replay;
     private final WaitBadge waits;
     private final ConnectionBar bar;
@@ -30,6 +35,14 @@ final class TopBar extends VBox {
         this.bar = new ConnectionBar(List.of(bell, waits.button()));
         this.banner = new DivergenceBanner(
                 () -> views.open("nodes"), () -> services.intents().accept(new Intent.AcknowledgeDivergences()));
+        bar.getChildren()
+                .add(Buttons.icon(
+                        "help",
+                        texts.text("help"),
+                        MaterialDesignH.HELP_CIRCLE_OUTLINE,
+                        () -> HelpDialog.show(
+                                getScene().getWindow(),
+                                FormerViews.successorOf(views.openId()).orElse(views.openId()))));
         bar.setPast(services.isPast());
         replay.ifPresent(getChildren()::add);
         getChildren().addAll(bar, safeguards, banner);

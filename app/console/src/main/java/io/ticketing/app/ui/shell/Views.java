@@ -3,9 +3,11 @@ package io.ticketing.app.ui.shell;
 import io.ticketing.app.export.Exportable;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.ui.kit.Retranslation;
+import io.ticketing.app.ui.kit.View;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
@@ -27,7 +29,28 @@ final class Views {
         return all;
     }
 
+    /** By its id, or by that of a view which it has taken in. */
     Optional<Feature> named(String id) {
+        return withId(id).or(() -> FormerViews.successorOf(id).flatMap(this::withId));
+    }
+
+    /** The names that Ctrl+1, Ctrl+2 and so on open. */
+    List<String> byDigit() {
+        return FormerViews.BY_DIGIT.stream().filter(id -> named(id).isPresent()).toList();
+    }
+
+    /** The keys that open the view of this name, as they are written; empty if none do. */
+    String shortcutOf(String id) {
+        List<String> ids = byDigit();
+        return IntStream.range(0, ids.size())
+                .filter(place -> ids.get(place).equals(id)
+                        || FormerViews.successorOf(ids.get(place)).equals(Optional.of(id)))
+                .mapToObj(Shortcuts::ofView)
+                .findFirst()
+                .orElse("");
+    }
+
+    private Optional<Feature> withId(String id) {
         return all.stream().filter(feature -> feature.id().equals(id)).findFirst();
     }
 
@@ -46,7 +69,12 @@ final class Views {
 
     /** Opens the view of this name; without one, what is open stays so. */
     void open(String id) {
-        named(id).ifPresent(this::open);
+        named(id).ifPresent(feature -> {
+            open(feature);
+            if (!feature.id().equals(id) && feature.view() instanceof View view) {
+                view.showPart(id);
+            }
+        });
     }
 
     void open(Feature feature) {

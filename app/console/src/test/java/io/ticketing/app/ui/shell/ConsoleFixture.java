@@ -16,6 +16,8 @@ import io.ticketing.app.intent.IntentRunner;
 import io.ticketing.app.intent.Sandbox;
 import io.ticketing.app.intent.TappedNetwork;
 import io.ticketing.app.keyring.FakeKeyRing;
+import io.ticketing.app.names.ReverseNames;
+import io.ticketing.app.names.ServerNames;
 import io.ticketing.app.recording.BackgroundRecorder;
 import io.ticketing.app.settings.Settings;
 import io.ticketing.app.settings.SettingsFile;
@@ -52,6 +54,7 @@ final class ConsoleFixture {
     final FakeDrills drills = new FakeDrills();
     final FakeKeyRing ring = new FakeKeyRing();
     final ConnectViewModel servers;
+    final ServerNames names = new ServerNames(new ReverseNames(_ -> "host.example", Runnable::run, System::nanoTime));
     final BackgroundRecorder recorder = new BackgroundRecorder(System::nanoTime, InstantSource.system());
     final ReplayWindow recordings;
     final ConsoleWindow window;
@@ -92,6 +95,7 @@ final class ConsoleFixture {
         window = new ConsoleWindow(new ConsoleServices(
                 keeper,
                 servers,
+                names,
                 runner::run,
                 WindowClocks.ofPresent(System::nanoTime),
                 worker,

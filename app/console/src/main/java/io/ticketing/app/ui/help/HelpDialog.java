@@ -1,0 +1,55 @@
+package io.ticketing.app.ui.help;
+
+import io.ticketing.app.ui.kit.Dialogs;
+import io.ticketing.app.ui.kit.Ems;
+import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.words.Texts;
+import javafx.scene.control.ButtonType;
+import javafx.scene.control.Dialog;
+import javafx.scene.layout.VBox;
+import javafx.stage.Window;
+import org.jspecify.annotations.Nullable;
+
+/** Explains a view by the string {@code view.ID}, and each of its words by {@code word.NAME}, which is "Word: meaning". */
+public final class HelpDialog {
+    private static final double WIDTH = 560;
+
+    private HelpDialog() {}
+
+    private static String wordsOf(String viewId) {
+        return switch (viewId) {
+            case "overview" -> "holder queue grant refusal caused alarm";
+            case "keys" -> "key holder lease token queue owner gone force";
+            case "blocking" -> "holder caused cycle gone heat";
+            case "timeline" -> "holder queue lease force";
+            case "events" -> "grant refusal row token owner";
+            case "cluster" -> "node leader term drill";
+            case "actions" -> "wait lease token force audit";
+            case "learn" -> "row key holder lease token queue";
+            case "start" -> "key holder lease token queue sandbox";
+            case "connect" -> "observer access marks wire";
+            case "recordings" -> "recording observer";
+            case "compare" -> "recording grant refusal";
+            case "names" -> "prefix range runbook reverse";
+            default -> throw new IllegalArgumentException("No words are listed for the view " + viewId);
+        };
+    }
+
+    /** Opens it for the view of this id. On the JavaFX thread. */
+    public static void show(@Nullable Window owner, String viewId) {
+        Texts texts = Texts.beside(HelpDialog.class);
+        VBox content = new VBox(10, Labels.paragraph(texts.text("view." + viewId), "view-title"));
+        content.setId("help-words");
+        for (String word : wordsOf(viewId).split(" ", -1)) {
+            String[] parts = texts.text("word." + word).split(": ", 2);
+            content.getChildren().add(new VBox(Labels.title(parts[0]), Labels.paragraph(parts[1])));
+        }
+        Ems.prefWidth(content, WIDTH);
+        Dialog<ButtonType> dialog = new Dialog<>();
+        Dialogs.adopt(dialog, owner);
+        dialog.setTitle(texts.text("title"));
+        dialog.getDialogPane().setContent(content);
+        dialog.getDialogPane().getButtonTypes().add(ButtonType.CLOSE);
+        dialog.show();
+    }
+}

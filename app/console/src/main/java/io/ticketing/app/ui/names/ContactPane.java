@@ -1,0 +1,59 @@
+package io.ticketing.app.ui.names;
+
+import io.ticketing.app.fx.Browser;
+import io.ticketing.app.names.Names;
+import io.ticketing.app.names.Service;
+import io.ticketing.app.ui.kit.CopyLabel;
+import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.words.Texts;
+import io.ticketing.protocol.Key;
+import java.util.List;
+import java.util.stream.Stream;
+import javafx.scene.Node;
+import javafx.scene.control.Hyperlink;
+import javafx.scene.control.Tooltip;
+import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.VBox;
+
+/** Whom to call: service, team, contact and runbook. Takes no place while nobody is known. On the JavaFX thread. */
+public final class ContactPane extends VBox {
+    private final Texts texts = Texts.beside(ContactPane.class);
+    private final Names names;
+    private List<Service> shown = List.of();
+
+    /** Of nobody yet. */
+    public ContactPane(Names names) {
+        this.names = names;
+        getStyleClass().add("contact-pane");
+        managedProperty().bind(visibleProperty());
+        setVisible(false);
+    }
+
+    /** Shows the service of a holder, whose address may be empty, and that of its key if it is another. Cheap at each tick. */
+    public void show(String holderAddress, Key key) {
+        List<Service> next = Stream.concat(names.ofAddress(holderAddress).stream(), names.ofKey(key.text()).stream())
+                .distinct()
+                .toList();
+        if (!next.equals(shown)) {
+            shown = next;
+            getChildren().setAll(next.stream().map(this::line).toList());
+            setVisible(!next.isEmpty());
+        }
+    }
+
+    private Node line(Service service) {
+        FlowPane line = new FlowPane(8, 2, Labels.title(service.name()), Labels.of(service.team(), "muted"));
+        if (!service.contact().isEmpty()) {
+            CopyLabel contact = new CopyLabel(texts.text("contact.copy"), "contact");
+            contact.show(service.contact(), service.contact());
+            line.getChildren().add(contact);
+        }
+        service.runbookLink().ifPresent(page -> {
+            Hyperlink runbook = new Hyperlink(texts.text("column.runbook"));
+            runbook.setTooltip(new Tooltip(page.toASCIIString()));
+            runbook.setOnAction(_ -> Browser.open(page));
+            line.getChildren().add(runbook);
+        });
+        return line;
+    }
+}

@@ -1,0 +1,88 @@
+package io.ticketing.app.names;
+
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The names that a team gave; of two rows that fit equally well the first counts. Its answers never change. Any thread. */
+public final class NameTable implements Names {
+    /** Names nothing. */
+    public static final NameTable EMPTY = new NameTable(List.of());
+
+    private static final int MAX_REMEMBERED = 20_000;
+
+    private final List<NameRow> rows;
+    private final Map<String, Service> byPrefix = new HashMap<>();
+    private final List<Integer> longestFirst;
+    private final List<Map.Entry<AddressRange, Service>> narrowestFirst = new ArrayList<>();
+    /** A filter asks for the same few clients once for each key. */
+    private final Map<String, Optional<Service>> byAddress = new ConcurrentHashMap<>();
+
+    /** Of these rows. */
+    public NameTable(List<NameRow> rows) {
+        this.rows = List.copyOf(rows);
+        for (NameRow row : rows) {
+            if (!row.prefix().isEmpty()) {
+                byPrefix.putIfAbsent(row.prefix(), row.service());
+            }
+            AddressRange.parse(row.addresses()).ifPresent(range -> narrowestFirst.add(Map.entry(range, row.service())));
+        }
+        narrowestFirst.sort(Comparator.comparing(entry -> entry.getKey().width()));
+        longestFirst = byPrefix.keySet().stream()
+                .map(String::length)
+                .distinct()
+                .sorted(Comparator.reverseOrder())
+                .toList();
+    }
+
+    /** In the order in which they were given. */
+    public List<NameRow> rows() {
+        return rows;
+    }
+
+    @Override
+    public Optional<Service> ofKey(String key) {
+        for (int length : longestFirst) {
+            Service service = length <= key.length() ? byPrefix.get(key.substring(0, length)) : null;
+            if (service != null) {
+                return Optional.of(service);
+            }
+        }
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<Service> ofAddress(String address) {
+        if (narrowestFirst.isEmpty()) {
+            return Optional.empty();
+        }
+        if (byAddress.size() >= MAX_REMEMBERED) {
+            byAddress.clear();
+        }
+        return byAddress.computeIfAbsent(
+                address,
+                _ -> AddressRange.address(address).map(AddressRange::number).flatMap(this::narrowest));
+    }
+
+    private Optional<Service> narrowest(BigInteger number) {
+        return narrowestFirst.stream()
+                .filter(entry -> entry.getKey().contains(number))
+                .findFirst()
+                .map(Map.Entry::getValue);
+    }
+
+    @Override
+    public Optional<String> hostName(String address) {
+        return Optional.empty();
+    }
+
+    @Override
+    public boolean isEmpty() {
+        return rows.isEmpty();
+    }
+}
