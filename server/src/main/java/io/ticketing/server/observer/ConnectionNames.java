@@ -1,5 +1,7 @@
 package io.ticketing.server.observer;
 
+import io.ticketing.server.lock.Command;
+import io.ticketing.server.lock.LockState;
 import io.ticketing.server.loop.ConnectionInfo;
 import io.ticketing.server.loop.LockWatcher;
 import java.util.ArrayDeque;
@@ -18,6 +20,27 @@ final class ConnectionNames implements LockWatcher {
     private final Map<Long, ConnectionInfo> known = new ConcurrentHashMap<>();
     private final Set<Long> open = ConcurrentHashMap.newKeySet();
     private final ArrayDeque<Long> closed = new ArrayDeque<>();
+    private final OwnerSeries series = new OwnerSeries();
+    /** A single server inherits no holders, and is spared the look at each acquire. */
+    private boolean inheritsHolders;
+
+    @Override
+    public void onStateReplaced(LockState before, LockState after, long nowNanos) {
+        inheritsHolders = true;
+    }
+
+    @Override
+    public void onCommand(Command command, long nowNanos) {
+        if (inheritsHolders
+                && command instanceof Command.Acquire acquire
+                && isOpen(acquire.requester().connection())) {
+            series.acquired(acquire.requester().connection(), acquire.owner());
+        }
+    }
+
+    OwnerSeries series() {
+        return series;
+    }
 
     @Override
     public void onConnectionOpened(ConnectionInfo connection, long nowNanos) {
@@ -28,6 +51,7 @@ final class ConnectionNames implements LockWatcher {
     @Override
     public void onConnectionClosed(ConnectionInfo connection, long nowNanos) {
         open.remove(connection.number());
+        series.closed(connection.number());
         closed.add(connection.number());
         if (closed.size() > CLOSED_KEPT) {
             known.remove(closed.remove());

@@ -1,6 +1,7 @@
 package io.ticketing.server.observer;
 
 import io.ticketing.protocol.Key;
+import io.ticketing.server.lock.Held;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -51,20 +52,23 @@ final class Mirror {
         return changes;
     }
 
-    /** The keys that any of these connections holds; one pass, however many there are. */
-    List<Key> heldBy(Set<Long> connections) {
+    /** The keys that any of these connections holds, or of these {@link OwnerSeries} by an earlier leader's grant; one pass, however many there are. */
+    List<Key> heldBy(Set<Long> connections, Set<Long> series) {
         List<Key> held = new ArrayList<>();
-        if (!connections.isEmpty()) {
+        if (!connections.isEmpty() || !series.isEmpty()) {
             rows.values().stream()
-                    .filter(row -> isHeldBy(row, connections))
+                    .filter(row -> isHeldBy(row, connections, series))
                     .map(KeySnapshot::key)
                     .forEach(held::add);
         }
         return held;
     }
 
-    private static boolean isHeldBy(KeySnapshot row, Set<Long> connections) {
+    private static boolean isHeldBy(KeySnapshot row, Set<Long> connections, Set<Long> series) {
         var holder = row.view().holder();
-        return holder != null && connections.contains(holder.requester().connection());
+        return holder != null
+                && (holder.requester().equals(Held.GONE)
+                        ? series.contains(OwnerSeries.of(holder.owner()))
+                        : connections.contains(holder.requester().connection()));
     }
 }

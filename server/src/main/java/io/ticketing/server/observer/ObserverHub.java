@@ -210,8 +210,8 @@ final class ObserverHub {
     private void noteChanges(RowBatch batch) {
         batch.changed().forEach(row -> changed(row.key()));
         batch.gone().forEach(this::changed);
-        // A holder whose connection closed is shown so, though nothing changed in the table.
-        mirror.heldBy(batch.closed()).forEach(this::changed);
+        // A holder whose connection closed or was found is shown so, though nothing changed in the table.
+        mirror.heldBy(batch.closed(), names.series().takeChanged()).forEach(this::changed);
     }
 
     private void changed(Key key) {

@@ -5,6 +5,7 @@ import io.ticketing.observer.proto.Holding;
 import io.ticketing.observer.proto.KeyState;
 import io.ticketing.observer.proto.Waiter;
 import io.ticketing.protocol.KeySet;
+import io.ticketing.server.lock.Held;
 import io.ticketing.server.lock.KeyView;
 import io.ticketing.server.loop.ConnectionInfo;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +51,10 @@ final class StateTranslator {
         if (holder == null) {
             return;
         }
-        long connection = holder.requester().connection();
+        boolean isInherited = holder.requester().equals(Held.GONE);
+        long connection = isInherited
+                ? names.series().connectionOf(holder.owner())
+                : holder.requester().connection();
         Holder.Builder shown = Holder.newBuilder()
                 .setFencingToken(holder.fencingToken())
                 .setOwner(holder.owner())
@@ -58,8 +62,8 @@ final class StateTranslator {
                 .setLeaseMillis(holder.leaseNanos() / NANOS_PER_MILLI)
                 .setLeaseRemainingMillis(ahead(holder.leaseEndNanos(), nowNanos))
                 .setHeldMillis(age(holder.grantedNanos(), nowNanos));
-        ConnectionInfo info = row.holderConnection();
-        if (info != null) {
+        ConnectionInfo info = isInherited ? names.find(connection) : row.holderConnection();
+        if (info != null && (!isInherited || shown.getConnection() != 0)) {
             shown.setAddress(info.remote().toString()).setWire(info.wire().label());
         }
         state.setHolder(shown);

@@ -9,6 +9,13 @@ import io.ticketing.client.OwnerSource;
 import io.ticketing.client.ReleaseOutcome;
 import io.ticketing.client.ReleaseRequest;
 import io.ticketing.client.TicketingClient;
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ObserverClient;
+import io.ticketing.observer.ObserverOptions;
+import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.WireVersion;
@@ -19,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -80,12 +88,19 @@ final class ThreeNodesTest {
     }
 
     @Test
-    void whatWasGrantedIsHeldUnderTheNextLeaderToo() {
+    void whatWasGrantedIsHeldUnderTheNextLeaderWhichFindsTheClientByItsNextAcquire() {
         try (TicketingClient client = cluster.client(WireVersion.V0_4)) {
             long token = granted(acquire(client, "stock", WAIT_SECONDS));
             cluster.stop(cluster.awaitLeader());
-            // First one that waits: a request without a wait does not outlast a slow election.
-            assertThat(granted(acquire(client, "other", WAIT_SECONDS))).isGreaterThan(token);
+            AtomicReference<ObservedHolder> holder = new AtomicReference<>();
+            try (ObserverClient _ = observeHolder("stock", holder)) {
+                await().atMost(TestCluster.PATIENCE).until(() -> holder.get() != null);
+                assertThat(holder).hasValueMatching(seen -> seen.presence() == ObservedHolder.Presence.NOT_SEEN);
+                assertThat(granted(acquire(client, "other", WAIT_SECONDS))).isGreaterThan(token);
+                await().atMost(TestCluster.PATIENCE).untilAsserted(() -> assertThat(holder)
+                        .hasValueMatching(seen -> seen.presence() == ObservedHolder.Presence.CONNECTED
+                                && seen.address().startsWith("127.0.0.1:")));
+            }
             assertThat(acquire(client, "stock", 0)).isEqualTo(new AcquireOutcome.TimedOut());
             assertThat(release(client, "stock", token)).isEqualTo(new ReleaseOutcome.Released());
         }
@@ -164,6 +179,17 @@ final class ThreeNodesTest {
         StartOutcome second = TicketingServer.start(cluster.onFreePorts(0));
         assertThat(second).isInstanceOfSatisfying(StartOutcome.Failed.class, failed -> assertThat(failed.problem())
                 .contains("is in use by another process"));
+    }
+
+    private ObserverClient observeHolder(String key, AtomicReference<ObservedHolder> holder) {
+        HostPort leader =
+                cluster.server(cluster.awaitLeader()).observerAddress().orElseThrow();
+        return ObserverClient.open(ObserverOptions.to(leader, "test"), ObserverSubscription.EVERYTHING, signal -> {
+            List<ObservedKey> keys = signal instanceof ObserverSignal.Snapshot all
+                    ? all.keys()
+                    : signal instanceof ObserverSignal.Delta some ? some.changed() : List.of();
+            keys.stream().filter(state -> state.key().equals(Key.of(key))).forEach(state -> holder.set(state.holder()));
+        });
     }
 
     private AcquireOutcome acquire(TicketingClient client, String key, int waitSeconds) {

@@ -248,7 +248,7 @@ class IntentRunnerTest {
         }
 
         @Override
-        public Start startCluster() {
+        public Start startCluster(int nodes) {
             return new Start.Failed(Problem.verbatim("No port is free."));
         }
 

@@ -61,7 +61,8 @@ public final class LocalNode {
         }
         Process started = builder.start();
         process = started;
-        Thread.ofVirtual().name("node-" + slot + "-words").start(() -> listen(started));
+        // Reading a pipe blocks the carrier of a virtual thread, and a machine may have fewer of those than nodes.
+        Thread.ofPlatform().daemon().name("node-" + slot + "-words").start(() -> listen(started));
     }
 
     private void listen(Process started) {

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The sandbox in this process, on loopback. Started and closed by one thread. */
 public final class EmbeddedSandbox implements Sandbox {
-    private static final int NODES = 3;
+
     private static final int PROBE_MILLIS = 200;
     private static final HostPort FREE = HostPort.DEFAULT.withPort(0);
     /** Small queues, so that a full one can be seen. */
@@ -123,14 +123,18 @@ public final class EmbeddedSandbox implements Sandbox {
     }
 
     @Override
-    public Start startCluster() {
+    public Start startCluster(int nodes) {
         try {
             TemporaryCluster started =
-                    cluster == null ? TemporaryCluster.start(NODES, WireVersion.V0_3, false) : cluster;
+                    cluster == null ? TemporaryCluster.start(nodes, WireVersion.V0_3, false) : cluster;
             cluster = started;
+            started.awaitWhole();
             return new Start.Running(targetOf(started.cluster().plan()));
         } catch (IOException cannot) {
             return new Start.Failed(Problem.from(cannot));
+        } catch (InterruptedException closing) {
+            Thread.currentThread().interrupt();
+            return new Start.Failed(Problem.from(closing));
         }
     }
 

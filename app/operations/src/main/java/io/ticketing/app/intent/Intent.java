@@ -16,8 +16,13 @@ public sealed interface Intent {
     /** Start the embedded server with a demo load, or without, and look at it. */
     record StartSandbox(boolean withLoad) implements Intent {}
 
-    /** Start a cluster of three nodes on this machine, which ends with the console, and look at it. */
-    record StartLocalCluster() implements Intent {}
+    /** Start a cluster of 3 or 5 nodes on this machine, which ends with the console, and look at it. */
+    record StartLocalCluster(int nodes) implements Intent {
+        /** Of three. */
+        public StartLocalCluster() {
+            this(3);
+        }
+    }
 
     /** Look at nothing. */
     record Disconnect() implements Intent {}

@@ -95,7 +95,7 @@ public final class IntentRunner implements AutoCloseable {
         switch (intent) {
             case Intent.Connect connect -> connect(connect.target(), false);
             case Intent.StartSandbox start -> startSandbox(start.withLoad());
-            case Intent.StartLocalCluster _ -> startLocalCluster();
+            case Intent.StartLocalCluster start -> startLocalCluster(start.nodes());
             case Intent.Disconnect _ -> disconnect();
             case Intent.WatchQueues watch -> watchQueues(watch.keys());
             case Intent.RequestTo(Optional<Target> shown, Intent.Request request) ->
@@ -131,10 +131,10 @@ public final class IntentRunner implements AutoCloseable {
         show(sandbox.start(withLoad), true);
     }
 
-    private void startLocalCluster() {
+    private void startLocalCluster(int nodes) {
         disconnect();
         store.dispatch(new Action.SandboxStarting());
-        show(sandbox.startCluster(), false);
+        show(sandbox.startCluster(nodes), false);
     }
 
     private void show(Sandbox.Start outcome, boolean isSandbox) {

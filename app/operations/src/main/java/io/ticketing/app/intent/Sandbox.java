@@ -8,8 +8,8 @@ public interface Sandbox extends AutoCloseable {
     /** Starts it if it does not run, with a demo load or without, and says where it is or why it is not. */
     Start start(boolean withLoad);
 
-    /** Starts three nodes as processes of this machine if they do not run, without waiting until one leads. */
-    Start startCluster();
+    /** Starts 3 or 5 nodes as processes of this machine if they do not run, and waits until they serve: before that they look lost. */
+    Start startCluster(int nodes);
 
     /** Ends load, server and nodes. */
     @Override

@@ -59,11 +59,16 @@ final class NodeDiscovery {
     private static boolean isSameCluster(Welcome one, Welcome other) {
         int size = Math.max(one.getNodesCount(), other.getNodesCount());
         long alike = IntStream.range(0, Math.min(one.getNodesCount(), other.getNodesCount()))
-                .filter(slot -> one.getNodes(slot)
-                        .getObserverAddress()
-                        .equals(other.getNodes(slot).getObserverAddress()))
+                .filter(slot -> isSameNode(one.getNodes(slot), other.getNodes(slot)))
                 .count();
         return 2 * alike > size;
+    }
+
+    /** A node knows only its own observer port, and guesses those of the others; client addresses are configured alike in all. */
+    private static boolean isSameNode(NodeAddress one, NodeAddress other) {
+        return one.getObserverAddress().equals(other.getObserverAddress())
+                || one.getListenersList().stream().anyMatch(listener -> other.getListenersList().stream()
+                        .anyMatch(same -> same.getAddress().equals(listener.getAddress())));
     }
 
     private static Optional<Problem> sameProcess(List<NodeState> nodes, NodeState welcomed) {

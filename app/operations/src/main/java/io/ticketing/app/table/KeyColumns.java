@@ -36,12 +36,15 @@ public final class KeyColumns extends Columns<ObservedKey> {
                 .styled("mono")
                 .hinted(key -> ofHolder(key, holder -> texts().text("owner.hint", Subjects.exactOwner(holder.owner()))))
                 .sorted(byUnsigned(ObservedHolder::owner));
-        held("connection", (holder, _) -> isGone(holder) ? new Cell.Blank("0") : Cell.unsigned(holder.connection()))
+        held(
+                        "connection",
+                        (holder, _) ->
+                                holder.connection() == 0 ? new Cell.Blank("0") : Cell.unsigned(holder.connection()))
                 .shown("CONNECTION", 56, (key, _) -> ofHolder(key, this::connection))
                 .figure()
                 .sorted(by(ObservedHolder::connection));
         held("address", (holder, _) -> new Cell.Text(holder.address()))
-                .shown("ADDRESS", 136)
+                .shown("ADDRESS", 136, (key, _) -> ofHolder(key, this::address))
                 .printed("HOLDER", -21);
         held("granted", (holder, now) -> now.time(holder.grantedNanos()));
         held("leaseMillis", (holder, _) -> new Cell.Whole(holder.leaseMillis()))
@@ -90,12 +93,19 @@ public final class KeyColumns extends Columns<ObservedKey> {
         return by(holder -> value.applyAsLong(holder) + Long.MIN_VALUE);
     }
 
-    private static boolean isGone(ObservedHolder holder) {
-        return holder.connection() == 0;
+    private String connection(ObservedHolder holder) {
+        return switch (holder.presence()) {
+            case CONNECTED -> Formats.unsigned(holder.connection());
+            case GONE -> texts().text("connection.gone");
+            case NOT_SEEN -> texts().text("connection.unseen");
+        };
     }
 
-    private String connection(ObservedHolder holder) {
-        return isGone(holder) ? texts().text("connection.gone") : Formats.unsigned(holder.connection());
+    /** The holder's address, or why there is none, in the language of the screen. */
+    public String address(ObservedHolder holder) {
+        return holder.presence() == ObservedHolder.Presence.NOT_SEEN
+                ? texts().text("address.unseen")
+                : holder.address();
     }
 
     private static Cell longestWait(ObservedKey key, Instants now) {

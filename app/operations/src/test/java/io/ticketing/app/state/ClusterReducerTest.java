@@ -448,4 +448,16 @@ class ClusterReducerTest {
         state = step.state();
         changes = step.changes();
     }
+
+    @Test
+    void nodesWithObserverPortsOfTheirOwnAreOneCluster() {
+        choose(cluster());
+        for (int slot = 0; slot < 3; slot++) {
+            Welcome.Builder own = welcome(slot).toBuilder();
+            own.getNodesBuilder((slot + 1) % 3).setObserverAddress("guessed:" + (6_000 + (slot + 1) % 3));
+            own.getNodesBuilder((slot + 2) % 3).setObserverAddress("guessed:" + (6_000 + (slot + 2) % 3));
+            observe(slot, new ObserverSignal.Connected(observer(slot), own.build()));
+        }
+        assertThat(state.nodes().all()).hasSize(3).noneMatch(NodeState::isRefused);
+    }
 }

@@ -65,7 +65,11 @@ final class HolderFacts extends GridPane {
         token.show(Formats.unsigned(holder.fencingToken()), Formats.unsigned(holder.fencingToken()));
         address.setText(holder.address());
         connection.setText(
-                holder.connection() == 0 ? texts.text("connection.gone") : Formats.unsigned(holder.connection()));
+                switch (holder.presence()) {
+                    case CONNECTED -> Formats.unsigned(holder.connection());
+                    case GONE -> texts.text("connection.gone");
+                    case NOT_SEEN -> texts.text("connection.unseen");
+                });
         set.setText(
                 state.setKeys().isEmpty()
                         ? "–"

@@ -194,7 +194,8 @@ public final class ForceReleaseDialog {
 
     private String standingWords() {
         return switch (model.standing()) {
-            case ForceRelease.Standing.Same _ -> "";
+            case ForceRelease.Standing.Same _ ->
+                model.seen().presence() == ObservedHolder.Presence.NOT_SEEN ? texts.text("holder.unseen") : "";
             case ForceRelease.Standing.Unseen _ -> texts.text("stale");
             case ForceRelease.Standing.Gone _ -> texts.text("gone");
             case ForceRelease.Standing.HeldByOther other ->

@@ -169,7 +169,7 @@ final class ConsoleFixture {
         }
 
         @Override
-        public Start startCluster() {
+        public Start startCluster(int nodes) {
             return new Start.Running(ClusterObservations.cluster());
         }
 
