@@ -45,6 +45,10 @@ public final class FakeInsights implements Insights {
                 none.leftOut(),
                 none.graph(),
                 none.fairness(),
-                none.timeLine());
+                none.timeLine(),
+                none.blockers(),
+                none.activity(),
+                none.heatMap(),
+                none.queue());
     }
 }

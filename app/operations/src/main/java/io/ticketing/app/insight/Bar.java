@@ -1,6 +1,8 @@
 package io.ticketing.app.insight;
 
 import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ObservedKey;
 import io.ticketing.protocol.Key;
 import java.util.List;
 
@@ -37,6 +39,8 @@ public record Bar(
     public enum Ending {
         LASTS,
         RELEASED,
+        /** Released by another client than its holder. */
+        FORCED,
         EXPIRED,
         RETURNED,
         GRANTED,
@@ -84,6 +88,23 @@ public record Bar(
                 end.atNanos() - lastedNanos,
                 end.atNanos(),
                 outcome);
+    }
+
+    /** Of a hold that goes on and that only the state tells of. */
+    static Bar of(ObservedKey state, ObservedHolder holder, long nowNanos) {
+        return new Bar(
+                Kind.HOLD,
+                holder.fencingToken(),
+                state.grantedKeys().keys(),
+                holder.owner(),
+                holder.connection(),
+                holder.address(),
+                holder.fencingToken(),
+                0,
+                false,
+                holder.grantedNanos(),
+                nowNanos,
+                Ending.LASTS);
     }
 
     boolean isOf(Subject subject) {

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * The figures of the subjects that were contended lately, over each {@link Window}. Bounded: a new subject takes the place of the
@@ -24,13 +25,15 @@ final class Contention {
     private final Map<Grouping, BoundedMap<Subject, Map<Window, SlidingWindow<EventCounts>>>> groups =
             new EnumMap<>(Grouping.class);
     private final Limits limits;
+    private final OpenWaits open;
     private final Queues queues;
     private final KeyMirror keys;
 
-    Contention(Limits limits, Queues queues, KeyMirror keys) {
+    Contention(Limits limits, OpenWaits open) {
         this.limits = limits;
-        this.queues = queues;
-        this.keys = keys;
+        this.open = open;
+        this.queues = open.queues();
+        this.keys = open.keys();
     }
 
     /** The windows of each subject. */
@@ -55,16 +58,18 @@ final class Contention {
         }
     }
 
-    /** Notes how many wait now, so that a trend does not fall to nothing between two events. */
-    void noteWaiting(long nowNanos) {
-        for (ObservedKey key : keys.contended().values()) {
-            note(new Subject.OfKey(key.key()), false, nowNanos, slot -> slot.noteWaiting(key.waiters()));
-        }
-        for (Subject subject : queues.subjects()) {
-            int waiting = queues.of(subject).size();
-            if (subject.grouping() != Grouping.KEY) {
-                note(subject, false, nowNanos, slot -> slot.noteWaiting(waiting));
-            }
+    /** Notes a wait that ended in the slots that it lasted into, so that a trend does not fall to nothing between two events. */
+    void waited(List<Subject> subjects, long fromNanos, long toNanos) {
+        for (Subject subject : subjects) {
+            group(subject.grouping())
+                    .computeIfAbsent(subject, _ -> emptyWindows())
+                    .forEach((window, slots) -> {
+                        long slotNanos = window.nanos() / Window.SLOTS;
+                        slots.spread(
+                                (Math.floorDiv(fromNanos, slotNanos) + 1) * slotNanos,
+                                toNanos,
+                                (slot, _) -> slot.noteWaitingAtStart());
+                    });
         }
     }
 
@@ -79,7 +84,7 @@ final class Contention {
     private static Map<Window, SlidingWindow<EventCounts>> emptyWindows() {
         Map<Window, SlidingWindow<EventCounts>> windows = new EnumMap<>(Window.class);
         for (Window window : Window.values()) {
-            windows.put(window, new SlidingWindow<>(window.seconds() * SECOND, Window.SLOTS, EventCounts::new));
+            windows.put(window, new SlidingWindow<>(window.nanos(), Window.SLOTS, EventCounts::new));
         }
         return windows;
     }
@@ -112,14 +117,19 @@ final class Contention {
             Window window,
             long firstNanos,
             long nowNanos) {
-        long slotNanos = window.seconds() * SECOND / Window.SLOTS;
+        long slotNanos = window.nanos() / Window.SLOTS;
         long coveredNanos = slotNanos * (Window.SLOTS - 1) + Math.floorMod(nowNanos, slotNanos);
         double seconds = Math.clamp(nowNanos - firstNanos, SECOND, coveredNanos) / (double) SECOND;
         long seenSlots = Math.floorDiv(nowNanos, slotNanos) - Math.floorDiv(firstNanos, slotNanos) + 1;
         List<EventCounts> slots = Objects.requireNonNull(windows.get(window)).upTo(nowNanos);
-        List<Integer> trend = slots.stream()
-                .skip(Window.SLOTS - Math.clamp(seenSlots, 1, Window.SLOTS))
-                .map(EventCounts::mostWaiting)
+        List<Waiters> waiting = open.of(subject, nowNanos);
+        List<Integer> trend = IntStream.range(Window.SLOTS - Math.clamp(seenSlots, 1, Window.SLOTS), Window.SLOTS)
+                .mapToObj(slot -> {
+                    long start = nowNanos - coveredNanos + slot * slotNanos;
+                    return Math.max(
+                            slots.get(slot).mostWaiting(cameBefore(waiting, start)),
+                            cameBefore(waiting, start + slotNanos));
+                })
                 .toList();
         EventCounts sum = new EventCounts();
         slots.forEach(sum::add);
@@ -132,5 +142,12 @@ final class Contention {
         Collection<Wait> waits = queues.of(subject);
         long sinceNanos = waits.isEmpty() ? 0 : waits.iterator().next().sinceNanos();
         return sum.figures(subject, waits.size(), sinceNanos, seconds, trend);
+    }
+
+    private static int cameBefore(List<Waiters> waiting, long nanos) {
+        return waiting.stream()
+                .filter(waiters -> waiters.sinceNanos() < nanos)
+                .mapToInt(Waiters::count)
+                .sum();
     }
 }

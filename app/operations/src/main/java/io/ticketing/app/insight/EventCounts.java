@@ -16,6 +16,7 @@ public final class EventCounts {
     private long busy;
     private long expiries;
     private int mostWaiting;
+    private int waitingAtStart;
 
     /**
      * Counts an event. Who was answered at once did not wait.
@@ -66,8 +67,14 @@ public final class EventCounts {
         mostWaiting = Math.max(mostWaiting, waiting);
     }
 
-    int mostWaiting() {
-        return mostWaiting;
+    /** A wait that has ended went on when this slot began. */
+    void noteWaitingAtStart() {
+        waitingAtStart++;
+    }
+
+    /** @param openAtStart how many of the waits that still go on were there when this slot began */
+    int mostWaiting(int openAtStart) {
+        return Math.max(mostWaiting, waitingAtStart + openAtStart);
     }
 
     /** Of a recording. */

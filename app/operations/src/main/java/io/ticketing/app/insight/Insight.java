@@ -4,10 +4,15 @@ import io.ticketing.app.state.BoundedMap;
 import io.ticketing.app.state.Changes;
 import io.ticketing.app.state.KeyMirror;
 import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObservedWaiter;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +33,13 @@ public final class Insight {
     private final WaitGraphBuilder graph = new WaitGraphBuilder();
 
     private final EventLag lag = new EventLag();
+    private final Map<Window, HeatCounter> heat = new EnumMap<>(Window.class);
     private Queues queues;
+    private Coverage coverage;
+    private OpenWaits open;
+    private ActivityCounter activity;
+    private AbandonedWaits abandoned;
+    private ForcedReleases forced;
     private Contention contention;
     private Fairness fairness;
     private ServerClock clock;
@@ -37,15 +48,24 @@ public final class Insight {
     private BoundedMap<Long, ObservedEvent> holds;
 
     private long passedNanos;
-    private List<Figures> rows = List.of();
-    private InsightQuery counted = InsightQuery.FIRST;
-    private long figuresNanos;
+    private @Nullable Counted counted;
     private long tidiedNanos;
-    private boolean hasFigures;
+    private boolean hasSource;
+    private long leaderSinceNanos;
     private long events;
     private long missed;
-    private long firstNanos;
+
     private long lastNanos;
+
+    /** What is counted once a second. */
+    private record Counted(
+            long atNanos,
+            InsightQuery query,
+            List<Figures> rows,
+            Blockers blockers,
+            Activity activity,
+            HeatMap heatMap,
+            Series queue) {}
 
     /** Nothing was seen yet. */
     public Insight() {
@@ -64,9 +84,13 @@ public final class Insight {
             forgetAll();
         }
         if (!changes.newSource().isEmpty()) {
-            otherSource(nowNanos);
+            otherSource(changes.newSource(), nowNanos);
         }
         keys.apply(changes);
+        changes.keys().forEach(forced::see);
+        if (changes.replaceAll() && (keys.isRead() || !changes.keys().isEmpty())) {
+            coverage.include(nowNanos);
+        }
         if (changes.missedEvents() > 0) {
             gap(changes, nowNanos);
         }
@@ -81,30 +105,47 @@ public final class Insight {
     /** Whether the server is heard; while it is not, nobody knows what ended. */
     public void link(boolean isHeard, long nowNanos) {
         lag.link(isHeard, nowNanos);
+        coverage.link(isHeard, nowNanos);
     }
 
     private void forgetAll() {
         queues = new Queues(limits.waits());
         holds = new BoundedMap<>(limits.holds(), false);
-        contention = new Contention(limits, queues, keys);
+        coverage = new Coverage();
+        open = new OpenWaits(queues, keys, coverage);
+        contention = new Contention(limits, open);
+        activity = new ActivityCounter(coverage);
+        abandoned = new AbandonedWaits(limits.waits());
+        forced = new ForcedReleases();
+        for (Window window : Window.values()) {
+            heat.put(window, new HeatCounter(window, limits.keys(), coverage));
+        }
         fairness = new Fairness();
         clock = new ServerClock();
         timeLine.clear();
         lag.clear();
-        rows = List.of();
-        hasFigures = false;
+        counted = null;
+        hasSource = false;
+        leaderSinceNanos = Long.MIN_VALUE;
         events = 0;
         missed = 0;
-        firstNanos = 0;
+
         lastNanos = 0;
     }
 
     /** Queues belong to the node that leads and end with its term; holds go on under the next one. */
-    private void otherSource(long nowNanos) {
+    private void otherSource(String node, long nowNanos) {
         clock.change();
-        if (events > 0) {
-            timeLine.add(new Gap(lastNanos, nowNanos, 0));
+        if (hasSource || events > 0) {
+            for (Waiters waiters : open.unseen(nowNanos)) {
+                activity.waited(waiters.count(), waiters.sinceNanos(), nowNanos);
+                heat.values().forEach(counter -> counter.ended(waiters, nowNanos));
+            }
+            coverage.add(new Gap(coverage.heardNanos(nowNanos), nowNanos, 0));
+            activity.mark(new Marker.NewLeader(nowNanos, node));
+            leaderSinceNanos = nowNanos;
         }
+        hasSource = true;
         List.copyOf(queues.all()).forEach(wait -> endUnseen(wait, nowNanos));
     }
 
@@ -115,7 +156,7 @@ public final class Insight {
         long from = events == 0 ? to : Math.min(lastNanos, to);
         if (events > 0) {
             missed += changes.missedEvents();
-            timeLine.add(new Gap(from, to, changes.missedEvents()));
+            coverage.add(new Gap(from, to, changes.missedEvents()));
         }
         queues.all().forEach(Wait::doubt);
     }
@@ -124,7 +165,8 @@ public final class Insight {
         if (event.keys().isEmpty()) {
             return;
         }
-        firstNanos = events == 0 ? event.atNanos() : firstNanos;
+        coverage.include(event.atNanos());
+        activity.count(event);
         events++;
         lastNanos = event.atNanos();
         clock.see(event);
@@ -138,7 +180,7 @@ public final class Insight {
             when kind == ObservedEvent.Kind.TIMED_OUT && event.row() == MatrixRow.A4 ->
                 waitEnded(event, queues.find(event), Bar.Ending.TIMED_OUT);
             case TIMED_OUT, BUSY -> contention.count(event, event, 0);
-            case RELEASED -> holdEnded(event, Bar.Ending.RELEASED);
+            case RELEASED -> released(event);
             case EXPIRED -> holdEnded(event, Bar.Ending.EXPIRED);
             case GRANT_RETURNED -> holdEnded(event, Bar.Ending.RETURNED);
             case WAITER_DROPPED -> waitEnded(event, queues.find(event), Bar.Ending.DROPPED);
@@ -153,9 +195,14 @@ public final class Insight {
         if (fromQueue) {
             waitEnded(event, wait, Bar.Ending.GRANTED);
         }
+        forced.granted(event);
+        for (Key key : event.keys()) {
+            abandoned.granted(
+                    key, event.atNanos(), !queues.of(new Subject.OfKey(key)).isEmpty());
+        }
         ObservedEvent unended = holds.put(event.fencingToken(), event);
         if (unended != null) {
-            timeLine.add(Bar.from(unended, event.atNanos(), Bar.Ending.NOT_SEEN, 0));
+            addHold(Bar.from(unended, event.atNanos(), Bar.Ending.NOT_SEEN, 0));
         }
     }
 
@@ -164,10 +211,37 @@ public final class Insight {
         contention.count(event, event, waited);
         if (wait != null) {
             queues.remove(wait);
-            timeLine.add(Bar.from(wait.queued(), event.atNanos(), outcome, event.fencingToken()));
+            addWait(event, Bar.from(wait.queued(), event.atNanos(), outcome, event.fencingToken()));
         } else {
-            timeLine.add(Bar.until(event, Bar.Kind.WAIT, waited, outcome));
+            addWait(event, Bar.until(event, Bar.Kind.WAIT, waited, outcome));
         }
+    }
+
+    private void addWait(ObservedEvent request, Bar wait) {
+        timeLine.add(wait);
+        contention.waited(Subject.allOf(request), wait.fromNanos(), wait.toNanos());
+        activity.waited(1, wait.fromNanos(), wait.toNanos());
+        for (Key key : wait.keys()) {
+            heat.values().forEach(counter -> counter.ended(new Waiters(key, 1, wait.fromNanos()), wait.toNanos()));
+        }
+        if (wait.outcome() != Bar.Ending.GRANTED) {
+            abandoned.add(wait, keys);
+        }
+    }
+
+    private void addHold(Bar hold) {
+        timeLine.add(hold);
+        activity.held(hold.keys().size(), hold.fromNanos(), hold.toNanos());
+    }
+
+    private void released(ObservedEvent event) {
+        ObservedEvent grant = holds.get(event.fencingToken());
+        boolean isForced = forced.isForced(event, grant, grant != null && grant.atNanos() < leaderSinceNanos);
+        if (isForced) {
+            activity.mark(new Marker.ForcedRelease(
+                    event.atNanos(), event.keys().getFirst(), event.fencingToken(), event.address()));
+        }
+        holdEnded(event, isForced ? Bar.Ending.FORCED : Bar.Ending.RELEASED);
     }
 
     private void holdEnded(ObservedEvent event, Bar.Ending outcome) {
@@ -177,7 +251,7 @@ public final class Insight {
         if (outcome != Bar.Ending.RETURNED) {
             contention.count(event, grant == null ? event : grant, held);
         }
-        timeLine.add(grant == null ? Bar.until(event, Bar.Kind.HOLD, held, outcome) : Bar.from(grant, at, outcome, 0));
+        addHold(grant == null ? Bar.until(event, Bar.Kind.HOLD, held, outcome) : Bar.from(grant, at, outcome, 0));
     }
 
     /** The server says whole milliseconds; what was seen here tells which part of one, and no more than that. */
@@ -196,7 +270,6 @@ public final class Insight {
         if (Math.abs(nowNanos - passedNanos) >= SECOND) {
             passedNanos = nowNanos;
             tidy(nowNanos);
-            contention.noteWaiting(nowNanos);
         }
     }
 
@@ -204,54 +277,86 @@ public final class Insight {
     public InsightSnapshot snapshot(InsightQuery query, long nowNanos) {
         timeLine.focusOn(query.focus());
         tidy(nowNanos);
-        boolean others = query.grouping() != counted.grouping() || query.window() != counted.window();
-        if (!hasFigures || others || nowNanos - figuresNanos >= SECOND) {
-            contention.noteWaiting(nowNanos);
-            rows = contention.figures(query, events == 0 ? nowNanos : firstNanos, nowNanos);
-            counted = query;
-            figuresNanos = nowNanos;
-            hasFigures = true;
-        }
+        Counted figures = counted != null && query.equals(counted.query()) && nowNanos - counted.atNanos() < SECOND
+                ? counted
+                : count(query, nowNanos);
+        counted = figures;
         return new InsightSnapshot(
                 nowNanos,
-                figuresNanos,
+                figures.atNanos(),
                 query,
-                rows,
+                figures.rows(),
                 events,
                 missed,
                 new InsightSnapshot.LeftOut(contention.leftOut(query.grouping()), queues.leftOut(), holds.dropped()),
                 graph.build(queues, keys, !lag.isApart(nowNanos), nowNanos),
                 fairness.report(),
-                timeLine.snapshot(focus -> lasting(focus, nowNanos), firstNanos, nowNanos, clock));
+                timeLine.snapshot(focus -> lasting(focus, nowNanos), open, nowNanos, clock),
+                figures.blockers(),
+                figures.activity(),
+                figures.heatMap(),
+                figures.queue());
+    }
+
+    private Counted count(InsightQuery query, long nowNanos) {
+        return new Counted(
+                nowNanos,
+                query,
+                contention.figures(query, coverage.fromNanos(nowNanos), nowNanos),
+                new BlockerFinder(open, abandoned, heat(Window.MINUTE), nowNanos).find(),
+                activity.read(open, nowNanos),
+                heat(query.window()).read(open.byKey(nowNanos), nowNanos),
+                query.selected()
+                        .map(key -> heat(Window.FIVE_MINUTES).queue(key, open, nowNanos))
+                        .orElse(Series.NONE));
+    }
+
+    private HeatCounter heat(Window window) {
+        return Objects.requireNonNull(heat.get(window));
     }
 
     private Stream<Bar> lasting(Subject focus, long nowNanos) {
-        return Stream.concat(holds.values().stream(), queues.of(focus).stream().map(Wait::queued))
-                .map(begin -> Bar.from(begin, nowNanos, Bar.Ending.LASTS, 0))
-                .filter(bar -> bar.isOf(focus));
+        Stream<Bar> seen = Stream.concat(
+                        holds.values().stream(), queues.of(focus).stream().map(Wait::queued))
+                .map(begin -> Bar.from(begin, nowNanos, Bar.Ending.LASTS, 0));
+        return Stream.concat(unseenHolds(focus, nowNanos), seen).filter(bar -> bar.isOf(focus));
+    }
+
+    /** Those that began before events were seen; a set once. */
+    private Stream<Bar> unseenHolds(Subject focus, long nowNanos) {
+        Stream<ObservedKey> states = focus instanceof Subject.OfKey(Key key)
+                ? Stream.ofNullable(keys.all().get(key))
+                : keys.all().values().stream().filter(state -> state.setKeys().indexOf(state.key()) <= 0);
+        long seenSinceNanos = coverage.unbrokenSinceNanos(nowNanos);
+        return states.mapMulti((state, bars) -> {
+            ObservedHolder holder = state.holder();
+            if (holder != null && holder.grantedNanos() < seenSinceNanos && !holds.containsKey(holder.fencingToken())) {
+                bars.accept(Bar.of(state, holder, nowNanos));
+            }
+        });
     }
 
     /** Takes out what the state shows to be over and whose end was missed, and not only late. */
     private void tidy(long nowNanos) {
-        if ((nowNanos - tidiedNanos < SECOND && hasFigures) || lag.isUnsure(nowNanos)) {
+        if ((nowNanos - tidiedNanos < SECOND && counted != null) || lag.isUnsure(nowNanos)) {
             return;
         }
         tidiedNanos = nowNanos;
         List<Wait> waits =
                 queues.all().stream().filter(wait -> isOver(wait, nowNanos)).toList();
-        waits.forEach(wait -> endUnseen(wait, timeLine.latestEnd(wait.sinceNanos(), nowNanos)));
+        waits.forEach(wait -> endUnseen(wait, coverage.latestEnd(wait.sinceNanos(), nowNanos)));
         for (ObservedEvent grant : List.copyOf(holds.values())) {
             boolean settled = keys.isRead() && nowNanos - grant.atNanos() > SETTLED_NANOS;
             if (settled && keys.token(grant.keys().getFirst()) != grant.fencingToken()) {
                 holds.remove(grant.fencingToken());
-                timeLine.add(Bar.from(grant, timeLine.latestEnd(grant.atNanos(), nowNanos), Bar.Ending.NOT_SEEN, 0));
+                addHold(Bar.from(grant, coverage.latestEnd(grant.atNanos(), nowNanos), Bar.Ending.NOT_SEEN, 0));
             }
         }
     }
 
     private void endUnseen(Wait wait, long atNanos) {
         queues.remove(wait);
-        timeLine.add(Bar.from(wait.queued(), atNanos, Bar.Ending.NOT_SEEN, 0));
+        addWait(wait.queued(), Bar.from(wait.queued(), atNanos, Bar.Ending.NOT_SEEN, 0));
     }
 
     private boolean isOver(Wait wait, long nowNanos) {

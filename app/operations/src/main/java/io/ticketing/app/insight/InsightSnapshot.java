@@ -6,12 +6,14 @@ import java.util.List;
  * What can be said at an instant. Immutable.
  *
  * @param atNanos local monotonic instant
- * @param figuresNanos when {@code rows} were counted
+ * @param figuresNanos when {@code rows}, {@code blockers} and what goes over time were counted
  * @param query that {@code rows} and {@code timeLine} answer
  * @param rows the figures of all contended subjects, in no order
  * @param events that were seen
  * @param missed events that were not
  * @param leftOut what was given up for lack of room
+ * @param heatMap over the window of the query
+ * @param queue the average length of the selected key's queue over the last five minutes
  */
 public record InsightSnapshot(
         long atNanos,
@@ -23,7 +25,11 @@ public record InsightSnapshot(
         LeftOut leftOut,
         WaitGraph graph,
         FairnessReport fairness,
-        TimeLineSnapshot timeLine) {
+        TimeLineSnapshot timeLine,
+        Blockers blockers,
+        Activity activity,
+        HeatMap heatMap,
+        Series queue) {
     /** Before anything was seen. */
     public static final InsightSnapshot NONE = new InsightSnapshot(
             0,
@@ -35,7 +41,11 @@ public record InsightSnapshot(
             new LeftOut(0, 0, 0),
             WaitGraph.NONE,
             FairnessReport.NONE,
-            TimeLineSnapshot.NONE);
+            TimeLineSnapshot.NONE,
+            Blockers.NONE,
+            Activity.NONE,
+            HeatMap.NONE,
+            Series.NONE);
 
     /**
      * What was given up for lack of room.

@@ -25,9 +25,9 @@ final class ServerClock {
         wallMillis = event.wallMillis();
     }
 
-    /** As it goes since the last event. */
+    /** As it goes since the last event; 0 before the first. */
     long wallAt(long atNanos) {
-        return wallMillis + (atNanos - nanos) / NANOS_PER_MILLI;
+        return wallMillis == 0 ? 0 : wallMillis + (atNanos - nanos) / NANOS_PER_MILLI;
     }
 
     Optional<ClockSet> lastSet() {

@@ -3,6 +3,7 @@ package io.ticketing.app.insight;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +44,31 @@ public final class SlidingWindow<T> {
         return LongStream.rangeClosed(newest - slots.size() + 1, newest)
                 .mapToObj(this::content)
                 .toList();
+    }
+
+    /** Hands each slot that a span reaches into the nanoseconds of the span that lie in it. */
+    void spread(long fromNanos, long toNanos, ObjLongConsumer<T> count) {
+        long at = Math.max(fromNanos, beginNanos(toNanos));
+        while (at < toNanos) {
+            long end = Math.min(toNanos, (Math.floorDiv(at, slotNanos) + 1) * slotNanos);
+            count.accept(at(at), end - at);
+            at = end;
+        }
+    }
+
+    /** Hands over each slot of the window that ends now in which something was counted, with its beginning; in no order. */
+    void forEach(long nowNanos, ObjLongConsumer<T> read) {
+        long beginNanos = beginNanos(nowNanos);
+        for (Slot<T> slot : slots) {
+            if (slot != null && slot.index() * slotNanos >= beginNanos) {
+                read.accept(slot.content(), slot.index() * slotNanos);
+            }
+        }
+    }
+
+    /** Where the oldest slot of the window that ends now begins. */
+    long beginNanos(long nowNanos) {
+        return (Math.floorDiv(nowNanos, slotNanos) - slots.size() + 1) * slotNanos;
     }
 
     private T content(long index) {

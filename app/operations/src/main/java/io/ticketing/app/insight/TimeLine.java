@@ -1,7 +1,6 @@
 package io.ticketing.app.insight;
 
 import java.util.ArrayDeque;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -9,15 +8,16 @@ import org.jspecify.annotations.Nullable;
 
 /** The holds and waits that ended, a bounded number of all, and of the one that is looked at a number of its own. */
 final class TimeLine {
-    private static final int MAX_GAPS = 1_000;
 
     private final int limit;
     private final int focusLimit;
     private final ArrayDeque<Bar> ended = new ArrayDeque<>();
-    private final ArrayDeque<Gap> gaps = new ArrayDeque<>();
+
     private final ArrayDeque<Bar> ofFocus = new ArrayDeque<>();
     private @Nullable Subject focus;
     private long leftOut;
+    private long keptSinceNanos = Long.MIN_VALUE;
+    private long focusKeptSinceNanos = Long.MIN_VALUE;
 
     /**
      * An empty one.
@@ -33,7 +33,7 @@ final class TimeLine {
     void add(Bar bar) {
         ended.addLast(bar);
         if (ended.size() > limit) {
-            ended.removeFirst();
+            keptSinceNanos = ended.removeFirst().toNanos();
             leftOut++;
         }
         if (focus != null && bar.isOf(focus)) {
@@ -44,21 +44,8 @@ final class TimeLine {
     private void addToFocus(Bar bar) {
         ofFocus.addLast(bar);
         if (ofFocus.size() > focusLimit) {
-            ofFocus.removeFirst();
+            focusKeptSinceNanos = ofFocus.removeFirst().toNanos();
         }
-    }
-
-    void add(Gap gap) {
-        gaps.addLast(gap);
-        if (gaps.size() > MAX_GAPS) {
-            gaps.removeFirst();
-        }
-    }
-
-    /** When what began then and ended without a word was over at the latest: in the last gap since, or by now. */
-    long latestEnd(long sinceNanos, long nowNanos) {
-        Gap last = gaps.peekLast();
-        return last == null || last.toNanos() - sinceNanos <= 0 ? nowNanos : last.toNanos();
     }
 
     /** Looks at this subject from now on. */
@@ -66,6 +53,7 @@ final class TimeLine {
         if (!wanted.equals(Optional.ofNullable(focus))) {
             focus = wanted.orElse(null);
             ofFocus.clear();
+            focusKeptSinceNanos = keptSinceNanos;
             wanted.ifPresent(this::readAgain);
         }
     }
@@ -76,7 +64,7 @@ final class TimeLine {
 
     /** With those of its bars that last. */
     TimeLineSnapshot snapshot(
-            Function<Subject, Stream<Bar>> lasting, long fromNanos, long nowNanos, ServerClock clock) {
+            Function<Subject, Stream<Bar>> lasting, OpenWaits open, long nowNanos, ServerClock clock) {
         if (focus == null) {
             return TimeLineSnapshot.NONE;
         }
@@ -84,9 +72,10 @@ final class TimeLine {
         return new TimeLineSnapshot(
                 Optional.of(focus),
                 Stream.concat(ofFocus.stream(), lasting.apply(focus)).toList(),
-                List.copyOf(gaps),
+                open.unseen(focus, nowNanos),
+                open.coverage().gaps(),
                 leftOut,
-                fromNanos,
+                Math.max(focusKeptSinceNanos, open.coverage().fromNanos(nowNanos)),
                 nowNanos,
                 clock.wallAt(nowNanos),
                 clock.lastSet());
@@ -95,7 +84,8 @@ final class TimeLine {
     void clear() {
         ended.clear();
         ofFocus.clear();
-        gaps.clear();
+        keptSinceNanos = Long.MIN_VALUE;
+        focusKeptSinceNanos = Long.MIN_VALUE;
         leftOut = 0;
     }
 }

@@ -1,6 +1,7 @@
 package io.ticketing.app.insight;
 
 import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedWaiter;
 import java.util.List;
 
@@ -72,5 +73,12 @@ public final class Wait {
         return owner() == event.owner()
                 && queued.connection() == event.connection()
                 && queued.keys().equals(event.keys());
+    }
+
+    /** A state that tells of this wait's own grant is newer than the event of it: then it waits no more. */
+    boolean becameGrantOf(ObservedHolder holder) {
+        return holder.owner() == owner()
+                && holder.connection() == queued.connection()
+                && holder.grantedNanos() - sinceNanos() > 0;
     }
 }

@@ -44,7 +44,7 @@ final class WaitGraphBuilder {
             parties.join(wait.owner(), wait.queued().connection());
             for (Key key : wait.queued().keys()) {
                 ObservedHolder holder = keys.holder(key);
-                if (holder != null && !isOwnGrant(holder, wait)) {
+                if (holder != null && !wait.becameGrantOf(holder)) {
                     parties.join(holder.owner(), holder.connection());
                     blocked.add(new Blocked(wait, key, holder));
                 }
@@ -64,13 +64,6 @@ final class WaitGraphBuilder {
     private record Place(int party, Key key) {}
 
     private record Blocked(Wait request, Key key, ObservedHolder holder) {}
-
-    /** A state that tells of this wait's own grant is newer than the event of it: then it waits no more. */
-    private static boolean isOwnGrant(ObservedHolder holder, Wait wait) {
-        return holder.owner() == wait.owner()
-                && holder.connection() == wait.queued().connection()
-                && holder.grantedNanos() - wait.sinceNanos() > 0;
-    }
 
     private static WaitLink link(Parties parties, Key key, Wait wait, ObservedHolder of) {
         Party waiter = parties.of(wait.owner(), wait.queued().connection(), wait.address());

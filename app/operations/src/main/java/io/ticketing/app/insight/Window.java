@@ -1,5 +1,7 @@
 package io.ticketing.app.insight;
 
+import java.util.concurrent.TimeUnit;
+
 /** How far back figures reach. Each is counted in slots, the newest of which is still being filled. */
 public enum Window {
     /** The last minute. */
@@ -21,5 +23,9 @@ public enum Window {
     /** Its length in seconds. */
     public int seconds() {
         return seconds;
+    }
+
+    long nanos() {
+        return TimeUnit.SECONDS.toNanos(seconds);
     }
 }

@@ -43,7 +43,7 @@ class InsightTest {
         script.granted(1, 5, "k").queued(2, "k").after(60 * SECOND).queued(3, "k");
         script.released(MatrixRow.R1, 1, 5, 60_000, "k").handed(MatrixRow.R1, 2, 6, 5, 60_000, "k");
         see();
-        assertThat(key("k").trend()).containsExactly(1, 0, 2);
+        assertThat(key("k").trend()).containsExactly(1, 1, 2);
         script.after(200 * SECOND);
         see();
         assertThat(key("k").trend()).hasSize(11);

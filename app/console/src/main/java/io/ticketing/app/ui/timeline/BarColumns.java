@@ -20,7 +20,11 @@ final class BarColumns extends Columns<Bar> {
         field("from", bar -> new Cell.Time(wallAt.applyAsLong(bar.fromNanos())));
         field("until", bar -> new Cell.Time(wallAt.applyAsLong(Lanes.end(bar, nowNanos))));
         field("millis", bar -> new Cell.Fraction((Lanes.end(bar, nowNanos) - bar.fromNanos()) / NANOS_PER_MILLI));
-        field("outcome", bar -> new Cell.Text(bar.outcome().name()));
+        field(
+                "outcome",
+                bar -> new Cell.Text(
+                        (bar.outcome() == Bar.Ending.FORCED ? Bar.Ending.RELEASED : bar.outcome()).name()));
         field("beginSeen", bar -> new Cell.Flag(bar.beginSeen()));
+        field("forced", bar -> new Cell.Flag(bar.outcome() == Bar.Ending.FORCED));
     }
 }

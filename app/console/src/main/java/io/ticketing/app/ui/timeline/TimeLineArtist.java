@@ -142,7 +142,7 @@ final class TimeLineArtist {
     private static Ink ink(Bar bar) {
         return switch (bar.outcome()) {
             case EXPIRED -> Ink.EXPIRED;
-            case TIMED_OUT, DROPPED, RETURNED -> Ink.ALARM;
+            case FORCED, TIMED_OUT, DROPPED, RETURNED -> Ink.ALARM;
             case NOT_SEEN -> Ink.MUTED;
             case LASTS, RELEASED, GRANTED -> bar.kind() == Bar.Kind.HOLD ? Ink.HELD : Ink.WAITING;
         };

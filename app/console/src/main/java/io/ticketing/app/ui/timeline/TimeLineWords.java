@@ -40,6 +40,7 @@ final class TimeLineWords {
         return switch (outcome) {
             case LASTS -> "";
             case RELEASED -> "R";
+            case FORCED -> "F";
             case EXPIRED -> "✕";
             case RETURNED -> "↩";
             case GRANTED -> "↑";

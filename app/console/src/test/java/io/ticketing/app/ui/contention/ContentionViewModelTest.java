@@ -147,7 +147,11 @@ class ContentionViewModelTest {
                         new InsightSnapshot.LeftOut(1_200, 30, 4),
                         of.graph(),
                         of.fairness(),
-                        of.timeLine())))
+                        of.timeLine(),
+                        of.blockers(),
+                        of.activity(),
+                        of.heatMap(),
+                        of.queue())))
                 .isEqualTo(
                         "17 events not seen, 1,200 calmer ones left out, 30 waits not followed, 4 holds not followed");
     }

@@ -1,0 +1,121 @@
+package io.ticketing.app.insight;
+
+import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ObservedKey;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.ToLongFunction;
+
+/**
+ * Counts the {@link Activity}. A hold or wait is counted into its slots when it ends, and those that go on are added at each reading:
+ * so it does not matter when an event arrives, or whether a beginning was seen.
+ */
+final class ActivityCounter {
+    private static final long SECOND = 1_000_000_000L;
+    private static final long SLOT_NANOS = 5 * SECOND;
+    private static final int SLOTS = 720;
+    private static final int MAX_MARKERS = 200;
+
+    private final SlidingWindow<Sums> window = new SlidingWindow<>(SLOTS * SLOT_NANOS, SLOTS, Sums::new);
+    private final ArrayDeque<Marker> markers = new ArrayDeque<>();
+    private final Coverage coverage;
+
+    private static final class Sums {
+        long waitedNanos;
+        long heldNanos;
+        long grants;
+        long refusals;
+    }
+
+    ActivityCounter(Coverage coverage) {
+        this.coverage = coverage;
+    }
+
+    void count(ObservedEvent event) {
+        if (event.kind() == ObservedEvent.Kind.GRANTED) {
+            window.at(event.atNanos()).grants++;
+        } else if (event.kind() == ObservedEvent.Kind.TIMED_OUT || event.kind() == ObservedEvent.Kind.BUSY) {
+            window.at(event.atNanos()).refusals++;
+        }
+    }
+
+    void waited(int requests, long fromNanos, long toNanos) {
+        window.spread(
+                Math.max(fromNanos, coverage.fromNanos(toNanos)),
+                toNanos,
+                (sums, nanos) -> sums.waitedNanos += requests * nanos);
+    }
+
+    void held(int keys, long fromNanos, long toNanos) {
+        window.spread(
+                Math.max(fromNanos, coverage.fromNanos(toNanos)),
+                toNanos,
+                (sums, nanos) -> sums.heldNanos += keys * nanos);
+    }
+
+    void mark(Marker marker) {
+        markers.addLast(marker);
+        if (markers.size() > MAX_MARKERS) {
+            markers.removeFirst();
+        }
+    }
+
+    Activity read(OpenWaits open, long nowNanos) {
+        Reading waiting = new Reading(nowNanos);
+        open.queues().all().forEach(wait -> waiting.goesOn(1, wait.sinceNanos()));
+        open.unseen(nowNanos).forEach(waiters -> waiting.goesOn(waiters.count(), waiters.sinceNanos()));
+        Reading held = new Reading(nowNanos);
+        for (ObservedKey key : open.keys().all().values()) {
+            ObservedHolder holder = key.holder();
+            if (holder != null) {
+                held.goesOn(1, holder.grantedNanos());
+            }
+        }
+        return new Activity(
+                waiting.with(sums -> sums.waitedNanos),
+                held.with(sums -> sums.heldNanos),
+                new Reading(nowNanos).with(sums -> sums.grants * SECOND),
+                new Reading(nowNanos).with(sums -> sums.refusals * SECOND),
+                markers.stream()
+                        .filter(marker -> marker.atNanos() >= window.beginNanos(nowNanos))
+                        .toList());
+    }
+
+    /** One series in the making. What goes on is noted only in the slot where it began, since there may be 100,000 of them. */
+    private final class Reading {
+        private final long[] begun = new long[SLOTS];
+        private final long[] sums = new long[SLOTS];
+        private final long nowNanos;
+        private final long beginNanos;
+
+        Reading(long nowNanos) {
+            this.nowNanos = nowNanos;
+            this.beginNanos = window.beginNanos(nowNanos);
+        }
+
+        void goesOn(int count, long sinceNanos) {
+            long from = Math.max(sinceNanos, Math.max(beginNanos, coverage.fromNanos(nowNanos)));
+            if (from < coverage.toNanos(nowNanos)) {
+                int slot = (int) ((from - beginNanos) / SLOT_NANOS);
+                begun[slot] += count;
+                sums[slot] -= count * ((from - beginNanos) % SLOT_NANOS);
+            }
+        }
+
+        Series with(ToLongFunction<Sums> ended) {
+            List<Sums> slots = window.upTo(nowNanos);
+            long level = 0;
+            for (int slot = 0; slot < SLOTS; slot++) {
+                level += begun[slot];
+                long passed = Math.clamp(coverage.toNanos(nowNanos) - beginNanos - slot * SLOT_NANOS, 0, SLOT_NANOS);
+                sums[slot] += level * passed + ended.applyAsLong(slots.get(slot));
+            }
+            // A rate over a part of a second would jump.
+            boolean isLastTooShort = Math.floorMod(nowNanos, SLOT_NANOS) < SECOND;
+            return coverage.averages(
+                    beginNanos, SLOT_NANOS, Arrays.copyOf(sums, isLastTooShort ? SLOTS - 1 : SLOTS), nowNanos);
+        }
+    }
+}

@@ -1,0 +1,16 @@
+package io.ticketing.app.insight;
+
+/** Where the length of a queue is going. */
+public enum Growth {
+    GROWING,
+    STEADY,
+    SHRINKING;
+
+    /** From one average number of waiters to a later one. Less than a waiter, or than a tenth, is coming and going. */
+    public static Growth of(double earlier, double later) {
+        if (Math.abs(later - earlier) < Math.max(1, earlier / 10)) {
+            return STEADY;
+        }
+        return later > earlier ? GROWING : SHRINKING;
+    }
+}
