@@ -84,7 +84,11 @@ class LocksOnServerTest {
         Lock lock = locks.asLock("k", LONG);
         FutureTask<Boolean> waiting = new FutureTask<>(() -> {
             lock.lock();
-            lock.unlock();
+            try {
+                assertThat(Thread.currentThread().isInterrupted()).isTrue();
+            } finally {
+                lock.unlock();
+            }
             return Thread.interrupted();
         });
         Thread waiter = Thread.startVirtualThread(waiting);
