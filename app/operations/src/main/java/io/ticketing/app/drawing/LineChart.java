@@ -23,7 +23,7 @@ public record LineChart(List<Sample> samples, long fromMillis, long untilMillis,
     private static final int STEP_PIXELS = 2;
     private static final double AREA_OPACITY = 0.14;
 
-    /** @param value 0 or more; NaN where it is not known, which leaves a gap in the line */
+    /** The figure at a time: 0 or more, or NaN where it is not known, which leaves a gap in the line */
     public record Sample(long wallMillis, double value) {}
 
     /**

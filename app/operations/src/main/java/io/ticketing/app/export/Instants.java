@@ -11,7 +11,12 @@ public record Instants(long nowNanos, long nowWallMillis) {
 
     /** As a cell. */
     public Cell time(long nanos) {
-        return new Cell.Time(nowWallMillis + (nanos - nowNanos) / NANOS_PER_MILLI);
+        return new Cell.Time(wallMillisAt(nanos));
+    }
+
+    /** In milliseconds since 1970. */
+    public long wallMillisAt(long nanos) {
+        return nowWallMillis + (nanos - nowNanos) / NANOS_PER_MILLI;
     }
 
     /** Milliseconds from that instant until now, at least 0. */

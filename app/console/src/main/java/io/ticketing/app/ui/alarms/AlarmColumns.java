@@ -1,6 +1,7 @@
 package io.ticketing.app.ui.alarms;
 
 import io.ticketing.app.export.Cell;
+import io.ticketing.app.names.Names;
 import io.ticketing.app.table.Columns;
 import io.ticketing.app.threshold.Alarm;
 import io.ticketing.app.threshold.AlarmSubject;
@@ -9,19 +10,25 @@ import io.ticketing.app.threshold.Moment;
 import io.ticketing.protocol.HostPort;
 
 /** The columns of the table of alarms. */
-final class AlarmColumns extends Columns<Alarm> {
+public final class AlarmColumns extends Columns<Alarm> {
 
-    AlarmColumns() {
+    /** With the names of keys. */
+    public AlarmColumns(Names names) {
         AlarmWords words = new AlarmWords();
-        shown("STATE", 110, (alarm, _) -> texts().text(alarm.stands() ? "state.going" : "state.over"));
-        shown("ABOUT", 230, (alarm, _) -> words.about(alarm)).styled("subject-cell");
+        shown(
+                        "ABOUT",
+                        210,
+                        (alarm, _) -> alarm.about() instanceof AlarmSubject.OfKey of
+                                ? names.key(of.key())
+                                : words.about(alarm))
+                .styled("subject-cell");
         field("started", alarm -> time(alarm.start()))
-                .shown("STARTED", 165, (alarm, now) -> words.when(alarm.start(), now));
+                .shown("STARTED", 110, (alarm, now) -> words.when(alarm.start(), now));
         field("ended", alarm -> alarm.end().map(AlarmColumns::time).orElse(Cell.NOTHING))
-                .shown("ENDED", 165, (alarm, now) -> alarm.end()
+                .shown("ENDED", 110, (alarm, now) -> alarm.end()
                         .map(end -> words.when(end, now))
-                        .orElse(""));
-        field("threshold", alarm -> new Cell.Text(alarm.threshold().text())).shown("THRESHOLD", 170);
+                        .orElseGet(() -> texts().text("state.going")));
+        field("threshold", alarm -> new Cell.Text(alarm.threshold().text())).shown("THRESHOLD", 110);
         field("key", alarm -> alarm.about() instanceof AlarmSubject.OfKey of ? new Cell.OfKey(of.key()) : Cell.NOTHING);
         field(
                 "node",
@@ -29,9 +36,9 @@ final class AlarmColumns extends Columns<Alarm> {
                         ? new Cell.Text(client.toString())
                         : Cell.NOTHING);
         field("worst", alarm -> new Cell.Fraction(alarm.worstInSeconds()))
-                .shown("WORST", 170, (alarm, _) -> words.worst(alarm));
+                .shown("WORST", 100, (alarm, _) -> words.worst(alarm));
         shown("LASTED", 90, words::lasted).figure();
-        screenOrder("STATE", "ABOUT", "WORST", "THRESHOLD");
+        screenOrder("ABOUT", "WORST", "THRESHOLD");
     }
 
     private static Cell time(Moment moment) {

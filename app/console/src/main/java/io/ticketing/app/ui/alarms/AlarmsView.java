@@ -4,8 +4,8 @@ import io.ticketing.app.export.Exportable;
 import io.ticketing.app.export.Instants;
 import io.ticketing.app.export.Rows;
 import io.ticketing.app.fx.Frame;
+import io.ticketing.app.names.Names;
 import io.ticketing.app.threshold.Alarm;
-import io.ticketing.app.ui.kit.EmptyView;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.LiveRow;
 import io.ticketing.app.ui.kit.LiveTable;
@@ -17,51 +17,52 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import javafx.scene.Node;
 import javafx.scene.control.Label;
-import javafx.scene.layout.BorderPane;
-import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignB;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
-/** What is wrong, and since when? The alarms, and what they start at. */
-public final class AlarmsView extends BorderPane implements View {
+/** The part of the overview that lists the alarms. */
+public final class AlarmsView extends VBox implements View {
     private final Texts texts = Texts.beside(AlarmsView.class);
     private final AlarmsViewModel model;
     private final ThresholdsForm form;
     private final ThresholdsStrip strip;
-    private final AlarmColumns columns = new AlarmColumns();
+    private final AlarmColumns columns;
     private final LiveTable<LiveRow<Alarm>> table;
     private final Label leftOut = Labels.of("", "warning-text");
-    private final EmptyView empty;
+    private final Label empty = Labels.wrapped("", "muted");
 
     /**
      * The view.
      *
      * @param open leads to what an alarm is about
-     * @param connect what the button of the empty view does
      */
     public AlarmsView(
-            AlarmsViewModel model, ThresholdsForm form, LongSupplier nanoTime, Consumer<Alarm> open, Runnable connect) {
+            AlarmsViewModel model, ThresholdsForm form, LongSupplier nanoTime, Consumer<Alarm> open, Names names) {
+        this.columns = new AlarmColumns(names);
         this.model = model;
         this.form = form;
         this.strip = new ThresholdsStrip(form);
         this.table = new LiveTable<>("alarms-table", columns, model.shown(), LiveRow::value, nanoTime);
-        this.empty = new EmptyView(MaterialDesignB.BELL_OUTLINE, texts, "empty.none");
-        empty.offer(texts.text("empty.button"), connect);
-        getStyleClass().add("alarms-view");
-        FlowPane bar = Panes.flowingBar(Labels.title(texts.text("title")), leftOut);
+        getStyleClass().add("overview-tile");
         table.fillWidth(0.58);
         table.onOpen(row -> open.accept(row.value()));
-        table.decorate("STATE", (cell, row) -> {
+        table.decorate("ABOUT", (cell, row) -> {
             boolean stands = row.value().stands();
             cell.icon(stands ? MaterialDesignB.BELL_RING : MaterialDesignC.CHECK, stands ? "mark-alarm" : "plain");
         });
         table.setPlaceholder(empty);
         table.setAccessibleText(texts.text("title"));
-        setTop(new VBox(bar, strip));
-        setCenter(table);
-        explain(false);
+        setVgrow(table, Priority.ALWAYS);
+        getChildren().addAll(Panes.row(12, Labels.title(texts.text("title")), leftOut), table);
+    }
+
+    /** What they start at, to stand beside them. */
+    public Node thresholds() {
+        return strip;
     }
 
     /** The alarms as they are shown, to be exported. */
@@ -74,11 +75,7 @@ public final class AlarmsView extends BorderPane implements View {
     public void accept(Frame frame) {
         form.accept(frame);
         strip.show(form.target());
-        explain(form.target().isPresent());
-    }
-
-    private void explain(boolean isConnected) {
-        empty.say(isConnected ? "empty.calm" : "empty.none");
+        empty.setText(form.target().isPresent() ? texts.text("empty") : "");
     }
 
     /** Lets alarms come, go and last. */

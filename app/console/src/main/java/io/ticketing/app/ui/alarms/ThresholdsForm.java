@@ -31,6 +31,7 @@ public final class ThresholdsForm {
     private final ObservableList<String> written = FXCollections.observableArrayList();
     private final StringProperty typed = new SimpleStringProperty("");
     private final ObjectProperty<Scope> scope = new SimpleObjectProperty<>(Scope.EVERYWHERE);
+    private List<Threshold> watched = List.of();
     private Optional<Target> target = Optional.empty();
     private AlarmSettings shown = AlarmSettings.FIRST;
 
@@ -53,6 +54,11 @@ public final class ThresholdsForm {
     /** Those that count, as they are written. */
     public ObservableList<String> written() {
         return written;
+    }
+
+    /** Those that count and can be read. */
+    public List<Threshold> watched() {
+        return watched;
     }
 
     /** What is to become another one. */
@@ -131,7 +137,8 @@ public final class ThresholdsForm {
         boolean here = own().filter(AlarmSettings.Own::inUse).isPresent();
         scope.set(here ? Scope.HERE : Scope.EVERYWHERE);
         written.setAll(counting());
-        alarms.watch(written.stream().flatMap(ThresholdsForm::threshold).toList());
+        watched = written.stream().flatMap(ThresholdsForm::threshold).toList();
+        alarms.watch(watched);
     }
 
     private List<String> counting() {

@@ -10,7 +10,6 @@ import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.words.Texts;
-import java.util.List;
 import java.util.Optional;
 import javafx.collections.ListChangeListener;
 import javafx.css.PseudoClass;
@@ -23,7 +22,6 @@ import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.FlowPane;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
@@ -39,23 +37,23 @@ final class ThresholdsStrip extends VBox {
     private final TextField field = new TextField();
     private final Button add = new Button(texts.text("add"));
     private final CheckBox tell = new CheckBox(texts.text("tell"));
-    private final Label said = Labels.wrapped("");
-    private List<Node> chips = List.of();
+    private final Label said = Labels.paragraph("");
 
     ThresholdsStrip(ThresholdsForm form) {
-        super(4);
+        super(6);
         this.form = form;
         this.scopes = new Choice<>("alarms", this::scope, form.scopeProperty());
-        getStyleClass().add("filter-bar");
+        getStyleClass().addAll("overview-tile", "thresholds");
         line.setAlignment(Pos.CENTER_LEFT);
         said.setId("threshold-said");
         prepareField();
         tell.setId("alarms-tell");
         tell.setSelected(!form.isQuiet());
         tell.selectedProperty().addListener((_, _, told) -> form.keepQuiet(!told));
-        HBox another = Panes.row(4, field, add);
-        line.getChildren().addAll(scopes, another, tell);
-        getChildren().addAll(line, said);
+        FlowPane top = new FlowPane(8, 4, Labels.title(texts.text("thresholds")), scopes);
+        tell.setMinWidth(USE_PREF_SIZE);
+        add.setMinWidth(USE_PREF_SIZE);
+        getChildren().addAll(top, line, Panes.row(6, field, add, tell), said);
         form.written().addListener((ListChangeListener<String>) _ -> lay());
         Retranslation.whenDone(this, this::lay);
         lay();
@@ -79,11 +77,8 @@ final class ThresholdsStrip extends VBox {
         };
     }
 
-    /** The field stays where it is: who types into it goes on. */
     private void lay() {
-        line.getChildren().removeAll(chips);
-        chips = form.written().stream().map(this::chip).toList();
-        line.getChildren().addAll(1, chips);
+        line.getChildren().setAll(form.written().stream().map(this::chip).toList());
         judge();
     }
 

@@ -53,10 +53,10 @@ final class CurrentServer {
         return isChosenNow;
     }
 
-    /** Whoever waited where one connects goes on to the keys. */
+    /** Whoever waited where one connects goes on to the overview. */
     void enter() {
         if (views.isOpen(Views.CONNECT)) {
-            views.open(Views.KEYS);
+            views.open(Views.OVERVIEW);
         }
     }
 }

@@ -20,6 +20,9 @@ import io.ticketing.app.ui.matrix.MatrixView;
 import io.ticketing.app.ui.matrix.MatrixViewModel;
 import io.ticketing.app.ui.matrix.ScenarioShelf;
 import io.ticketing.app.ui.nodes.NodesView;
+import io.ticketing.app.ui.overview.Destinations;
+import io.ticketing.app.ui.overview.OverviewView;
+import io.ticketing.app.ui.overview.OverviewViewModel;
 import io.ticketing.app.ui.recordings.ComparisonView;
 import io.ticketing.app.ui.recordings.RecordingsView;
 import io.ticketing.app.ui.recordings.RecordingsViewModel;
@@ -30,7 +33,6 @@ import java.util.ArrayList;
 import java.util.List;
 import javafx.scene.Node;
 import org.kordamp.ikonli.Ikon;
-import org.kordamp.ikonli.materialdesign2.MaterialDesignB;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignG;
@@ -40,6 +42,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignR;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignV;
 
 /** Makes the views that the rail leads to, with what each can export. */
 final class FeatureMaker {
@@ -65,6 +68,7 @@ final class FeatureMaker {
         Runnable connect = navigation.views()::openConnect;
         var contention = new ContentionViewModel(services.insights());
         var waits = new WaitGraphViewModel(services.insights());
+        add(Views.OVERVIEW, MaterialDesignV.VIEW_DASHBOARD_OUTLINE, overview());
         add("keys", MaterialDesignK.KEY_VARIANT, workbench.view(), workbench);
         add("contention", MaterialDesignC.CHART_BAR, new ContentionView(contention, clocks, navigation::lead, connect));
         add("waitgraph", MaterialDesignG.GRAPH_OUTLINE, new WaitGraphView(waits, clocks, navigation::lead, connect));
@@ -76,7 +80,7 @@ final class FeatureMaker {
             add("requests", MaterialDesignS.SWAP_HORIZONTAL, navigation.requests());
         }
         add("nodes", MaterialDesignS.SERVER_NETWORK, new NodesView(navigation.nodes(), clocks.shown(), connect));
-        add("alarms", MaterialDesignB.BELL_OUTLINE, alarms(connect));
+
         ScenarioShelf shelf = new ScenarioShelf(ScenarioFiles.readable(), services.worker(), services.fx());
         add("rows", MaterialDesignT.TABLE_CHECK, new MatrixView(new MatrixViewModel(), events, shelf));
         switch (services.recordings()) {
@@ -97,10 +101,26 @@ final class FeatureMaker {
         add("connect", MaterialDesignL.LAN_CONNECT, connect);
     }
 
-    private AlarmsView alarms(Runnable connect) {
+    private OverviewView overview() {
         ThresholdsForm form = new ThresholdsForm(services.alarms(), services.settings());
-        return new AlarmsView(
-                new AlarmsViewModel(services.alarms()), form, services.clocks().shown(), navigation::lead, connect);
+        var model = new OverviewViewModel(
+                services.insights(), services.alarms(), form::watched, services::now, services.names());
+        return new OverviewView(
+                model,
+                new AlarmsView(
+                        new AlarmsViewModel(services.alarms()),
+                        form,
+                        services.clocks().shown(),
+                        navigation::lead,
+                        services.names()),
+                new Destinations(
+                        navigation::lead,
+                        navigation::lead,
+                        navigation::showNode,
+                        navigation.views()::open,
+                        navigation::showAt),
+                (scene, percent) ->
+                        Theming.apply(scene, services.settings().now().theme(), percent));
     }
 
     private EventTabs eventTabs() {

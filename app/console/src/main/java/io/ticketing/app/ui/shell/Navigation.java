@@ -64,7 +64,7 @@ record Navigation(
     }
 
     /** What there is to say of a single server stands where one connects. */
-    private void showNode(HostPort client) {
+    void showNode(HostPort client) {
         views.open(nodes.select(client) ? "nodes" : Views.CONNECT);
     }
 

@@ -14,6 +14,7 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 
 /** The views of a window, in the order of the rail, and which of them is open. On the JavaFX thread. */
 final class Views {
+    static final String OVERVIEW = "overview";
     static final String KEYS = "keys";
     static final String CONNECT = "connect";
 

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Says what a test lets it say, and keeps what it is to watch. */
-final class FakeAlarms implements Alarms {
+public final class FakeAlarms implements Alarms {
     AlarmsSnapshot newest = AlarmsSnapshot.NONE;
     List<Threshold> watched = List.of();
 
@@ -29,12 +29,12 @@ final class FakeAlarms implements Alarms {
         return watched.stream().map(Threshold::text).toList();
     }
 
-    void say(List<Alarm> current, Alarm... ended) {
+    public void say(List<Alarm> current, Alarm... ended) {
         newest = new AlarmsSnapshot(current, List.of(ended), 0, 0);
     }
 
     /** Of so many waiters for a key, since this instant. */
-    static Alarm of(long number, String key, long nanos) {
+    public static Alarm of(long number, String key, long nanos) {
         return new Alarm(
                 number,
                 new Threshold.Waiters(10),
@@ -44,7 +44,7 @@ final class FakeAlarms implements Alarms {
                 11);
     }
 
-    static Alarm ended(Alarm alarm, long nanos) {
+    public static Alarm ended(Alarm alarm, long nanos) {
         return new Alarm(
                 alarm.number(),
                 alarm.threshold(),

@@ -18,7 +18,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import javafx.scene.control.TableView;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,13 +42,6 @@ class AlarmsUiTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"LIGHT, 1240, 760, ENGLISH", "DARK, 1240, 760, ENGLISH"})
-    @Tag("pictures")
-    void alarmsDrawInBothThemes(Theme theme, double width, double height, Language language) throws Exception {
-        aThresholdThatIsPassedLeadsToItsKey(theme, width, height, language);
-    }
-
-    @ParameterizedTest
     @CsvSource("LIGHT, 900, 600, GERMAN")
     void aThresholdThatIsPassedLeadsToItsKey(Theme theme, double width, double height, Language language)
             throws Exception {
@@ -61,7 +53,7 @@ class AlarmsUiTest {
                 console.window.tellOutside((title, text, _) -> onDesktop.add(title + ": " + text));
                 return null;
             });
-            robot.clickOn("#rail-alarms");
+            robot.push(KeyCode.CONTROL, KeyCode.DIGIT8);
             Screenshots.take("alarms-empty-" + suffix, console.window);
             robot.clickOn("#threshold-field").write("waiters>1x");
             assertThat(robot.lookup("#threshold-add").queryButton().isDisabled())

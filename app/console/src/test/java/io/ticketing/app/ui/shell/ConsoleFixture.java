@@ -13,6 +13,7 @@ import io.ticketing.app.fx.Ticker;
 import io.ticketing.app.insight.InsightFeed;
 import io.ticketing.app.intent.Intent;
 import io.ticketing.app.intent.IntentRunner;
+import io.ticketing.app.intent.Network;
 import io.ticketing.app.intent.Sandbox;
 import io.ticketing.app.intent.TappedNetwork;
 import io.ticketing.app.keyring.FakeKeyRing;
@@ -71,13 +72,19 @@ final class ConsoleFixture {
 
     /** On the JavaFX thread. */
     ConsoleFixture(Stage stage, Path settings, Settings.Theme theme, double width, double height) {
+        this(stage, settings, theme, width, height, Optional.empty());
+    }
+
+    /** The same with another network, if one is given. */
+    ConsoleFixture(
+            Stage stage, Path settings, Settings.Theme theme, double width, double height, Optional<Network> real) {
         AuditFile audit = new AuditFile(settings.resolveSibling("audit.jsonl"));
         AuditTrail trail = new AuditTrail(audit, InstantSource.system(), "operator", "run", _ -> {});
         archive = new DiskArchive(
                 store, settings.resolveSibling("events"), System::nanoTime, InstantSource.system(), _ -> {});
         runner = new IntentRunner(
                 store,
-                new TappedNetwork(network, recorder.tap()),
+                new TappedNetwork(real.orElse(network), recorder.tap()),
                 new PretendedSandbox(),
                 System::nanoTime,
                 trail,
@@ -120,7 +127,7 @@ final class ConsoleFixture {
     }
 
     void connect() {
-        runner.run(new Intent.Connect(TARGET));
+        connectAtKeys(TARGET);
     }
 
     /** Until the window has turned to the keys, which it does whatever was opened meanwhile. Not on the JavaFX thread. */
@@ -131,12 +138,22 @@ final class ConsoleFixture {
     }
 
     void connect(Safeguards safeguards) {
-        runner.run(new Intent.Connect(TARGET.with(safeguards)));
+        connectAtKeys(TARGET.with(safeguards));
     }
 
     void connectCluster() {
         network.welcomes = node -> ClusterObservations.welcome(ClusterObservations.slotOf(node));
-        runner.run(new Intent.Connect(ClusterObservations.cluster()));
+        connectAtKeys(ClusterObservations.cluster());
+    }
+
+    /** Most tests begin at the keys. */
+    private void connectAtKeys(Target target) {
+        FxBridge.later(() -> window.open("keys"));
+        connectTo(target);
+    }
+
+    void connectTo(Target target) {
+        runner.run(new Intent.Connect(target));
     }
 
     /** Closes whatever stands open, then ends. Not on the JavaFX thread. */

@@ -59,8 +59,8 @@ class ProfilesUiTest {
 
     private void connectedTo(int count) {
         await().until(() -> console.network.targets.size() >= count);
-        // The window turns to the keys a moment later, whatever was clicked meanwhile.
-        await().until(() -> UiRobot.onFx(() -> console.window.lookup("#key-filter") != null));
+        // The window turns to the overview a moment later, whatever was clicked meanwhile.
+        await().until(() -> UiRobot.onFx(() -> console.window.lookup("#overview-sentence") != null));
     }
 
     @Test
@@ -144,8 +144,7 @@ class ProfilesUiTest {
     private void open(FxRobot robot, String name, int count) {
         robot.clickOn("#rail-connect").clickOn(name).type(KeyCode.ENTER);
         connectedTo(count);
-
-        UiRobot.settle();
+        robot.clickOn("#rail-keys");
     }
 
     private static String filter(FxRobot robot) {

@@ -1,0 +1,194 @@
+package io.ticketing.app.ui.overview;
+
+import io.ticketing.app.drawing.Drawing;
+import io.ticketing.app.drawing.Ink;
+import io.ticketing.app.drawing.LineChart;
+import io.ticketing.app.drawing.Sketch;
+import io.ticketing.app.export.Instants;
+import io.ticketing.app.insight.Activity;
+import io.ticketing.app.insight.Marker;
+import io.ticketing.app.insight.Series;
+import io.ticketing.app.threshold.Alarm;
+import io.ticketing.app.threshold.AlarmSubject;
+import io.ticketing.app.threshold.AlarmWords;
+import io.ticketing.app.ui.kit.Charts;
+import io.ticketing.app.words.Formats;
+import io.ticketing.app.words.Texts;
+import io.ticketing.protocol.Key;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The four charts of a situation, over the last hour or as much of it as is known, with their markers in words. Immutable. */
+public final class ActivityCharts {
+    private static final List<Integer> SPANS_MINUTES = List.of(2, 5, 15, 30, 60);
+    /** A marker this near, as a share of the chart's width, is the one that is pointed at. */
+    private static final double NEAR = 0.025;
+
+    private final Texts texts = Texts.beside(ActivityCharts.class);
+    private final Situation situation;
+    private final int minutes;
+    private final List<Note> notes;
+
+    /** What a chart shows. */
+    public enum Metric {
+        WAITING(Ink.WAITING),
+        HELD(Ink.HELD),
+        GRANTS(Ink.ACCENT),
+        REFUSALS(Ink.EXPIRED);
+
+        private final Ink ink;
+
+        Metric(Ink ink) {
+            this.ink = ink;
+        }
+
+        /** In the language of the moment. */
+        public String title() {
+            return Texts.beside(Metric.class).text("metric." + this);
+        }
+    }
+
+    /** A marker with what it stands for. */
+    public record Note(LineChart.Marker marker, String words, Optional<Key> key) {}
+
+    /** Of this one. */
+    public ActivityCharts(Situation situation) {
+        this.situation = situation;
+        Series any = series(Metric.WAITING);
+        int unknown =
+                (int) any.values().stream().takeWhile(value -> value.isNaN()).count();
+        long knownNanos = (any.values().size() - unknown) * any.slotNanos();
+        this.minutes = SPANS_MINUTES.stream()
+                .filter(span -> TimeUnit.MINUTES.toNanos(span) >= knownNanos)
+                .findFirst()
+                .orElse(SPANS_MINUTES.getLast());
+        this.notes = Stream.concat(
+                        situation.insight().activity().markers().stream().map(this::note),
+                        situation.allAlarms().stream().map(this::note))
+                .filter(note -> note.marker().wallMillis() >= fromMillis())
+                .sorted(Comparator.comparingLong(note -> note.marker().wallMillis()))
+                .toList();
+    }
+
+    private Note note(Marker marker) {
+        return switch (marker) {
+            case Marker.NewLeader leader ->
+                note(leader.atNanos(), "◆", Ink.ACCENT, texts.text("note.leader", leader.node()), Optional.empty());
+            case Marker.ForcedRelease forced ->
+                note(
+                        forced.atNanos(),
+                        "■",
+                        Ink.TEXT,
+                        texts.text(
+                                "note.forced",
+                                situation.names().key(forced.key()),
+                                situation.names().client(forced.address())),
+                        Optional.of(forced.key()));
+        };
+    }
+
+    private Note note(Alarm alarm) {
+        return note(
+                alarm.start().nanos(),
+                "▲",
+                Ink.ALARM,
+                texts.text("note.alarm", alarm.threshold().text(), new AlarmWords().about(alarm)),
+                alarm.about() instanceof AlarmSubject.OfKey(Key key) ? Optional.of(key) : Optional.empty());
+    }
+
+    private Note note(long atNanos, String sign, Ink ink, String words, Optional<Key> key) {
+        return new Note(
+                new LineChart.Marker(situation.now().wallMillisAt(atNanos), sign, ink),
+                String.join(" ", sign, situation.time(atNanos), words),
+                key);
+    }
+
+    private Series series(Metric metric) {
+        Activity activity = situation.insight().activity();
+        return switch (metric) {
+            case WAITING -> activity.waiting();
+            case HELD -> activity.held();
+            case GRANTS -> activity.grants();
+            case REFUSALS -> activity.refusals();
+        };
+    }
+
+    private long fromMillis() {
+        return situation.now().nowWallMillis() - TimeUnit.MINUTES.toMillis(minutes);
+    }
+
+    /** Each average stands at the end of its slot. */
+    public LineChart chart(Metric metric) {
+        Series series = series(metric);
+        Instants now = situation.now();
+        List<LineChart.Sample> samples = IntStream.range(0, series.values().size())
+                .mapToObj(slot -> new LineChart.Sample(
+                        now.wallMillisAt(Math.min(now.nowNanos(), series.nanosAt(slot + 1))),
+                        series.values().get(slot)))
+                .toList();
+        return new LineChart(
+                samples,
+                fromMillis(),
+                now.nowWallMillis(),
+                metric.ink,
+                notes.stream().map(Note::marker).toList());
+    }
+
+    /** A value as it is written; a dash for one that is not known. */
+    public static String figure(Metric metric, double value) {
+        if (Double.isNaN(value)) {
+            return "–";
+        }
+        boolean isRate = metric == Metric.GRANTS || metric == Metric.REFUSALS;
+        return isRate && value > 0 && value < 10 ? Formats.decimal(value) : Formats.count(Math.round(value));
+    }
+
+    /** How far back they reach, and what the signs mean. */
+    public String legend() {
+        return texts.text(minutes == SPANS_MINUTES.getLast() ? "legend.whole" : "legend.part", minutes);
+    }
+
+    /** The oldest first. */
+    public List<Note> notes() {
+        return notes;
+    }
+
+    Optional<Note> noteNear(long wallMillis) {
+        ToLongFunction<Note> distance = note -> Math.abs(note.marker().wallMillis() - wallMillis);
+        return notes.stream()
+                .min(Comparator.comparingLong(distance))
+                .filter(note -> distance.applyAsLong(note) <= NEAR * TimeUnit.MINUTES.toMillis(minutes));
+    }
+
+    long nanosAt(long wallMillis) {
+        return situation.now().nowNanos()
+                + TimeUnit.MILLISECONDS.toNanos(wallMillis - situation.now().nowWallMillis());
+    }
+
+    /** All four below each other, to be exported. */
+    Drawing drawing() {
+        double title = 2 * Charts.EM;
+        double each = 14 * Charts.EM;
+        return Charts.over(
+                legend(),
+                fromMillis(),
+                situation.now().nowWallMillis(),
+                Charts.WIDTH,
+                Metric.values().length * each,
+                page -> {
+                    double top = 0;
+                    for (Metric metric : Metric.values()) {
+                        Sketch sketch = new Sketch(page.width(), each - title, page.em());
+                        chart(metric).draw(sketch);
+                        page.text(0, top + title / 2, metric.title(), Ink.TEXT);
+                        page.put(sketch.done(), 0, top + title);
+                        top += each;
+                    }
+                });
+    }
+}

@@ -1,0 +1,58 @@
+package io.ticketing.app.ui.overview;
+
+import io.ticketing.app.state.NodeState;
+import io.ticketing.app.state.Nodes;
+import io.ticketing.app.ui.kit.Icons;
+import io.ticketing.app.words.Texts;
+import io.ticketing.protocol.HostPort;
+import java.util.List;
+import javafx.scene.Node;
+import javafx.scene.control.Hyperlink;
+import javafx.scene.layout.FlowPane;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
+
+/** Each node with its role, or the only server; each leads to its node. */
+final class NodesLine extends FlowPane {
+    private final Texts texts = Texts.beside(NodesLine.class);
+    private final Destinations destinations;
+    private List<Entry> shown = List.of();
+
+    private record Entry(HostPort client, String words, boolean isLive) {}
+
+    NodesLine(Destinations destinations) {
+        this.destinations = destinations;
+        getStyleClass().add("nodes-line");
+    }
+
+    void show(Nodes nodes) {
+        List<Entry> next = nodes.all().stream()
+                .map(node -> new Entry(
+                        node.endpoint().client(), texts.text("node." + role(node, nodes), node.name()), node.isLive()))
+                .toList();
+        if (!next.equals(shown)) {
+            shown = next;
+            getChildren().setAll(next.stream().map(this::link).toList());
+        }
+    }
+
+    private static String role(NodeState node, Nodes nodes) {
+        if (!node.isLive()) {
+            return "unseen";
+        }
+        if (!nodes.isCluster() || nodes.leader().isEmpty()) {
+            return "answers";
+        }
+        return nodes.leader().get().id().equals(node.id()) ? "leads" : "follows";
+    }
+
+    private Node link(Entry entry) {
+        Hyperlink link = new Hyperlink(
+                entry.words(),
+                entry.isLive()
+                        ? Icons.of(MaterialDesignC.CHECK_CIRCLE, "mark-good")
+                        : Icons.of(MaterialDesignA.ALERT, "mark-alarm"));
+        link.setOnAction(_ -> destinations.node().accept(entry.client()));
+        return link;
+    }
+}

@@ -1,0 +1,110 @@
+package io.ticketing.app.ui.shell;
+
+import static org.awaitility.Awaitility.await;
+
+import io.ticketing.app.demo.PaymentsStory;
+import io.ticketing.app.state.Target;
+import io.ticketing.app.words.Formats;
+import io.ticketing.client.ClientOptions;
+import io.ticketing.client.NettyTicketingClient;
+import io.ticketing.client.TicketingClient;
+import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ObserverClient;
+import io.ticketing.observer.ObserverOptions;
+import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.protocol.Key;
+import io.ticketing.server.StartOutcome;
+import io.ticketing.server.TicketingServer;
+import io.ticketing.server.config.ServerConfig;
+import io.ticketing.server.loop.Clocks;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
+import java.util.stream.LongStream;
+
+/** A real server on which the payments story has run for 100 seconds. Its clocks skip that time, and go with the machine's afterwards. */
+final class PaymentsServer implements AutoCloseable {
+    private static final int SECONDS = 100;
+
+    private final AtomicInteger skipped = new AtomicInteger();
+    private final InstantSource wall = () -> Instant.now().minusSeconds(SECONDS - skipped.get());
+    private final List<Instant> beginnings = new ArrayList<>();
+    private final TicketingServer server;
+    private final PaymentsStory story;
+
+    PaymentsServer() {
+        LongSupplier machine = Clocks.system().nanoTime();
+        Clocks clocks = new Clocks(() -> machine.getAsLong() + TimeUnit.SECONDS.toNanos(skipped.get()), wall);
+        server = ((StartOutcome.Started) TicketingServer.start(ServerConfig.sandbox(), clocks, new SecureRandom()))
+                .server();
+        story = new PaymentsStory(this::client);
+        for (int second = 0; second < SECONDS; second = skipped.incrementAndGet()) {
+            beginnings.add(wall.instant());
+            story.playSecond();
+            int blocked = Math.clamp(second / 2 - 4, 0, 40);
+            awaitWaiters(blocked + (second >= 20 ? 3 : 0) + (second >= 30 ? 2 : 0));
+        }
+    }
+
+    Target target() {
+        return new Target(
+                "payments",
+                server.addresses().getFirst().address(),
+                server.observerAddress().orElseThrow());
+    }
+
+    /** The clock times that this second of the story may be shown as: it took real time too, and clocks are compared over a network. */
+    List<String> clockTimesOf(int second) {
+        return LongStream.rangeClosed(
+                        beginnings.get(second).getEpochSecond() - 1,
+                        beginnings.get(second + 1).getEpochSecond() + 1)
+                .mapToObj(epoch -> Formats.clockTime(epoch * 1_000))
+                .toList();
+    }
+
+    /** The address of a key's holder, as the server has it. */
+    String holderOf(String key) {
+        CompletableFuture<List<ObservedKey>> keys = new CompletableFuture<>();
+        try (ObserverClient _ = ObserverClient.open(
+                ObserverOptions.to(target().observer(), "test"), ObserverSubscription.EVERYTHING, signal -> {
+                    if (signal instanceof ObserverSignal.Snapshot snapshot) {
+                        keys.complete(snapshot.keys());
+                    }
+                })) {
+            return keys.orTimeout(1, TimeUnit.MINUTES).join().stream()
+                    .filter(one -> one.key().equals(Key.of(key)))
+                    .findFirst()
+                    .map(ObservedKey::holder)
+                    .orElseThrow()
+                    .address();
+        }
+    }
+
+    void awaitWaiters(int count) {
+        await().pollInSameThread()
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(1))
+                .until(() -> CompletableFuture.supplyAsync(
+                                        () -> server.loop().state().waiterCount(), server.loop())
+                                .join()
+                        == count);
+    }
+
+    private TicketingClient client() {
+        return NettyTicketingClient.open(ClientOptions.to(target().client()));
+    }
+
+    @Override
+    public void close() {
+        story.close();
+        server.close();
+    }
+}
