@@ -1,6 +1,5 @@
 package io.ticketing.app.cli;
 
-
 /** A command that only leads to others. */
 abstract class CommandGroup extends CommandPart implements Runnable {
     @Override

@@ -22,7 +22,7 @@ class UncaughtErrorsTest {
 
         assertThat(told).hasSize(2);
         assertThat(told.getFirst()).isEqualTo("IllegalStateException, it broke.");
-        assertThat(told.getLast()).startsWith("thread some-thread\n").contains("at io.ticketing.app.boot");
+        assertThat(told.getLast()).startsWith("thread some-thread\n").contains("at io.ticketing.app.console");
     }
 
     @Test
