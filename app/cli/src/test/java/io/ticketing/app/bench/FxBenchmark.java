@@ -27,7 +27,6 @@ import io.ticketing.app.ui.recordings.RecordingsViewModel;
 import io.ticketing.app.ui.shell.ConsoleServices;
 import io.ticketing.app.ui.shell.ConsoleWindow;
 import io.ticketing.app.ui.shell.RecordingsPart;
-import io.ticketing.app.ui.shell.Theming;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObserverSignal;
@@ -119,7 +118,6 @@ public final class FxBenchmark extends Application {
                         worker,
                         FxBridge::later))));
         Scene scene = new Scene(window, 1280, 800);
-        Theming.apply(scene, Settings.Theme.LIGHT);
         FxBridge bridge = new FxBridge(store);
         bridge.show(window::accept);
         Ticker ticker = new Ticker(System::nanoTime);

@@ -173,7 +173,7 @@ public final class ConsoleApp extends Application {
                 new RecordingsPart.OfPresent(recordings)));
         bridge = new FxBridge(store);
         bridge.show(window::accept);
-        ConsoleStage.furnish(stage, "Ticketing Console", window, kept, nanoTime);
+        ConsoleStage.furnish(stage, "Ticketing Console", window, nanoTime);
         window.placeIn(stage);
         stage.addEventHandler(WindowEvent.WINDOW_HIDING, _ -> window.saveLayout());
         stage.setOnHidden(_ -> ConsoleStage.closeOthers(stage));

@@ -1,9 +1,7 @@
 package io.ticketing.app.console;
 
 import io.ticketing.app.fx.Ticker;
-import io.ticketing.app.settings.SettingsKeeper;
 import io.ticketing.app.ui.shell.ConsoleWindow;
-import io.ticketing.app.ui.shell.Theming;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -26,10 +24,8 @@ final class ConsoleStage {
      *
      * @param shownTime whose instants move its countdowns, for as long as it is open
      */
-    static void furnish(
-            Stage stage, String title, ConsoleWindow window, SettingsKeeper settings, LongSupplier shownTime) {
+    static void furnish(Stage stage, String title, ConsoleWindow window, LongSupplier shownTime) {
         Scene scene = new Scene(window, 1280, 800);
-        Theming.apply(scene, settings.now().theme());
         Ticker ticker = new Ticker(shownTime);
         ticker.onTick(window::tick);
         ticker.start();
@@ -57,7 +53,7 @@ final class ConsoleStage {
     /** Closes the other consoles, which show recordings. */
     static void closeOthers(Stage stage) {
         List.copyOf(Window.getWindows()).stream()
-                .filter(window -> window != stage
+                .filter(window -> !window.equals(stage)
                         && window.getScene() != null
                         && window.getScene().getRoot() instanceof ConsoleWindow)
                 .forEach(Window::hide);

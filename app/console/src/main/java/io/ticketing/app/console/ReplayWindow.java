@@ -60,8 +60,7 @@ public record ReplayWindow(
                 archive,
                 new RecordingsPart.OfPast(new ReplayViewModel(replay, replay.recorded(), comparison))));
         Stage stage = new Stage();
-        ConsoleStage.furnish(
-                stage, String.valueOf(replay.recorded().file().getFileName()), window, settings, replay::nowNanos);
+        ConsoleStage.furnish(stage, String.valueOf(replay.recorded().file().getFileName()), window, replay::nowNanos);
         stage.setOnHidden(_ -> {
             comparison.close();
             replay.close();

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.app.EventScript;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.insight.InsightFixture;
+import io.ticketing.app.names.NameTable;
 import io.ticketing.app.state.Action;
 import io.ticketing.app.state.Steps;
 import io.ticketing.app.state.Target;
@@ -36,7 +37,7 @@ class PassingKeysTest {
     private final EventScript script = new EventScript(SECOND);
     private final Steps steps = new Steps(() -> script.now);
     private final KeysViewModel keys =
-            new KeysViewModel(WindowClocks.ofPresent(() -> script.now), Runnable::run, Runnable::run);
+            new KeysViewModel(WindowClocks.ofPresent(() -> script.now), NameTable.EMPTY, Runnable::run, Runnable::run);
     private final EventsViewModel events = new EventsViewModel(InstantSource.system(), Runnable::run, Runnable::run);
     private final InsightFixture insight = InsightFixture.ofLittleRoom();
     private long token;

@@ -16,7 +16,6 @@ public final class NameTable implements Names {
 
     private static final int MAX_REMEMBERED = 20_000;
 
-    private final List<NameRow> rows;
     private final Map<String, Service> byPrefix = new HashMap<>();
     private final List<Integer> longestFirst;
     private final List<Map.Entry<AddressRange, Service>> narrowestFirst = new ArrayList<>();
@@ -25,7 +24,7 @@ public final class NameTable implements Names {
 
     /** Of these rows. */
     public NameTable(List<NameRow> rows) {
-        this.rows = List.copyOf(rows);
+
         for (NameRow row : rows) {
             if (!row.prefix().isEmpty()) {
                 byPrefix.putIfAbsent(row.prefix(), row.service());
@@ -38,11 +37,6 @@ public final class NameTable implements Names {
                 .distinct()
                 .sorted(Comparator.reverseOrder())
                 .toList();
-    }
-
-    /** In the order in which they were given. */
-    public List<NameRow> rows() {
-        return rows;
     }
 
     @Override
@@ -83,6 +77,6 @@ public final class NameTable implements Names {
 
     @Override
     public boolean isEmpty() {
-        return rows.isEmpty();
+        return byPrefix.isEmpty() && narrowestFirst.isEmpty();
     }
 }

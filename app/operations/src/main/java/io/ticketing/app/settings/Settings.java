@@ -2,7 +2,9 @@ package io.ticketing.app.settings;
 
 import io.ticketing.app.state.Target;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * What the console keeps between starts. Immutable; holds no secret.
@@ -13,6 +15,7 @@ import java.util.function.UnaryOperator;
  * @param comfort the language, the size and the motion
  * @param history how many events are kept, and where
  * @param alarms what alarms start at
+ * @param names where the names of each server come from
  */
 public record Settings(
         int version,
@@ -21,12 +24,20 @@ public record Settings(
         Layout layout,
         Comfort comfort,
         EventLimits history,
-        AlarmSettings alarms) {
+        AlarmSettings alarms,
+        List<NameSource> names) {
     /** The version of the file that this program writes. What each one changed: {@link Migrations}. */
     public static final int VERSION = 3;
     /** Before anything was chosen. */
     public static final Settings FIRST = new Settings(
-            VERSION, Profiles.NONE, Theme.SYSTEM, Layout.FIRST, Comfort.FIRST, EventLimits.FIRST, AlarmSettings.FIRST);
+            VERSION,
+            Profiles.NONE,
+            Theme.SYSTEM,
+            Layout.FIRST,
+            Comfort.FIRST,
+            EventLimits.FIRST,
+            AlarmSettings.FIRST,
+            List.of());
 
     /** What the console speaks. */
     public enum Language {
@@ -139,11 +150,14 @@ public record Settings(
         comfort = comfort == null ? Comfort.FIRST : comfort;
         history = history == null ? EventLimits.FIRST : history;
         alarms = alarms == null ? AlarmSettings.FIRST : alarms;
+        names = names == null
+                ? List.of()
+                : names.stream().filter(Objects::nonNull).toList();
     }
 
     /** With other saved servers. */
     public Settings with(Profiles next) {
-        return new Settings(version, next, theme, layout, comfort, history, alarms);
+        return new Settings(version, next, theme, layout, comfort, history, alarms, names);
     }
 
     /** How the console is arranged for this server: as it was left, or as for any other. */
@@ -154,7 +168,7 @@ public record Settings(
 
     /** With this change to how the console is arranged where nothing else is known. */
     public Settings arranged(UnaryOperator<Layout> change) {
-        return new Settings(version, profiles, theme, change.apply(layout), comfort, history, alarms);
+        return new Settings(version, profiles, theme, change.apply(layout), comfort, history, alarms, names);
     }
 
     /** With this change to how the console is arranged for this server; for any, if it is not saved. */
@@ -167,21 +181,38 @@ public record Settings(
 
     /** With another look. */
     public Settings withTheme(Theme next) {
-        return new Settings(version, profiles, next, layout, comfort, history, alarms);
+        return new Settings(version, profiles, next, layout, comfort, history, alarms, names);
     }
 
     /** With another language, size or motion. */
     public Settings withComfort(Comfort next) {
-        return new Settings(version, profiles, theme, layout, next, history, alarms);
+        return new Settings(version, profiles, theme, layout, next, history, alarms, names);
     }
 
     /** With more or less of what happens kept. */
     public Settings withHistory(EventLimits next) {
-        return new Settings(version, profiles, theme, layout, comfort, next, alarms);
+        return new Settings(version, profiles, theme, layout, comfort, next, alarms, names);
     }
 
     /** With other thresholds. */
     public Settings withAlarms(AlarmSettings next) {
-        return new Settings(version, profiles, theme, layout, comfort, history, next);
+        return new Settings(version, profiles, theme, layout, comfort, history, next, names);
+    }
+
+    /** Where the names of this server come from; at first from nowhere. */
+    public NameSource namesOf(Target target) {
+        return names.stream()
+                .filter(source -> source.isOf(target))
+                .findFirst()
+                .orElseGet(() -> new NameSource(target.clientText(), target.observerText(), "", false));
+    }
+
+    /** With this change to where they come from. */
+    public Settings withNames(Target target, UnaryOperator<NameSource> change) {
+        NameSource was = namesOf(target);
+        List<NameSource> next = Stream.concat(
+                        Stream.of(change.apply(was)), names.stream().filter(other -> !other.equals(was)))
+                .toList();
+        return new Settings(version, profiles, theme, layout, comfort, history, alarms, next);
     }
 }

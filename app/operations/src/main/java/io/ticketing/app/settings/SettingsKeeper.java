@@ -1,6 +1,8 @@
 package io.ticketing.app.settings;
 
+import io.ticketing.app.state.Target;
 import io.ticketing.problem.Problem;
+import java.nio.file.Path;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -44,6 +46,13 @@ public final class SettingsKeeper implements AutoCloseable {
     /** The settings now. */
     public synchronized Settings now() {
         return settings;
+    }
+
+    /** Where the names of a server are kept until the operator chooses a file: beside the settings. */
+    public Path ownNamesFile(Target target) {
+        return file.path()
+                .resolveSibling("names")
+                .resolve(target.client().toString().replaceAll("[^\\w.-]", "_") + ".yaml");
     }
 
     /** Changes them. */

@@ -2,6 +2,8 @@ package io.ticketing.app.table;
 
 import io.ticketing.app.export.Cell;
 import io.ticketing.app.export.Instants;
+import io.ticketing.app.names.NamedFields;
+import io.ticketing.app.names.Names;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -139,6 +141,14 @@ public final class Column<R> {
     /** What the screen says, in its language. */
     public String text(R row, long nowNanos) {
         return text.of(row, nowNanos);
+    }
+
+    /** The same with the name of its key or address, if it is a column of those. */
+    public String text(R row, long nowNanos, Names names) {
+        String plain = text(row, nowNanos);
+        return names.isEmpty() || !NamedFields.isNamed(name)
+                ? plain
+                : NamedFields.shown(name, valueAt(row, nowNanos), plain, names);
     }
 
     public Optional<Function<R, String>> hint() {

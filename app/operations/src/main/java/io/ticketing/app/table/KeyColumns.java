@@ -44,15 +44,17 @@ public final class KeyColumns extends Columns<ObservedKey> {
                 .figure()
                 .sorted(by(ObservedHolder::connection));
         held("address", (holder, _) -> new Cell.Text(holder.address()))
-                .shown("ADDRESS", 136, (key, _) -> ofHolder(key, this::address))
+                .shown("ADDRESS", 190, (key, _) -> ofHolder(key, this::address))
                 .printed("HOLDER", -21);
-        held("granted", (holder, now) -> now.time(holder.grantedNanos()));
+        held("granted", (holder, now) -> now.time(holder.grantedNanos()))
+                .shown("SINCE", 80, (key, now) -> ofHolder(key, holder -> Formats.seconds(now - holder.grantedNanos())))
+                .sorted(by(ObservedHolder::grantedNanos));
         held("leaseMillis", (holder, _) -> new Cell.Whole(holder.leaseMillis()))
                 .shown("LEASE", 60, (key, _) -> ofHolder(key, holder -> Formats.leaseSeconds(holder.leaseMillis())))
                 .figure()
                 .sorted(by(ObservedHolder::leaseMillis));
         held("leaseRemainingMillis", (holder, now) -> now.millisUntil(holder.leaseEndsNanos()))
-                .shown("REMAINING", 150)
+                .shown("REMAINING", 130)
                 .printed("LEFT", 9)
                 .sorted(by(ObservedHolder::leaseEndsNanos));
         held("leaseEnds", (holder, now) -> now.time(holder.leaseEndsNanos()));
@@ -72,7 +74,7 @@ public final class KeyColumns extends Columns<ObservedKey> {
                 .sorted(Comparator.comparingLong(ObservedKey::changedNanos).reversed());
         field("setKeys", key -> key.setKeys().isEmpty() ? Cell.NOTHING : Cell.keys(key.setKeys()));
 
-        screenOrder("KEY", "STATE", "OWNER", "TOKEN", "REMAINING", "WAITERS", "LONGEST_WAIT", "ADDRESS");
+        screenOrder("KEY", "WAITERS", "ADDRESS", "SINCE", "STATE", "REMAINING", "TOKEN", "LONGEST_WAIT");
     }
 
     /** A field that only a key with a holder has. */

@@ -94,7 +94,8 @@ class MigrationsTest {
                                 Map.of()),
                         new Comfort(Language.GERMAN, 125, Motion.REDUCED),
                         Settings.EventLimits.FIRST,
-                        AlarmSettings.FIRST)));
+                        AlarmSettings.FIRST,
+                        List.of())));
     }
 
     @Test

@@ -43,11 +43,14 @@ public final class AuditView extends BorderPane implements View {
         model.noteProperty().addListener((_, _, said) -> note.setText(words(said)));
         Retranslation.whenDone(
                 this, () -> note.setText(words(model.noteProperty().get())));
-        sceneProperty().addListener((_, _, scene) -> {
-            if (scene != null) {
-                model.refresh();
-            }
-        });
+        sceneProperty().addListener((_, _, _) -> readIfShown());
+        visibleProperty().addListener((_, _, _) -> readIfShown());
+    }
+
+    private void readIfShown() {
+        if (getScene() != null && isVisible()) {
+            model.refresh();
+        }
     }
 
     @Override

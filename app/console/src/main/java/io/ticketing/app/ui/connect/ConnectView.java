@@ -26,14 +26,14 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 
-/** Which server to look at: a saved one, another address, or the sandbox; and how the link stands. */
+/** Which server to look at: a saved one or another address; and how the link stands. */
 public final class ConnectView extends ScrollPane implements View {
     private final Texts texts = Texts.beside(ConnectView.class);
     private final LinkWords words = new LinkWords();
     private final ConnectViewModel model;
     private final Consumer<Intent> intents;
     private final ServerFields fields;
-    private final TryOut tryOut;
+
     private final Button disconnect = new Button(texts.text("disconnect"));
     private final Button tryNow = new Button(texts.text("try.now"));
     private final Label link = Labels.wrapped("");
@@ -50,12 +50,12 @@ public final class ConnectView extends ScrollPane implements View {
         this.model = model;
         this.intents = intents;
         this.fields = new ServerFields(texts, model);
-        this.tryOut = new TryOut(texts, this::wish);
+
         getStyleClass().add("connect-view");
         setFitToWidth(true);
         Label title = Labels.of(texts.text("title"), "view-title");
         SavedServers saved = new SavedServers(texts, model, this::show, this::open);
-        VBox left = new VBox(12, saved, new ProfileFilesPane(texts, model, worker, fx), tryOut);
+        VBox left = new VBox(12, saved, new ProfileFilesPane(texts, model, worker, fx));
         Ems.prefWidth(left, 330);
         Ems.minWidth(left, 240);
         VBox right = new VBox(12, new PromptPane(texts, model), form(), linkCard());
@@ -114,11 +114,6 @@ public final class ConnectView extends ScrollPane implements View {
         link.setId("link-words");
         tryNow.setOnAction(_ -> state.target().ifPresent(target -> wish(new Intent.Connect(target))));
         return Panes.column("card", 0, Labels.title(texts.text("link.title")), link, client, tryNow);
-    }
-
-    /** What the button of the guided tour does. */
-    public void offerTour(Runnable begin) {
-        tryOut.offerTour(begin);
     }
 
     /** Shows how the link stands. */

@@ -1,10 +1,12 @@
 package io.ticketing.app.ui.forcerelease;
 
 import io.ticketing.app.intent.Intent;
+import io.ticketing.app.names.Names;
 import io.ticketing.app.ui.kit.Dialogs;
 import io.ticketing.app.ui.kit.Ems;
 import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.names.ContactPane;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import io.ticketing.observer.ObservedHolder;
@@ -14,7 +16,6 @@ import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.ButtonBar;
 import javafx.scene.control.ButtonType;
@@ -47,6 +48,7 @@ public final class ForceReleaseDialog {
     private final TextField reason = new TextField();
     private final TextField typedKey = new TextField();
     private final boolean production;
+    private final Names names;
     private ForceRelease model;
 
     /**
@@ -55,9 +57,10 @@ public final class ForceReleaseDialog {
      * @param production whether the key's name is asked for
      */
     public ForceReleaseDialog(
-            ForceRelease model, boolean production, @Nullable Window owner, Consumer<Intent> intents) {
+            ForceRelease model, boolean production, Names names, @Nullable Window owner, Consumer<Intent> intents) {
         this.model = model;
         this.production = production;
+        this.names = names;
         this.intents = intents;
         Dialogs.adopt(dialog, owner);
         dialog.setTitle(texts.text("title"));
@@ -89,7 +92,9 @@ public final class ForceReleaseDialog {
         reason.setId("force-reason");
         reason.setPromptText(texts.text("reason.prompt"));
         Label reasonLabel = Labels.naming(texts.text("reason"), reason);
-        VBox content = new VBox(10, sentence, set, warning, standing, reasonLabel, reason);
+        ContactPane contact = new ContactPane(names);
+        contact.show(model.seen().address(), model.key());
+        VBox content = new VBox(10, sentence, contact, set, warning, standing, reasonLabel, reason);
         if (production) {
             askForName(content);
         }
@@ -144,15 +149,7 @@ public final class ForceReleaseDialog {
         if (!next.equals(model)) {
             model = next;
             render();
-            fit();
-        }
-    }
-
-    /** What is said by now may need more room; the buttons must stay in sight. */
-    private void fit() {
-        Scene scene = dialog.getDialogPane().getScene();
-        if (scene != null && scene.getWindow() != null) {
-            scene.getWindow().sizeToScene();
+            Dialogs.fit(dialog.getDialogPane());
         }
     }
 
@@ -163,7 +160,7 @@ public final class ForceReleaseDialog {
                 texts.text(
                         "sentence",
                         KeyText.escaped(model.key()),
-                        seen.address(),
+                        names.client(seen.address()),
                         Formats.shortOwner(seen.owner()),
                         Formats.unsigned(seen.fencingToken())),
                 nextWords()));
@@ -189,7 +186,7 @@ public final class ForceReleaseDialog {
     }
 
     private String nextWaiter(ObservedWaiter next) {
-        return texts.text("next", next.address(), Formats.shortOwner(next.owner()));
+        return texts.text("next", names.client(next.address()), Formats.shortOwner(next.owner()));
     }
 
     private String standingWords() {
@@ -201,7 +198,7 @@ public final class ForceReleaseDialog {
             case ForceRelease.Standing.HeldByOther other ->
                 texts.text(
                         "changed",
-                        other.holder().address(),
+                        names.client(other.holder().address()),
                         Formats.shortOwner(other.holder().owner()),
                         Formats.unsigned(other.holder().fencingToken()));
         };

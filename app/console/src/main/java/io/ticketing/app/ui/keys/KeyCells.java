@@ -1,5 +1,7 @@
 package io.ticketing.app.ui.keys;
 
+import io.ticketing.app.export.Cell;
+import io.ticketing.app.export.Instants;
 import io.ticketing.app.ui.kit.Clipboards;
 import io.ticketing.app.ui.kit.Ems;
 import io.ticketing.app.ui.kit.Labels;
@@ -10,6 +12,11 @@ import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import io.ticketing.observer.ObservedHolder;
+import java.time.Instant;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.function.Supplier;
 import javafx.geometry.Pos;
 import javafx.scene.control.Label;
 import javafx.scene.control.Labeled;
@@ -25,7 +32,16 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 final class KeyCells {
     private final Texts texts = Texts.beside(KeyCells.class);
 
+    private final Supplier<Instants> now;
+
+    KeyCells(Supplier<Instants> now) {
+        this.now = now;
+    }
+
     void addTo(LiveTable<KeyRow> table) {
+        table.rowState("released", KeyRow::isGone);
+        table.decorate("ADDRESS", this::markHolder);
+        table.draw("SINCE", this::since);
         table.decorate("KEY", this::markKey);
         table.decorate("TOKEN", (cell, _) -> cell.setOnMouseClicked(KeyCells::copy));
         table.decorate(
@@ -46,6 +62,29 @@ final class KeyCells {
             cell.icon(together > 1 ? MaterialDesignL.LINK_VARIANT : null, "set-icon");
             cell.hint(together, () -> together > 1 ? texts.text("set.hint", together) : "");
         }
+    }
+
+    private void markHolder(LiveCell<KeyRow> cell, KeyRow row) {
+        ObservedHolder holder = row.holder();
+        boolean isGone = holder != null && holder.connection() == 0;
+        cell.icon(isGone ? MaterialDesignL.LINK_VARIANT_OFF : null, "mark-alarm");
+        cell.hint(isGone, () -> isGone ? texts.text("gone.hint") : "");
+    }
+
+    /** Worked out once for each grant: two clocks never stand quite alike to each other, and the seconds would flicker. */
+    private LiveCell.Renderer<KeyRow> since(LiveCell<KeyRow> cell) {
+        return (row, _) -> {
+            ObservedHolder holder = row.holder();
+            if (holder == null) {
+                cell.setText(null);
+            } else if ((cell.getText() == null || !holder.equals(cell.getUserData()))
+                    && now.get().time(holder.grantedNanos()) instanceof Cell.Time(long wallMillis)) {
+                cell.setUserData(holder);
+                cell.setText(LocalTime.ofInstant(Instant.ofEpochMilli(wallMillis), ZoneId.systemDefault())
+                        .withNano(0)
+                        .format(DateTimeFormatter.ISO_LOCAL_TIME));
+            }
+        };
     }
 
     private static void copy(MouseEvent click) {

@@ -1,5 +1,7 @@
 package io.ticketing.app.ui.keys;
 
+import io.ticketing.app.names.Names;
+import io.ticketing.app.names.Service;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
 import java.util.Locale;
@@ -8,7 +10,8 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
 /**
- * Which rows are shown. The text is looked for in the key, the holder's address, owner and token; between slashes it is
+ * Which rows are shown. The text is looked for in the key, the holder's address, owner and token, and their services;
+ * between slashes it is
  * a regular expression. Immutable.
  */
 public record KeyFilter(String text, boolean contendedOnly, boolean expiredOnly, boolean oursOnly) {
@@ -36,12 +39,20 @@ public record KeyFilter(String text, boolean contendedOnly, boolean expiredOnly,
     }
 
     /** Whether a row passes at this instant. A wrong expression lets everything pass. */
-    Predicate<RowFacts> at(long nowNanos) {
+    Predicate<RowFacts> at(long nowNanos, Names names) {
         Predicate<String> matcher = matcher();
         return facts -> (!contendedOnly || facts.state().waiters() > 0)
                 && (!expiredOnly || facts.status(nowNanos) == KeyStatus.EXPIRED)
                 && (!oursOnly || facts.ours())
-                && matches(facts, matcher);
+                && (matches(facts, matcher) || matchesService(facts.state(), names, matcher));
+    }
+
+    private static boolean matchesService(ObservedKey state, Names names, Predicate<String> matcher) {
+        Predicate<Service> fits = service -> matcher.test(service.name()) || matcher.test(service.team());
+        ObservedHolder holder = state.holder();
+        return names.ofKey(state.key().text()).filter(fits).isPresent()
+                || (holder != null
+                        && names.ofAddress(holder.address()).filter(fits).isPresent());
     }
 
     private Predicate<String> matcher() {

@@ -43,6 +43,11 @@ public final class KeyRow {
         return ours;
     }
 
+    /** Whether the server has dropped the key, and the row only keeps its place. */
+    boolean isGone() {
+        return gone;
+    }
+
     void update(ObservedKey next) {
         state = next;
         gone = false;

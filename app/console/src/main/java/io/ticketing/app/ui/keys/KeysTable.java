@@ -1,15 +1,19 @@
 package io.ticketing.app.ui.keys;
 
+import io.ticketing.app.export.Instants;
 import io.ticketing.app.settings.Layout;
 import io.ticketing.app.table.KeyColumns;
 import io.ticketing.app.ui.kit.LiveTable;
 import io.ticketing.app.ui.kit.WholeNumbers;
 import io.ticketing.protocol.Key;
-import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import javafx.collections.ListChangeListener;
+import javafx.scene.Node;
 import javafx.scene.control.TableColumn;
+import javafx.scene.control.TableRow;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseEvent;
+import javafx.scene.input.ScrollEvent;
 import org.jspecify.annotations.Nullable;
 
 /** The table of keys: selection belongs to the key, sorting to the model. */
@@ -19,17 +23,25 @@ final class KeysTable extends LiveTable<KeyRow> {
 
     private boolean restoring;
     private boolean restoreDue;
+    private boolean focusDue;
+    private boolean scrollDue;
 
-    KeysTable(KeysViewModel model, LongSupplier nanoTime, ColumnChoice choice) {
-        super("keys-table", KeyColumns.ALL, model.shown(), KeyRow::state, nanoTime);
+    KeysTable(KeysViewModel model, Supplier<Instants> now, ColumnChoice choice) {
+        super("keys-table", KeyColumns.ALL, model.shown(), KeyRow::state, () -> now.get()
+                .nowNanos());
         this.model = model;
         setTableMenuButtonVisible(true);
-        new KeyCells().addTo(this);
+        new KeyCells(now).addTo(this);
         arrange(choice, 1);
         getColumns().forEach(column -> saveChanges(column, choice));
-        sortBy(model::sortBy, KeysViewModel.BY_KEY, true);
+        sortBy(model::sortBy, KeysViewModel.CONTENDED_FIRST, true);
         followSelection();
         holdOrderWhileUsed();
+        model.onReveal(() -> {
+            focusDue = true;
+            scrollDue = true;
+            requestLayout();
+        });
     }
 
     private static void saveChanges(TableColumn<KeyRow, ?> column, ColumnChoice choice) {
@@ -57,7 +69,7 @@ final class KeysTable extends LiveTable<KeyRow> {
     private void followSelection() {
         getSelectionModel().selectedItemProperty().addListener((_, _, row) -> {
             if (!restoring && !restoreDue && !model.shown().isSwapping() && row != null) {
-                model.touch();
+
                 model.selectedKeyProperty().set(row.key());
             }
         });
@@ -80,6 +92,23 @@ final class KeysTable extends LiveTable<KeyRow> {
             restoreSelection();
             restoreDue = false;
         }
+        reveal();
+    }
+
+    /** A key may be asked for before the table is shown, and before its row has come. */
+    private void reveal() {
+        if (focusDue) {
+            focusDue = false;
+            requestFocus();
+        }
+        if (scrollDue && !getSelectionModel().isEmpty()) {
+            scrollDue = false;
+            scrollTo(Math.max(0, getSelectionModel().getSelectedIndex() - rowsInSight() / 2));
+        }
+    }
+
+    private int rowsInSight() {
+        return (int) Math.ceil(getHeight() / getFixedCellSize());
     }
 
     /** After a new order the selected row stands elsewhere, or is not shown; the selection stays with its key. */
@@ -110,9 +139,25 @@ final class KeysTable extends LiveTable<KeyRow> {
     }
 
     private void holdOrderWhileUsed() {
-        addEventFilter(MouseEvent.MOUSE_PRESSED, _ -> model.setPressed(true));
-        addEventFilter(MouseEvent.MOUSE_RELEASED, _ -> model.setPressed(false));
-        addEventFilter(KeyEvent.KEY_PRESSED, _ -> model.touch());
+        addEventFilter(
+                MouseEvent.MOUSE_MOVED, event -> pointAt(event.getPickResult().getIntersectedNode()));
+        addEventFilter(
+                ScrollEvent.SCROLL, event -> pointAt(event.getPickResult().getIntersectedNode()));
+        addEventHandler(MouseEvent.MOUSE_EXITED, _ -> pointAt(null));
+        addEventFilter(KeyEvent.KEY_PRESSED, _ -> model.steady()
+                .hold(getSelectionModel().getSelectedIndex() + rowsInSight()));
+    }
+
+    private void pointAt(@Nullable Node node) {
+        if (node == null) {
+            model.steady().pointAt(SteadyRows.NO_ROW);
+            model.steady().hold(0);
+        } else if (node instanceof TableRow<?> row && !row.isEmpty()) {
+            model.steady().pointAt(row.getIndex());
+            model.steady().hold(row.getIndex() + rowsInSight());
+        } else {
+            pointAt(node.getParent());
+        }
     }
 
     @Nullable

@@ -18,10 +18,12 @@ import io.ticketing.observer.ObservedHolder;
 import io.ticketing.protocol.KeyText;
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import javafx.beans.binding.Bindings;
+import javafx.beans.property.SimpleBooleanProperty;
+import javafx.beans.value.ObservableValue;
 import javafx.css.PseudoClass;
+import javafx.scene.Node;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuItem;
@@ -34,9 +36,12 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 
-/** The home of the console: the filter, and the live table of keys. */
+/** The filter, and the live table of keys. */
 public final class KeysView extends BorderPane {
     private static final PseudoClass WRONG = PseudoClass.getPseudoClass("wrong");
+    // In a narrower view the filter needs their room.
+    private static final double TITLE_EMS = 50;
+    private static final double CHIPS_EMS = 34;
 
     private final Texts texts = Texts.beside(KeysView.class);
     private final KeysViewModel model;
@@ -54,9 +59,9 @@ public final class KeysView extends BorderPane {
      *
      * @param connect what the button of the empty view does
      */
-    public KeysView(KeysViewModel model, LongSupplier nanoTime, ColumnChoice columns, Runnable connect) {
+    public KeysView(KeysViewModel model, Supplier<Instants> now, ColumnChoice columns, Runnable connect) {
         this.model = model;
-        this.table = new KeysTable(model, nanoTime, columns);
+        this.table = new KeysTable(model, now, columns);
         this.connect = connect;
         this.empty = new EmptyView(MaterialDesignL.LOCK_OUTLINE, texts, "empty.none");
         empty.offer(texts.text("empty.none.button"), connect);
@@ -77,9 +82,9 @@ public final class KeysView extends BorderPane {
                 count.textProperty(),
                 () -> texts.text(
                         "count",
-                        Formats.count(model.shown().size()),
+                        Formats.count(model.passingProperty().get()),
                         Formats.count(model.totalProperty().get())),
-                model.shown(),
+                model.passingProperty(),
                 model.totalProperty());
 
         HBox chips = new HBox(contended, expired, ours);
@@ -88,7 +93,21 @@ public final class KeysView extends BorderPane {
 
         Label title = Labels.title(texts.text("title"));
         title.setMinWidth(0);
+        giveWay(title, TITLE_EMS, new SimpleBooleanProperty(false));
+        List.of(contended, expired, ours).forEach(chip -> giveWay(chip, CHIPS_EMS, chip.selectedProperty()));
         return Panes.bar(title, filterField, chips, count);
+    }
+
+    private void giveWay(Node part, double belowEms, ObservableValue<Boolean> stays) {
+        part.visibleProperty()
+                .bind(Bindings.createBooleanBinding(
+                        () -> stays.getValue()
+                                || getWidth()
+                                        >= belowEms * filterField.getFont().getSize(),
+                        stays,
+                        widthProperty(),
+                        filterField.fontProperty()));
+        part.managedProperty().bind(part.visibleProperty());
     }
 
     private void bindFilter() {
@@ -166,7 +185,11 @@ public final class KeysView extends BorderPane {
         return List.of(new Exportable.Table(
                 "keys",
                 () -> KeyColumns.ALL.sheet(
-                        model.shown().stream().map(KeyRow::state).toList(), now.get())));
+                        model.shown().stream()
+                                .filter(row -> !row.isGone())
+                                .map(KeyRow::state)
+                                .toList(),
+                        now.get())));
     }
 
     /** Shows what happened since the last frame. */
@@ -221,7 +244,7 @@ public final class KeysView extends BorderPane {
         filterField.selectAll();
     }
 
-    /** Whether letters typed now act on the selected key. */
+    /** Whether the keyboard is in the table. */
     public boolean isTableFocused() {
         return table.isFocused();
     }

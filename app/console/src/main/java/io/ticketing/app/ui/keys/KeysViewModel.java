@@ -1,6 +1,7 @@
 package io.ticketing.app.ui.keys;
 
 import io.ticketing.app.fx.Frame;
+import io.ticketing.app.names.Names;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.table.KeyColumns;
 import io.ticketing.app.ui.kit.WindowClocks;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyIntegerProperty;
 import javafx.beans.property.ReadOnlyIntegerWrapper;
@@ -24,16 +26,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The table's rows, filter, order and selection. Rows are updated in place; filtering and sorting run on a worker and come
- * back as a new order: soon after rows came or went or the filter changed, and once a second when the table is sorted by
- * a column that changes, but never while somebody acts on the table. On the JavaFX thread, but for the worker.
+ * back as a new order: soon after rows came or went or the filter changed, and once a second while values change, around
+ * the {@link SteadyRows}. On the JavaFX thread, but for the worker.
  */
 public final class KeysViewModel {
-    /** The only column whose values do not change while a row stands. */
-    static final String BY_KEY = "KEY";
+    /** In place of a column: keys with waiters, then the others, each by name. */
+    static final String CONTENDED_FIRST = "";
 
     private static final long STRUCTURE_EVERY_NANOS = 200_000_000L;
     private static final long RESORT_EVERY_NANOS = 1_000_000_000L;
-    private static final long HOLD_NANOS = 1_000_000_000L;
 
     private final Map<Key, KeyRow> rows = new LinkedHashMap<>();
     private final Map<Key, KeyRow> leaving = new LinkedHashMap<>();
@@ -41,17 +42,23 @@ public final class KeysViewModel {
     private final ReadOnlyIntegerWrapper total = new ReadOnlyIntegerWrapper();
     private final ObjectProperty<@Nullable Key> selectedKey = new SimpleObjectProperty<>();
     private final ObjectProperty<KeyFilter> filter = new SimpleObjectProperty<>(KeyFilter.NONE);
+    private final ReadOnlyIntegerWrapper passing = new ReadOnlyIntegerWrapper();
+    private final SteadyRows steady;
+    private final Names names;
     private final WindowClocks clocks;
     private final Executor worker;
     private final Executor fx;
-    private String sortColumn = BY_KEY;
+    private String sortColumn = CONTENDED_FIRST;
     private boolean ascending = true;
     private boolean structureChanged;
     private boolean valuesChanged;
     private boolean ordering;
-    private boolean pressed;
+    /** The operator asked for another order, or another server is shown: no row stays. */
+    private boolean startsAfresh;
+
     private long orderedNanos;
-    private long heldUntilNanos;
+
+    private Runnable revealed = () -> {};
     private Set<Long> ourTokens = Set.of();
 
     /**
@@ -60,13 +67,14 @@ public final class KeysViewModel {
      * @param worker where rows are filtered and sorted
      * @param fx brings the result back to the JavaFX thread
      */
-    public KeysViewModel(WindowClocks clocks, Executor worker, Executor fx) {
+    public KeysViewModel(WindowClocks clocks, Names names, Executor worker, Executor fx) {
         this.clocks = clocks;
         this.worker = worker;
         this.fx = fx;
         this.orderedNanos = clocks.paceNanos() - RESORT_EVERY_NANOS;
-        this.heldUntilNanos = orderedNanos;
-        filter.addListener(_ -> orderNow());
+        this.names = names;
+        this.steady = new SteadyRows(clocks.pace());
+        filter.addListener((_, _, _) -> orderAfresh());
     }
 
     /** The rows in the order in which they are shown. */
@@ -79,6 +87,11 @@ public final class KeysViewModel {
         return total.getReadOnlyProperty();
     }
 
+    /** How many of them passed the filter. */
+    ReadOnlyIntegerProperty passingProperty() {
+        return passing.getReadOnlyProperty();
+    }
+
     /** Whether there is no key by now, whatever the filter. */
     boolean isEmpty() {
         return rows.isEmpty();
@@ -87,6 +100,23 @@ public final class KeysViewModel {
     /** The selected key, or null. It stays selected when its row is filtered out or goes. */
     public ObjectProperty<@Nullable Key> selectedKeyProperty() {
         return selectedKey;
+    }
+
+    /** Selects a key from elsewhere: the table scrolls to it and takes the keyboard. */
+    public void reveal(Key key) {
+        selectedKey.set(key);
+        revealed.run();
+    }
+
+    void onReveal(Runnable action) {
+        revealed = action;
+    }
+
+    /** The key with the most waiters, whatever the filter. */
+    public Optional<Key> busiest() {
+        return rows.values().stream()
+                .max(Comparator.comparingLong(row -> row.state().waiters()))
+                .map(KeyRow::key);
     }
 
     /** What is shown. */
@@ -108,6 +138,13 @@ public final class KeysViewModel {
         }
         frame.keys().forEach((key, state) -> apply(key, state));
         orderWhenDue();
+    }
+
+    /** Another server is shown: nothing is selected, and no row stays. */
+    public void leaveServer() {
+        selectedKey.set(null);
+        startsAfresh = true;
+        structureChanged = true;
     }
 
     private void noteOurs(ConsoleState state) {
@@ -161,20 +198,22 @@ public final class KeysViewModel {
 
     /** Sorts by the column of this id, at once. */
     public void sortBy(String column, boolean isAscending) {
+        // A table also asks whenever its items change.
+        if (column.equals(sortColumn) && isAscending == ascending) {
+            return;
+        }
         sortColumn = column;
         ascending = isAscending;
+        orderAfresh();
+    }
+
+    private void orderAfresh() {
+        startsAfresh = true;
         orderNow();
     }
 
-    /** The mouse is down on the table, or up again: while it is down, and a second after, nothing is sorted again. */
-    public void setPressed(boolean isPressed) {
-        pressed = isPressed;
-        touch();
-    }
-
-    /** Somebody moved in the table: nothing is sorted again for a second. */
-    public void touch() {
-        heldUntilNanos = clocks.paceNanos() + HOLD_NANOS;
+    SteadyRows steady() {
+        return steady;
     }
 
     /** Time passes. */
@@ -183,24 +222,12 @@ public final class KeysViewModel {
     }
 
     private void orderWhenDue() {
-        long now = clocks.paceNanos();
-        long since = now - orderedNanos;
-        boolean structureDue = structureChanged && since >= STRUCTURE_EVERY_NANOS && !pressed;
-        boolean valuesDue = valuesChanged && sortColumnMoves() && since >= RESORT_EVERY_NANOS && !isHeld(now);
+        long since = clocks.paceNanos() - orderedNanos;
+        boolean structureDue = structureChanged && since >= STRUCTURE_EVERY_NANOS;
+        boolean valuesDue = valuesChanged && since >= RESORT_EVERY_NANOS;
         if (structureDue || valuesDue) {
             orderNow();
         }
-    }
-
-    private boolean sortColumnMoves() {
-        return !sortColumn.equals(BY_KEY)
-                || filter.get().contendedOnly()
-                || filter.get().expiredOnly()
-                || filter.get().oursOnly();
-    }
-
-    private boolean isHeld(long now) {
-        return pressed || now - heldUntilNanos < 0;
     }
 
     private void orderNow() {
@@ -216,22 +243,32 @@ public final class KeysViewModel {
         RowFacts[] facts = rows.values().stream().map(RowFacts::of).toArray(RowFacts[]::new);
         KeyFilter wanted = filter.get();
         long now = clocks.shownNanos();
-        Comparator<ObservedKey> byColumn = KeyColumns.ALL.get(sortColumn).order(ascending, now);
+        boolean isAfresh = startsAfresh;
+        startsAfresh = false;
+        Comparator<ObservedKey> byColumn = sortColumn.equals(CONTENDED_FIRST)
+                ? Comparator.comparing(key -> key.waiters() == 0)
+                : KeyColumns.ALL.get(sortColumn).order(ascending, now);
         worker.execute(() -> {
-            KeyRow[] order = order(facts, wanted, byColumn, now);
-            fx.execute(() -> ordered(order, facts.length));
+            KeyRow[] order = order(facts, wanted.at(now, names), byColumn);
+            fx.execute(() -> ordered(order, facts.length, isAfresh));
         });
     }
 
-    private static KeyRow[] order(RowFacts[] facts, KeyFilter filter, Comparator<ObservedKey> byColumn, long now) {
-        RowFacts[] passing = Arrays.stream(facts).filter(filter.at(now)).toArray(RowFacts[]::new);
+    private static KeyRow[] order(RowFacts[] facts, Predicate<RowFacts> filter, Comparator<ObservedKey> byColumn) {
+        RowFacts[] passing = Arrays.stream(facts).filter(filter).toArray(RowFacts[]::new);
         Arrays.sort(passing, Comparator.comparing(RowFacts::state, byColumn.thenComparing(ObservedKey::key)));
         return Arrays.stream(passing).map(RowFacts::row).toArray(KeyRow[]::new);
     }
 
-    private void ordered(KeyRow[] order, int all) {
+    private void ordered(KeyRow[] order, int all, boolean isAfresh) {
         ordering = false;
         total.set(all);
-        shown.swap(order);
+        passing.set(order.length);
+        KeyRow[] next = isAfresh
+                ? order
+                : steady.arrange(shown, order, selectedKey.get(), row -> rows.getOrDefault(row.key(), row));
+        // Rows that are out of their places go there once they are let go, also on a quiet server.
+        valuesChanged |= !Arrays.equals(next, order);
+        shown.swap(next);
     }
 }

@@ -1,22 +1,67 @@
 package io.ticketing.app.ui.kit;
 
+import javafx.geometry.Rectangle2D;
 import javafx.scene.control.Dialog;
+import javafx.scene.control.DialogPane;
 import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.Region;
+import javafx.stage.Screen;
 import javafx.stage.Window;
+import javafx.stage.WindowEvent;
 import org.jspecify.annotations.Nullable;
 
 /** What all dialogs have in common. */
 public final class Dialogs {
+    /** For the title bar and the borders, in pixels. */
+    private static final double WINDOW_FRAME = 48;
+
     private Dialogs() {}
 
     /** Puts the dialog over its owner and gives it the owner's look. */
     public static void adopt(Dialog<?> dialog, @Nullable Window owner) {
         dialog.initOwner(owner);
+        dialog.getDialogPane()
+                .getScene()
+                .getWindow()
+                .addEventHandler(WindowEvent.WINDOW_SHOWN, _ -> fit(dialog.getDialogPane()));
         // Some window managers open a dialog no higher than it has to be.
         dialog.getDialogPane().setMinHeight(Region.USE_PREF_SIZE);
         if (owner != null && owner.getScene() != null) {
             dialog.getDialogPane().getStylesheets().setAll(owner.getScene().getStylesheets());
+        }
+    }
+
+    /** Sizes an open dialog to what it says. What the screen has no room for scrolls, so that the buttons stay in sight. */
+    public static void fit(DialogPane pane) {
+        Window window = pane.getScene() == null ? null : pane.getScene().getWindow();
+        if (window == null || !window.isShowing()) {
+            return;
+        }
+        Rectangle2D screen = Screen.getScreensForRectangle(
+                        window.getX() + window.getWidth() / 2, window.getY() + window.getHeight() / 2, 1, 1)
+                .stream()
+                .findFirst()
+                .orElseGet(Screen::getPrimary)
+                .getVisualBounds();
+        pane.applyCss();
+        pane.setPrefSize(Region.USE_COMPUTED_SIZE, Region.USE_COMPUTED_SIZE);
+        double width = Math.min(pane.prefWidth(-1), screen.getWidth() - WINDOW_FRAME);
+        double height = Math.min(pane.prefHeight(width), screen.getHeight() - WINDOW_FRAME);
+        if (width < pane.prefWidth(-1) || height < pane.prefHeight(width)) {
+            letScroll(pane);
+            pane.setPrefSize(width, height);
+        }
+        window.sizeToScene();
+        window.setX(Math.max(screen.getMinX(), Math.min(window.getX(), screen.getMaxX() - width)));
+        window.setY(Math.max(screen.getMinY(), Math.min(window.getY(), screen.getMaxY() - height - WINDOW_FRAME)));
+    }
+
+    private static void letScroll(DialogPane pane) {
+        if (!(pane.getContent() instanceof ScrollPane)) {
+            ScrollPane scroll = new ScrollPane(pane.getContent());
+            scroll.setFitToWidth(true);
+            pane.setContent(scroll);
         }
     }
 

@@ -1,5 +1,7 @@
 package io.ticketing.app.ui.kit;
 
+import io.ticketing.app.names.NameTable;
+import io.ticketing.app.names.Names;
 import io.ticketing.app.table.Column;
 import io.ticketing.app.table.Columns;
 import java.util.ArrayList;
@@ -18,6 +20,7 @@ import java.util.function.Predicate;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.collections.ObservableList;
 import javafx.css.PseudoClass;
+import javafx.scene.Parent;
 import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableRow;
 import javafx.scene.control.TableView;
@@ -65,6 +68,8 @@ public class LiveTable<R> extends TableView<R> {
         setId(id);
         getStyleClass().addAll(id, "dense");
         setRowFactory(_ -> row());
+        // Names may have changed while it was hidden.
+        sceneProperty().addListener((_, _, _) -> render(nanoTime.getAsLong()));
         Map<String, TableColumn<R, R>> groups = new HashMap<>();
         for (Column<V> column : columns.onScreen()) {
             List<TableColumn<R, ?>> parent = column.group().isEmpty()
@@ -73,6 +78,17 @@ public class LiveTable<R> extends TableView<R> {
                             .getColumns();
             parent.add(leaf(column, columns.title(column.id()), value));
         }
+    }
+
+    /** Every table under this root of a scene shows these names beside keys and addresses. */
+    public static void nameWithin(Parent root, Names names) {
+        root.getProperties().put(Names.class, names);
+    }
+
+    private Names names() {
+        return getScene() != null && getScene().getRoot().getProperties().get(Names.class) instanceof Names names
+                ? names
+                : NameTable.EMPTY;
     }
 
     private TableColumn<R, R> group(String title) {
@@ -102,7 +118,7 @@ public class LiveTable<R> extends TableView<R> {
         var own = renderers.get(column.id());
         LiveCell.Renderer<R> content = own != null
                 ? own.apply(cell)
-                : (row, nowNanos) -> cell.setText(column.text(value.apply(row), nowNanos));
+                : (row, nowNanos) -> cell.setText(column.text(value.apply(row), nowNanos, names()));
         BiConsumer<LiveCell<R>, R> decoration = decorations.getOrDefault(column.id(), (_, _) -> {});
         cell.renderWith((row, nowNanos) -> {
             content.render(row, nowNanos);

@@ -41,4 +41,8 @@ final class AcquirePane extends RequestPane {
         wanted.ifPresent(known -> key.setText(KeyText.forField(known)));
         (wanted.isPresent() ? waitSeconds : key).requestFocus();
     }
+
+    void clear() {
+        key.clear();
+    }
 }

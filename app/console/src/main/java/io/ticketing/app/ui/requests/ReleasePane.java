@@ -31,4 +31,9 @@ final class ReleasePane extends RequestPane {
     private ReleaseForm typed() {
         return new ReleaseForm(key.getText(), token.getText());
     }
+
+    void clear() {
+        key.clear();
+        token.clear();
+    }
 }

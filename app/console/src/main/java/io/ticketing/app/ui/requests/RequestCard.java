@@ -1,6 +1,7 @@
 package io.ticketing.app.ui.requests;
 
 import io.ticketing.app.intent.Intent;
+import io.ticketing.app.names.Names;
 import io.ticketing.app.state.RequestEntry;
 import io.ticketing.app.state.RequestStatus;
 import io.ticketing.app.ui.kit.Labels;
@@ -8,7 +9,6 @@ import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
-import io.ticketing.protocol.KeyText;
 import java.util.List;
 import java.util.function.Consumer;
 import javafx.scene.control.Button;
@@ -21,7 +21,8 @@ final class RequestCard extends VBox {
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
     private final Texts texts = Texts.beside(RequestCard.class);
-    private final RequestStatusWords words = new RequestStatusWords();
+    private final RequestStatusWords words;
+    private final Names names;
     private final Label what = Labels.title("");
     private final Label asked = new Label();
     private final Label elapsed = Labels.uncut("", "muted");
@@ -32,7 +33,9 @@ final class RequestCard extends VBox {
     private RequestEntry entry;
     private List<RequestEntry.Frame> shownFrames = List.of();
 
-    RequestCard(RequestEntry first, Consumer<Intent> intents) {
+    RequestCard(RequestEntry first, Names names, Consumer<Intent> intents) {
+        this.names = names;
+        this.words = new RequestStatusWords(names);
         entry = first;
         getStyleClass().add("card");
         what.setMinWidth(0);
@@ -59,7 +62,7 @@ final class RequestCard extends VBox {
 
     void show(RequestEntry next) {
         entry = next;
-        what.setText(String.join("  ", texts.text("kind." + entry.kind()), KeyText.escaped(entry.key())));
+        what.setText(String.join("  ", texts.text("kind." + entry.kind()), names.key(entry.key())));
         asked.setText(askedOf(entry));
         status.setText(words.of(entry.status()));
         status.getStyleClass().setAll("label", words.styleOf(entry.status()));

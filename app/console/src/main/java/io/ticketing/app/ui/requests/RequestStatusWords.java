@@ -1,5 +1,6 @@
 package io.ticketing.app.ui.requests;
 
+import io.ticketing.app.names.Names;
 import io.ticketing.app.state.RequestStatus;
 import io.ticketing.app.state.RequestStatus.After;
 import io.ticketing.app.words.Formats;
@@ -8,6 +9,13 @@ import io.ticketing.app.words.Texts;
 /** What became of a request, in words. */
 public final class RequestStatusWords {
     private final Texts texts = Texts.beside(RequestStatusWords.class);
+
+    private final Names names;
+
+    /** Which call holders by these names. */
+    public RequestStatusWords(Names names) {
+        this.names = names;
+    }
 
     /** A sentence without its full stop. */
     public String of(RequestStatus status) {
@@ -37,7 +45,7 @@ public final class RequestStatusWords {
             case After.HeldBy by ->
                 texts.text(
                         name + ".held",
-                        by.address(),
+                        names.client(by.address()),
                         Formats.shortOwner(by.owner()),
                         Formats.unsigned(by.fencingToken()));
         };

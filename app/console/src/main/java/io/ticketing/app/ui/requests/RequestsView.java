@@ -4,6 +4,7 @@ import io.ticketing.app.export.Exportable;
 import io.ticketing.app.export.Instants;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.intent.Intent;
+import io.ticketing.app.names.Names;
 import io.ticketing.app.state.RequestEntry;
 import io.ticketing.app.ui.kit.EmptyView;
 import io.ticketing.app.ui.kit.Ems;
@@ -34,6 +35,8 @@ public final class RequestsView extends BorderPane implements View {
     private final Texts texts = Texts.beside(RequestsView.class);
     private final Consumer<Intent> intents;
     private final AcquirePane acquire;
+    private final ReleasePane release;
+    private final Names names;
     private final VBox list = Panes.column("request-cards", 0);
     private final EmptyView nothing = new EmptyView(MaterialDesignS.SWAP_HORIZONTAL, texts, "list.none");
     private final Button clear = new Button(texts.text("clear"));
@@ -45,9 +48,11 @@ public final class RequestsView extends BorderPane implements View {
      *
      * @param owners chooses the owner of an acquire where none is typed
      */
-    public RequestsView(Consumer<Intent> intents, LongSupplier owners) {
+    public RequestsView(Consumer<Intent> intents, Names names, LongSupplier owners) {
+        this.names = names;
         this.intents = intents;
         this.acquire = new AcquirePane(intents, owners);
+        this.release = new ReleasePane(intents);
         getStyleClass().add("requests-view");
         setLeft(forms());
         setCenter(requests());
@@ -55,7 +60,7 @@ public final class RequestsView extends BorderPane implements View {
 
     private Node forms() {
         Label title = Labels.of(texts.text("title"), "view-title");
-        VBox forms = Panes.column("form-pane", 12, title, acquire, new ReleasePane(intents));
+        VBox forms = Panes.column("form-pane", 12, title, acquire, release);
         Ems.prefWidth(forms, 320);
         return Panes.scrolling(forms);
     }
@@ -73,6 +78,12 @@ public final class RequestsView extends BorderPane implements View {
         BorderPane pane = new BorderPane(center);
         pane.setTop(bar);
         return pane;
+    }
+
+    /** Empties the keys and the token that were typed. */
+    public void clearForms() {
+        acquire.clear();
+        release.clear();
     }
 
     /** Fills the form with a key, and puts the cursor where it goes on. */
@@ -99,7 +110,7 @@ public final class RequestsView extends BorderPane implements View {
     }
 
     private RequestCard cardOf(RequestEntry entry) {
-        RequestCard card = cards.computeIfAbsent(entry.id(), _ -> new RequestCard(entry, intents));
+        RequestCard card = cards.computeIfAbsent(entry.id(), _ -> new RequestCard(entry, names, intents));
         card.show(entry);
         return card;
     }

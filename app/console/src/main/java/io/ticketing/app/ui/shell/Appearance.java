@@ -5,6 +5,7 @@ import io.ticketing.app.settings.Settings;
 import io.ticketing.app.settings.Settings.Comfort;
 import io.ticketing.app.settings.Settings.Theme;
 import io.ticketing.app.settings.SettingsKeeper;
+import io.ticketing.app.ui.kit.Dialogs;
 import java.util.List;
 import java.util.function.DoubleConsumer;
 import javafx.beans.InvalidationListener;
@@ -45,7 +46,7 @@ final class Appearance {
         dressAgain();
         for (Window window : List.copyOf(Window.getWindows())) {
             Scene other = window.getScene();
-            if (other != scene && other != null && other.getRoot() instanceof ConsoleWindow console) {
+            if (other != null && !other.equals(scene) && other.getRoot() instanceof ConsoleWindow console) {
                 console.dressAgain();
             }
         }
@@ -72,7 +73,7 @@ final class Appearance {
         Parent root = window.getScene() == null ? null : window.getScene().getRoot();
         if (root instanceof DialogPane pane) {
             pane.getStylesheets().setAll(rules);
-            window.sizeToScene();
+            Dialogs.fit(pane);
         }
     }
 

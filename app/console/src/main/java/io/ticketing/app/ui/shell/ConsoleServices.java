@@ -80,6 +80,12 @@ public record ConsoleServices(
         return CompletableFuture.failedFuture(new ProblemException(AppProblem.of("past.none")));
     }
 
+    /** Turns to a sandbox or to no server; a connection that was on its way is given up. */
+    void switchServer(Intent intent) {
+        servers.cancel();
+        intents.accept(intent);
+    }
+
     /** The moment that is shown. */
     Instants now() {
         return new Instants(clocks.shownNanos(), recordings.wall().millis());

@@ -4,17 +4,20 @@ import io.ticketing.app.desktop.DesktopNotices;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.settings.Settings.Language;
 import io.ticketing.app.state.ConsoleState;
+import io.ticketing.app.state.Target;
 import io.ticketing.app.support.SupportBundle;
 import io.ticketing.app.ui.alarms.AlarmBell;
 import io.ticketing.app.ui.keys.KeysViewModel;
 import io.ticketing.app.ui.kit.CutTextTooltip;
+import io.ticketing.app.ui.kit.LiveTable;
 import io.ticketing.app.ui.kit.Retranslation;
+import io.ticketing.app.ui.names.NamesViewModel;
 import io.ticketing.app.ui.palette.Palette;
 import io.ticketing.app.ui.tour.TourPane;
 import io.ticketing.app.words.Texts;
 import java.util.List;
+import java.util.concurrent.Executors;
 import javafx.scene.Scene;
-import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.stage.Stage;
 import javafx.stage.Window;
@@ -33,6 +36,7 @@ public final class ConsoleWindow extends BorderPane {
     private final AlarmBell bell;
     private final CurrentServer server;
     private final KeyActions actions;
+    private final NamesViewModel names;
     private final Workbench workbench;
     private final WindowDialogs dialogs;
     private final TopBar topBar;
@@ -48,7 +52,7 @@ public final class ConsoleWindow extends BorderPane {
         this.appearance = new Appearance(services.settings(), views::resizeColumns);
         this.languages = new LanguageSwitch(services.settings(), this);
         this.layouts = new LayoutPerServer(services.settings());
-        this.notices = new Notices(services.clocks().pace(), appearance::isStill);
+        this.notices = new Notices(services.clocks().pace(), services.names(), appearance::isStill);
         this.bell = new AlarmBell(services.alarms(), this::isQuiet, notices::sayWhereSeen, () -> open("alarms"));
         this.topBar = new TopBar(services, views, bell.badge());
         this.server = new CurrentServer(layouts, topBar, views, notices);
@@ -58,15 +62,25 @@ public final class ConsoleWindow extends BorderPane {
                 services.intents(),
                 navigation::prepareAcquire,
                 this::window,
+                services.names(),
                 services.isPast());
         this.workbench = new Workbench(services, navigation, actions, layouts);
         this.dialogs = dialogs();
-        views.offer(new FeatureMaker(services, navigation, workbench, dialogs).make(this::beginTour));
+        // A shared folder may hang, and must not hold up the worker.
+        this.names = new NamesViewModel(
+                services.settings(),
+                services.names(),
+                Executors.newSingleThreadExecutor(
+                        Thread.ofVirtual().name("console-names").factory()),
+                services.fx(),
+                problem -> say(Texts.said(problem)));
+        LiveTable.nameWithin(this, services.names());
+        views.offer(new FeatureMaker(services, navigation, workbench, dialogs).make(names, this::beginTour));
         this.tour = new TourPane(services.isPast() ? List.of() : tourStops().all());
         this.footer = new Footer(tour, dialogs::openExport);
         this.commands = new PaletteCommands(views, actions, navigation.keys(), windowCommands()::all);
         layOut();
-        views.open(services.isPast() ? Views.KEYS : Views.CONNECT);
+        views.open(services.isPast() ? Views.KEYS : Views.START);
         if (!services.isPast()) {
             server.follow(services.servers());
         }
@@ -124,7 +138,7 @@ public final class ConsoleWindow extends BorderPane {
         Keyboard keyboard = new Keyboard(navigation, workbench, dialogs, this::openPalette, topBar.replay());
         sceneProperty().addListener((_, _, scene) -> {
             if (scene != null) {
-                scene.addEventFilter(KeyEvent.KEY_PRESSED, keyboard::press);
+                keyboard.listenTo(scene);
                 appearance.dress(scene);
             }
         });
@@ -137,8 +151,15 @@ public final class ConsoleWindow extends BorderPane {
 
     /** Shows what happened since the last frame. */
     public void accept(Frame frame) {
+        if (state.target().isPresent()
+                && !state.target()
+                        .map(Target::endpoints)
+                        .equals(frame.state().target().map(Target::endpoints))) {
+            navigation.leaveServer();
+        }
         state = frame.state();
         boolean isChosenNow = server.moveTo(state.target());
+        names.moveTo(state.target());
         views.accept(frame);
         topBar.accept(state);
         if (!services.isPast()) {
@@ -158,6 +179,7 @@ public final class ConsoleWindow extends BorderPane {
         bell.tick(nowNanos);
         views.tick(nowNanos);
         tour.tick();
+        names.tick(services.clocks().paceNanos());
     }
 
     /** Says something once, at the bottom left. */

@@ -55,7 +55,7 @@ final class CurrentServer {
 
     /** Whoever waited where one connects goes on to the overview. */
     void enter() {
-        if (views.isOpen(Views.CONNECT)) {
+        if (views.isOpen(Views.CONNECT) || views.isOpen(Views.START)) {
             views.open(Views.OVERVIEW);
         }
     }

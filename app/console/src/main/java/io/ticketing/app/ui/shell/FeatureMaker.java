@@ -1,7 +1,10 @@
 package io.ticketing.app.ui.shell;
 
+import io.ticketing.app.intent.Intent;
+import io.ticketing.app.names.NamedFields;
 import io.ticketing.app.scenario.ScenarioFiles;
 import io.ticketing.app.settings.SettingsKeeper;
+import io.ticketing.app.ui.actions.ActionsView;
 import io.ticketing.app.ui.alarms.AlarmsView;
 import io.ticketing.app.ui.alarms.AlarmsViewModel;
 import io.ticketing.app.ui.alarms.ThresholdsForm;
@@ -19,6 +22,8 @@ import io.ticketing.app.ui.kit.WindowClocks;
 import io.ticketing.app.ui.matrix.MatrixView;
 import io.ticketing.app.ui.matrix.MatrixViewModel;
 import io.ticketing.app.ui.matrix.ScenarioShelf;
+import io.ticketing.app.ui.names.NamesView;
+import io.ticketing.app.ui.names.NamesViewModel;
 import io.ticketing.app.ui.nodes.NodesView;
 import io.ticketing.app.ui.overview.Destinations;
 import io.ticketing.app.ui.overview.OverviewView;
@@ -26,6 +31,7 @@ import io.ticketing.app.ui.overview.OverviewViewModel;
 import io.ticketing.app.ui.recordings.ComparisonView;
 import io.ticketing.app.ui.recordings.RecordingsView;
 import io.ticketing.app.ui.recordings.RecordingsViewModel;
+import io.ticketing.app.ui.start.StartView;
 import io.ticketing.app.ui.waitgraph.WaitGraphView;
 import io.ticketing.app.ui.waitgraph.WaitGraphViewModel;
 import io.ticketing.app.words.Texts;
@@ -33,9 +39,11 @@ import java.util.ArrayList;
 import java.util.List;
 import javafx.scene.Node;
 import org.kordamp.ikonli.Ikon;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignG;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignK;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
@@ -63,7 +71,7 @@ final class FeatureMaker {
     }
 
     /** All that have something to show, in the order of the rail; a view that has nothing is not made. Called once. */
-    List<Feature> make(Runnable beginTour) {
+    List<Feature> make(NamesViewModel names, Runnable beginTour) {
         WindowClocks clocks = services.clocks();
         Runnable connect = navigation.views()::openConnect;
         var contention = new ContentionViewModel(services.insights());
@@ -77,28 +85,40 @@ final class FeatureMaker {
             add("events", MaterialDesignF.FORMAT_LIST_BULLETED, new RecordedEventsView(events));
         } else {
             add("events", MaterialDesignF.FORMAT_LIST_BULLETED, eventTabs());
-            add("requests", MaterialDesignS.SWAP_HORIZONTAL, navigation.requests());
         }
         add("nodes", MaterialDesignS.SERVER_NETWORK, new NodesView(navigation.nodes(), clocks.shown(), connect));
 
+        if (!services.isPast()) {
+            add("actions", MaterialDesignS.SWAP_HORIZONTAL, actions());
+        }
         ScenarioShelf shelf = new ScenarioShelf(ScenarioFiles.readable(), services.worker(), services.fx());
         add("rows", MaterialDesignT.TABLE_CHECK, new MatrixView(new MatrixViewModel(), events, shelf));
         switch (services.recordings()) {
-            case RecordingsPart.OfPresent present -> addThoseOfThePresent(present.model(), beginTour);
+            case RecordingsPart.OfPresent present -> addThoseOfThePresent(present.model(), names, beginTour);
             case RecordingsPart.OfPast past ->
                 add("compare", MaterialDesignC.COMPARE_HORIZONTAL, new ComparisonView(past.model()));
         }
         return made;
     }
 
-    private void addThoseOfThePresent(RecordingsViewModel recordings, Runnable beginTour) {
+    private void addThoseOfThePresent(RecordingsViewModel recordings, NamesViewModel names, Runnable beginTour) {
         add("drill", MaterialDesignP.PULSE, new DrillView(services.drill()));
-        AuditViewModel audit = new AuditViewModel(services.audit(), services.worker(), services.fx());
-        add("audit", MaterialDesignC.CLIPBOARD_TEXT_CLOCK_OUTLINE, new AuditView(audit, dialogs::openExport));
+
         add("recordings", MaterialDesignR.RECORD_REC, new RecordingsView(recordings));
         ConnectView connect = new ConnectView(services.servers(), services.intents(), services.worker(), services.fx());
-        connect.offerTour(beginTour);
+
         add("connect", MaterialDesignL.LAN_CONNECT, connect);
+        add("names", MaterialDesignA.ACCOUNT, new NamesView(names));
+        Runnable demo = () -> services.switchServer(new Intent.StartSandbox(true));
+        add(
+                "start",
+                MaterialDesignH.HOME,
+                new StartView(services.servers(), demo, navigation.views()::openConnect, beginTour));
+    }
+
+    private ActionsView actions() {
+        AuditViewModel audit = new AuditViewModel(services.audit(), services.worker(), services.fx());
+        return new ActionsView(navigation.requests(), new AuditView(audit, dialogs::openExport));
     }
 
     private OverviewView overview() {
@@ -139,6 +159,13 @@ final class FeatureMaker {
 
     private void add(String id, Ikon icon, Node node, View view) {
         String title = texts.text("feature." + id);
-        made.add(new Feature(id, title, icon, node, view::accept, view::tick, () -> view.exports(services::now)));
+        made.add(new Feature(
+                id,
+                title,
+                icon,
+                node,
+                view::accept,
+                view::tick,
+                () -> NamedFields.addTo(view.exports(services::now), services.names())));
     }
 }

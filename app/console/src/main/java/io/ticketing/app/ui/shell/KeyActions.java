@@ -1,6 +1,7 @@
 package io.ticketing.app.ui.shell;
 
 import io.ticketing.app.intent.Intent;
+import io.ticketing.app.names.Names;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Safeguards;
 import io.ticketing.app.state.Target;
@@ -35,6 +36,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 final class KeyActions {
     private final Texts texts = Texts.beside(KeyActions.class);
     private final KeysViewModel keys;
+    private final Names names;
     private final Supplier<ConsoleState> state;
     private final Consumer<Intent> intents;
     private final Consumer<Optional<Key>> prepareAcquire;
@@ -54,7 +56,9 @@ final class KeyActions {
             Consumer<Intent> intents,
             Consumer<Optional<Key>> prepareAcquire,
             Supplier<@Nullable Window> window,
+            Names names,
             boolean isPast) {
+        this.names = names;
         this.isPast = isPast;
         this.keys = keys;
         this.state = state;
@@ -144,7 +148,7 @@ final class KeyActions {
         }
         selectedRow().flatMap(row -> ForceRelease.of(row.state())).ifPresent(model -> {
             dialogTarget = state.get().target();
-            dialog = new ForceReleaseDialog(model, safeguards().production(), window.get(), intents);
+            dialog = new ForceReleaseDialog(model, safeguards().production(), names, window.get(), intents);
             dialog.show();
         });
     }

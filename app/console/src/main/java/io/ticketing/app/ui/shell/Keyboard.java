@@ -4,6 +4,8 @@ import io.ticketing.app.settings.Settings.Comfort;
 import io.ticketing.app.ui.recordings.ReplayBar;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import javafx.scene.Scene;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
@@ -20,17 +22,28 @@ record Keyboard(
         WindowDialogs dialogs,
         Runnable openPalette,
         Optional<ReplayBar> replay) {
+    void listenTo(Scene scene) {
+        // A key comes twice, pressed and typed. By the second time its command may have moved the focus into a field.
+        AtomicBoolean wasCommand = new AtomicBoolean();
+        scene.addEventFilter(KeyEvent.KEY_PRESSED, event -> {
+            wasCommand.set(shortcut(event) || (isFreeLetter(event) && letter(event)));
+            if (wasCommand.get()) {
+                event.consume();
+            }
+        });
+        scene.addEventFilter(KeyEvent.KEY_TYPED, event -> {
+            if (wasCommand.getAndSet(false)) {
+                event.consume();
+            }
+        });
+    }
+
     /** Letters are for whoever types, where something can be typed. */
-    void press(KeyEvent event) {
-        if (shortcut(event) || event.getTarget() instanceof TextInputControl) {
-            return;
-        }
-        if (event.isControlDown() || event.isAltDown() || event.isMetaDown()) {
-            return;
-        }
-        if (letter(event)) {
-            event.consume();
-        }
+    private static boolean isFreeLetter(KeyEvent event) {
+        return !(event.getTarget() instanceof TextInputControl
+                || event.isControlDown()
+                || event.isAltDown()
+                || event.isMetaDown());
     }
 
     private boolean shortcut(KeyEvent event) {
@@ -78,7 +91,7 @@ record Keyboard(
         return false;
     }
 
-    /** Letters act on the selected key only while its table has the focus. */
+    /** Letters act on the selected key while it is shown; Space is also what presses a button. */
     private boolean letter(KeyEvent event) {
         if ("?".equals(event.getText())) {
             dialogs.openShortcuts();
@@ -89,7 +102,10 @@ record Keyboard(
             workbench.keys().focusFilter();
             return true;
         }
-        return workbench.keys().isTableFocused() && tableLetter(event.getCode());
+        boolean acts = event.getCode() == KeyCode.SPACE
+                ? workbench.keys().isTableFocused()
+                : navigation.views().isOpen(Views.KEYS);
+        return acts && tableLetter(event.getCode());
     }
 
     private boolean tableLetter(KeyCode code) {

@@ -26,20 +26,20 @@ record Navigation(
     static Navigation between(Views views, ConsoleServices services) {
         return new Navigation(
                 views,
-                new KeysViewModel(services.clocks(), services.worker(), services.fx()),
+                new KeysViewModel(services.clocks(), services.names(), services.worker(), services.fx()),
                 new NodesViewModel(node -> services.intents().accept(new Intent.ShowReplica(node)), services.isPast()),
                 new TimeLineView(
                         new TimeLineViewModel(services.insights()),
                         services.clocks().pace(),
                         views::openConnect,
                         () -> views.open("contention")),
-                new RequestsView(services.intents(), services.owners()),
+                new RequestsView(services.intents(), services.names(), services.owners()),
                 services);
     }
 
     void lead(Subject subject) {
         if (subject instanceof Subject.OfKey(Key key)) {
-            keys.selectedKeyProperty().set(key);
+            keys.reveal(key);
             views.open(Views.KEYS);
         } else {
             showTimeLine(subject);
@@ -84,5 +84,11 @@ record Navigation(
     void prepareAcquire(Optional<Key> key) {
         views.open("requests");
         requests.prepareAcquire(key);
+    }
+
+    /** Lets go of all that was chosen: the same key on another server is another lock. */
+    void leaveServer() {
+        keys.leaveServer();
+        requests.clearForms();
     }
 }

@@ -2,6 +2,7 @@ package io.ticketing.app.ui.shell;
 
 import io.ticketing.app.desktop.DesktopNotices;
 import io.ticketing.app.fx.Frame;
+import io.ticketing.app.names.Names;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.LeaderChange;
 import io.ticketing.app.state.Link;
@@ -34,7 +35,7 @@ final class Notices {
     private static final long REST_OF_THE_STORY_NANOS = 1_000_000_000L;
 
     private final Texts texts = Texts.beside(Notices.class);
-    private final RequestStatusWords words = new RequestStatusWords();
+    private final RequestStatusWords words;
     private final LongSupplier nanoTime;
     private final BooleanSupplier isStill;
     private final StillNotice still = new StillNotice();
@@ -46,7 +47,8 @@ final class Notices {
     private ConsoleState before = ConsoleState.EMPTY;
 
     /** @param isStill whether nothing may move by itself */
-    Notices(LongSupplier nanoTime, BooleanSupplier isStill) {
+    Notices(LongSupplier nanoTime, Names names, BooleanSupplier isStill) {
+        this.words = new RequestStatusWords(names);
         this.nanoTime = nanoTime;
         this.isStill = isStill;
     }

@@ -61,7 +61,7 @@ final class PaletteCommands {
     private PaletteCommand goTo(Key key) {
         return new PaletteCommand(texts.text("palette.key", key), "", () -> {
             views.open(Views.KEYS);
-            keys.selectedKeyProperty().set(key);
+            keys.reveal(key);
         });
     }
 }

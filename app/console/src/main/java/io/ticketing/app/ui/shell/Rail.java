@@ -3,12 +3,14 @@ package io.ticketing.app.ui.shell;
 import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.ui.kit.Panes;
+import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.words.Texts;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.ToggleGroup;
+import javafx.scene.control.Tooltip;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.TilePane;
 import javafx.scene.layout.VBox;
@@ -26,15 +28,17 @@ final class Rail extends VBox {
     Rail(Views views, WindowDialogs dialogs, Runnable openPalette) {
         getStyleClass().add("rail");
         VBox buttons = Panes.column("rail-buttons", 0);
-        views.all().forEach(feature -> buttons.getChildren().add(button(feature, views)));
+        views.all().stream()
+                .filter(feature -> !Views.IN_SERVER_MENU.contains(feature.id()))
+                .forEach(feature -> buttons.getChildren().add(button(feature, views)));
         ScrollPane scroll = scrolling(buttons);
         buttons.getChildren()
                 .forEach(button -> button.focusVisibleProperty().addListener(_ -> bringIntoSight(scroll, button)));
         getChildren().addAll(scroll, tools(dialogs, openPalette));
         // One view is always open: a second click does not close it.
-        group.selectedToggleProperty().addListener((_, before, now) -> {
+        group.selectedToggleProperty().addListener((_, _, now) -> {
             if (now == null) {
-                group.selectToggle(before);
+                views.openProperty().get().ifPresent(this::select);
             }
         });
         views.openProperty().subscribe(open -> open.ifPresent(this::select));
@@ -77,6 +81,9 @@ final class Rail extends VBox {
         ToggleButton button = new ToggleButton(feature.title(), Icons.of(feature.icon()));
         button.setId("rail-" + feature.id());
         button.setUserData(feature);
+        Tooltip shortcut = new Tooltip();
+        Retranslation.bind(shortcut.textProperty(), () -> views.shortcutOf(feature.id()));
+        button.setTooltip(shortcut);
         button.setToggleGroup(group);
         button.selectedProperty().addListener((_, _, selected) -> {
             if (selected) {
@@ -94,6 +101,6 @@ final class Rail extends VBox {
         group.getToggles().stream()
                 .filter(toggle -> feature.equals(toggle.getUserData()))
                 .findFirst()
-                .ifPresent(group::selectToggle);
+                .ifPresentOrElse(group::selectToggle, () -> group.selectToggle(null));
     }
 }

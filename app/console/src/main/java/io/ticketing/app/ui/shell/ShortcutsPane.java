@@ -47,8 +47,7 @@ final class ShortcutsPane {
         dialog.setTitle(texts.text("shortcuts.title"));
         dialog.getDialogPane().setContent(grid);
         dialog.getDialogPane().getButtonTypes().add(ButtonType.CLOSE);
-        // Its first size is measured before styles have made the text larger.
-        dialog.setOnShown(_ -> grid.getScene().getWindow().sizeToScene());
+
         dialog.show();
     }
 }

@@ -15,17 +15,12 @@ import javafx.application.Application;
 import javafx.scene.Scene;
 
 /** The look: the base theme, our tokens for it, and our rules over both; for the window and for whatever opens over it. */
-public final class Theming {
+final class Theming {
     private static final String FOLDER = "/io/ticketing/resources/theme/";
 
     private Theming() {}
 
-    /** Gives the program this look, in place of any other, and this scene our rules. On the JavaFX thread. */
-    public static void apply(Scene scene, Theme theme) {
-        apply(scene, theme, 100);
-    }
-
-    /** The same, with everything that has a size in this many percent of it. */
+    /** Gives the program this look, and this scene our rules with every size in this many percent. On the JavaFX thread. */
     static void apply(Scene scene, Theme theme, int percent) {
         boolean dark = isDark(theme);
         Application.setUserAgentStylesheet(

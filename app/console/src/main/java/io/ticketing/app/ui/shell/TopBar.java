@@ -14,6 +14,7 @@ import io.ticketing.app.words.Texts;
 import java.util.List;
 import java.util.Optional;
 import javafx.scene.Node;
+import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
 
@@ -32,7 +33,8 @@ final class TopBar extends VBox {
                 ? Optional.of(new ReplayBar(past.model()))
                 : Optional.empty();
         this.waits = new WaitBadge(services.insights(), () -> views.open("waitgraph"));
-        this.bar = new ConnectionBar(List.of(bell, waits.button()));
+        this.bar = new ConnectionBar(
+                services.isPast() ? new Label() : new ServerMenu(services, views), List.of(bell, waits.button()));
         this.banner = new DivergenceBanner(
                 () -> views.open("nodes"), () -> services.intents().accept(new Intent.AcknowledgeDivergences()));
         bar.getChildren()

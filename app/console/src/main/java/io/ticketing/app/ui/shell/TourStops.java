@@ -19,10 +19,11 @@ record TourStops(
         Navigation navigation, Workbench workbench, Node bar, Supplier<ConsoleState> state, Consumer<Intent> intents) {
     List<TourStep> all() {
         return List.of(
-                new TourStep("start", view(Views.CONNECT), navigation.views()::openConnect),
+                new TourStep(
+                        "start", view(Views.START), () -> navigation.views().open(Views.START)),
                 new TourStep("bar", bar, this::showSandbox),
                 new TourStep("keys", workbench.keys(), this::showKeys),
-                new TourStep("details", workbench.details(), this::showFirstKey),
+                new TourStep("details", workbench.details(), this::showBusiestKey),
                 stopAt("contention"),
                 stopAt("waitgraph"),
                 new TourStep("timeline", navigation.timeLine(), this::showTimeLine),
@@ -52,11 +53,10 @@ record TourStops(
         navigation.views().open(Views.KEYS);
     }
 
-    private void showFirstKey() {
+    private void showBusiestKey() {
         showKeys();
         KeysViewModel keys = navigation.keys();
-        keys.shown().stream().findFirst().ifPresent(row -> keys.selectedKeyProperty()
-                .set(row.key()));
+        keys.busiest().ifPresent(keys.selectedKeyProperty()::set);
     }
 
     /** Of the selected key, if there is one. */

@@ -17,6 +17,9 @@ final class Views {
     static final String OVERVIEW = "overview";
     static final String KEYS = "keys";
     static final String CONNECT = "connect";
+    static final String START = "start";
+    /** These open from the server's name, not from the rail. */
+    static final List<String> IN_SERVER_MENU = List.of(CONNECT, "names", "recordings", START);
 
     private final ReadOnlyObjectWrapper<Optional<Feature>> open = new ReadOnlyObjectWrapper<>(Optional.empty());
     private List<Feature> all = List.of();

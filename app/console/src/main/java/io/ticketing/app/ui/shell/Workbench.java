@@ -14,17 +14,20 @@ import io.ticketing.app.ui.events.EventsViewModel;
 import io.ticketing.app.ui.keys.KeyFilter;
 import io.ticketing.app.ui.keys.KeysView;
 import io.ticketing.app.ui.keys.KeysViewModel;
-import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.View;
 import java.util.List;
 import java.util.function.Supplier;
-import javafx.geometry.Side;
+import javafx.geometry.Orientation;
 import javafx.scene.Node;
-import javafx.scene.control.SplitPane;
-import org.controlsfx.control.MasterDetailPane;
 
 /** The table of keys, with the events below it and the details of the selected key beside it. On the JavaFX thread. */
 final class Workbench implements View {
+    // In pixels at the usual size of the text.
+    private static final double DETAILS_WIDTH = 260;
+    private static final double WIDTH_FOR_EMPTY_DETAILS = 1_100;
+    private static final double HEIGHT_FOR_EVENTS = 480;
+    private static final double HEIGHT_FOR_EMPTY_EVENTS = 660;
+
     private final SettingsKeeper settings;
     private final LayoutPerServer layouts;
     private final SavedColumns columns;
@@ -33,7 +36,8 @@ final class Workbench implements View {
     private final KeyActions actions;
     private final KeysView keys;
     private final DetailsView details;
-    private final Node view;
+    private final SideSplit tables;
+    private final SideSplit view;
 
     /** @param actions offered for the selected key */
     Workbench(ConsoleServices services, Navigation navigation, KeyActions actions, LayoutPerServer layouts) {
@@ -43,26 +47,32 @@ final class Workbench implements View {
         this.model = navigation.keys();
         this.events = new EventsViewModel(services.recordings().wall(), services.worker(), services.fx());
         this.actions = actions;
-        this.keys = new KeysView(model, services.clocks().shown(), columns, navigation.views()::openConnect);
+        this.keys = new KeysView(model, services::now, columns, navigation.views()::openConnect);
         this.details = new DetailsView(new DetailsViewModel(
                 model, events, wanted -> services.intents().accept(new Intent.WatchQueues(wanted))));
-        this.view = sharingRoom(new EventsView(events));
+        this.tables = new SideSplit(Orientation.VERTICAL, 0.7, keys, new EventsView(events));
+        this.view = new SideSplit(Orientation.HORIZONTAL, 0.73, tables, details);
+        tables.keepIn(layouts, "events");
+        view.keepIn(layouts, "details");
         keys.offer(actions.menuItems());
         details.offer(actions.buttons());
         layouts.add(new LayoutPerServer.Part(this::noteTable, this::arrangeTable));
     }
 
-    private Node sharingRoom(EventsView eventsBelow) {
-        // What has no room would else be cut on both sides, and at the top the filter with it.
-        keys.setMinHeight(0);
-        eventsBelow.setMinHeight(0);
-        details.setMinWidth(0);
-        SplitPane tables = Panes.split(0.7, keys, eventsBelow);
-        MasterDetailPane pane = new MasterDetailPane(Side.RIGHT, tables, details, true);
-        pane.setDividerPosition(0.73);
-        pane.setFocusTraversable(false);
-        Splits.keep(layouts, tables, pane);
-        return pane;
+    /** In a small window what is empty gives way, and then the events. */
+    private void shareRoom() {
+        double ratio = textRatio();
+        boolean hasEvents = !events.shown().isEmpty()
+                || !events.filterProperty().get().isEmpty()
+                || events.pausedProperty().get();
+        tables.showSide(view.getHeight() >= ratio * (hasEvents ? HEIGHT_FOR_EVENTS : HEIGHT_FOR_EMPTY_EVENTS), 0);
+        view.showSide(
+                model.selectedKeyProperty().get() != null || view.getWidth() >= ratio * WIDTH_FOR_EMPTY_DETAILS,
+                ratio * DETAILS_WIDTH);
+    }
+
+    private double textRatio() {
+        return (double) settings.now().comfort().percent() / Comfort.USUAL_PERCENT;
     }
 
     /** A filter hides keys, so it is kept for a server that one comes back to, and for no other. */
@@ -76,7 +86,7 @@ final class Workbench implements View {
 
     private void arrangeTable(Layout layout) {
         Layout.Filter filter = layout.filter();
-        keys.arrange(columns, (double) settings.now().comfort().percent() / Comfort.USUAL_PERCENT);
+        keys.arrange(columns, textRatio());
         keys.narrow(new KeyFilter(filter.text(), filter.contended(), filter.expired(), filter.ours()));
     }
 
@@ -87,6 +97,7 @@ final class Workbench implements View {
 
     @Override
     public void tick(long nowNanos) {
+        shareRoom();
         keys.tick(nowNanos);
         details.tick(nowNanos);
         actions.refresh();

@@ -5,7 +5,6 @@ import io.ticketing.app.state.Link;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.ui.kit.Labels;
-import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import java.util.List;
@@ -13,7 +12,9 @@ import java.util.Locale;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
+import javafx.scene.control.Labeled;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
@@ -26,15 +27,28 @@ public final class ConnectionBar extends HBox {
     private final LinkWords words = new LinkWords();
     private final FontIcon sign = Icons.of(MaterialDesignC.CIRCLE_OUTLINE, "link-sign");
     private final Region stripe = new Region();
-    private final Label who = Labels.uncut("", "who");
+    private final Labeled who;
     private final Label link = Labels.of("", "link-words");
     private final Label insecure = new Label(texts.text("insecure"), Icons.of(MaterialDesignA.ALERT));
-    private final Label figures = Labels.uncut("", "bar-figures");
+    private final Label figures = Labels.of("", "bar-figures");
     private boolean isPast;
 
-    /** A bar that shows nothing yet, with these buttons beside the name, where a narrow window shows them too. */
-    public ConnectionBar(List<Node> buttons) {
+    /**
+     * A bar that shows nothing yet.
+     *
+     * @param who gets the server's name
+     * @param buttons stand beside the name, where a narrow window shows them too
+     */
+    public ConnectionBar(Labeled who, List<Node> buttons) {
         super(10);
+        this.who = who;
+        who.getStyleClass().add("who");
+        who.setMnemonicParsing(false);
+        who.setMinWidth(Region.USE_PREF_SIZE);
+        // The figures get what room is left.
+        figures.setPrefWidth(0);
+        figures.setMaxWidth(Double.MAX_VALUE);
+        setHgrow(figures, Priority.ALWAYS);
         getStyleClass().add("connection-bar");
         setAlignment(Pos.CENTER_LEFT);
         link.setMinWidth(0);
@@ -47,7 +61,7 @@ public final class ConnectionBar extends HBox {
         insecure.setVisible(false);
         getChildren().addAll(stripe, sign, who, insecure);
         getChildren().addAll(buttons);
-        getChildren().addAll(link, Panes.spacer(), figures);
+        getChildren().addAll(link, figures);
     }
 
     /** Has the stripe at the beginning look so: the colour that a saved server was given. */

@@ -6,7 +6,9 @@ import static io.ticketing.app.Observed.inSet;
 import static io.ticketing.app.ui.shell.UiRobot.onFx;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.app.export.Instants;
 import io.ticketing.app.fx.Frame;
+import io.ticketing.app.names.NameTable;
 import io.ticketing.app.settings.Layout;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Observations;
@@ -32,12 +34,12 @@ class KeyHintsTest {
 
     private long now = SECOND;
     private final KeysViewModel model =
-            new KeysViewModel(WindowClocks.ofPresent(() -> now), Runnable::run, Runnable::run);
+            new KeysViewModel(WindowClocks.ofPresent(() -> now), NameTable.EMPTY, Runnable::run, Runnable::run);
     private KeysTable table;
 
     @Start
     void start(Stage stage) {
-        table = new KeysTable(model, () -> now, new ColumnChoice() {
+        table = new KeysTable(model, () -> new Instants(now, 0), new ColumnChoice() {
             @Override
             public Layout.Column of(String id) {
                 return new Layout.Column(true, 100);
@@ -49,7 +51,7 @@ class KeyHintsTest {
             @Override
             public void setWidth(String id, double width) {}
         });
-        stage.setScene(new Scene(table, 1_200, 200));
+        stage.setScene(new Scene(table, 1_280, 200));
         stage.show();
     }
 

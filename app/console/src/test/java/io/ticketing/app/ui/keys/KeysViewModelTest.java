@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.Observed;
 import io.ticketing.app.fx.Frame;
+import io.ticketing.app.names.NameTable;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.ui.kit.WindowClocks;
 import io.ticketing.observer.ObservedKey;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class KeysViewModelTest {
     private long now = 1_000 * SECOND;
     private final KeysViewModel model =
-            new KeysViewModel(WindowClocks.ofPresent(() -> now), Runnable::run, Runnable::run);
+            new KeysViewModel(WindowClocks.ofPresent(() -> now), NameTable.EMPTY, Runnable::run, Runnable::run);
 
     @Test
     void rowsComeInTheOrderOfTheirKeys() {
@@ -71,8 +72,8 @@ class KeysViewModelTest {
         model.selectedKeyProperty().set(Key.of("a"));
         gone("a");
         passSeconds(1);
-
-        assertThat(shownKeys()).containsExactly("b");
+        assertThat(shownKeys()).containsExactly("a", "b");
+        assertThat(model.shown().get(0).status(now)).isEqualTo(KeyStatus.RELEASED);
         assertThat(model.selectedKeyProperty().get()).isEqualTo(Key.of("a"));
         assertThat(model.row(Key.of("a"))).isEmpty();
     }
@@ -101,17 +102,40 @@ class KeysViewModelTest {
     }
 
     @Test
-    void nothingIsSortedAgainWhileTheMouseIsDown() {
-        accept(true, held("a", 1, now + 10 * SECOND), held("b", 2, now + 20 * SECOND));
-        model.sortBy("REMAINING", true);
-        model.setPressed(true);
-        accept(false, held("a", 3, now + 30 * SECOND));
-        passSeconds(5);
-        assertThat(shownKeys()).containsExactly("a", "b");
-
-        model.setPressed(false);
-        passSeconds(2);
+    void contendedKeysComeFirst() {
+        accept(true, held("a", 1, now), held("b", 2, now));
+        accept(false, held("b", 2, now, List.of(waiter(9, now))));
+        passSeconds(1);
         assertThat(shownKeys()).containsExactly("b", "a");
+    }
+
+    @Test
+    void noRowMovesWhileThePointerDoesAndTheOneUnderItStaysUntilItLeaves() {
+        accept(true, held("b", 1, now), held("c", 2, now), held("d", 3, now));
+        model.steady().pointAt(1);
+        model.steady().hold(20);
+        accept(true, held("a", 4, now), held("d", 3, now));
+        passSeconds(2);
+        assertThat(shownKeys()).containsExactly("b", "c", "d", "a");
+        passSeconds(60);
+        assertThat(shownKeys()).containsExactly("a", "c", "d");
+        model.steady().pointAt(SteadyRows.NO_ROW);
+        passSeconds(1);
+        assertThat(shownKeys()).containsExactly("a", "d");
+    }
+
+    @Test
+    void theSelectedRowKeepsItsPlaceAlsoWhenItsKeyComesBackUntilAnotherOrderIsChosen() {
+        accept(true, held("b", 1, now));
+        model.selectedKeyProperty().set(Key.of("b"));
+        gone("b");
+        passSeconds(1);
+        accept(false, held("a", 2, now), held("b", 3, now + 9 * SECOND));
+        passSeconds(1);
+        assertThat(shownKeys()).containsExactly("b", "a");
+        assertThat(model.shown().get(0).status(now)).isEqualTo(KeyStatus.HELD);
+        model.sortBy("KEY", true);
+        assertThat(shownKeys()).containsExactly("a", "b");
     }
 
     @Test

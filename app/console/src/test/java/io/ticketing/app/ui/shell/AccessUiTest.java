@@ -88,8 +88,8 @@ class AccessUiTest {
             console.window.speak(language);
             return null;
         });
-        for (ToggleButton way : ways(robot)) {
-            open(way);
+        for (String view : console.viewIds()) {
+            console.open(view);
             nameless.addAll(onFx(() -> nameless(console.window)));
         }
         assertThat(nameless).isEmpty();
@@ -123,8 +123,8 @@ class AccessUiTest {
     @Test
     void theTabKeyComesToEachControlOfEachView(FxRobot robot) throws Exception {
         Set<String> unreached = new TreeSet<>();
-        for (ToggleButton way : ways(robot)) {
-            open(way);
+        for (String view : console.viewIds()) {
+            console.open(view);
             unreached.addAll(onFx(this::unreached));
         }
         assertThat(unreached).isEmpty();
@@ -214,17 +214,5 @@ class AccessUiTest {
             reached.add(console.scene.getFocusOwner());
         }
         return reached;
-    }
-
-    private static List<ToggleButton> ways(FxRobot robot) {
-        return List.copyOf(robot.lookup(".rail .toggle-button").queryAllAs(ToggleButton.class));
-    }
-
-    private static void open(ToggleButton way) throws Exception {
-        onFx(() -> {
-            way.fire();
-            return null;
-        });
-        UiRobot.settle();
     }
 }

@@ -135,7 +135,7 @@ class ClusterUiTest {
     void statesThatDifferAreARedStripAcrossEveryViewUntilItIsAcknowledged() {
         say(2, follows(0, 5, 10).setStateChecksum(666));
         await().until(() -> robot.lookup("#divergence-banner").query().isVisible());
-        robot.clickOn("#rail-requests");
+        robot.clickOn("#rail-actions");
         assertThat(robot.lookup("#divergence-banner").query().isVisible()).isTrue();
         robot.clickOn("#banner-look");
         assertThat(robot.lookup("#nodes-table").query().isVisible()).isTrue();

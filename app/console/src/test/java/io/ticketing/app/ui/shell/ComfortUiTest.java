@@ -80,15 +80,10 @@ class ComfortUiTest {
         speak(Language.GERMAN);
         resize(robot, percent);
         Set<String> cut = new TreeSet<>();
-        for (ToggleButton way : robot.lookup(".rail .toggle-button").queryAllAs(ToggleButton.class)) {
-            onFx(() -> {
-                way.fire();
-                return null;
-            });
-            UiRobot.settle();
+        for (String view : console.viewIds()) {
+            console.open(view);
             Screenshots.take(
-                    "de-" + way.getId().substring("rail-".length()) + "-"
-                            + theme.name().toLowerCase(Locale.ROOT) + "-" + (int) width + "-" + percent,
+                    "de-" + view + "-" + theme.name().toLowerCase(Locale.ROOT) + "-" + (int) width + "-" + percent,
                     console.window);
             cut.addAll(onFx(() -> cut(console.window)));
         }

@@ -41,6 +41,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import javafx.scene.Scene;
 import javafx.stage.Stage;
 import javafx.stage.Window;
@@ -89,7 +90,10 @@ final class ConsoleFixture {
                 System::nanoTime,
                 trail,
                 false);
-        keeper = new SettingsKeeper(new SettingsFile(settings), Settings.FIRST.withTheme(theme), _ -> {});
+        keeper = new SettingsKeeper(
+                new SettingsFile(settings),
+                new SettingsFile(settings).load().settings().withTheme(theme),
+                _ -> {});
         servers = new ConnectViewModel(
                 keeper,
                 ring.safe(settings.resolveSibling("tokens.sealed")),
@@ -116,7 +120,6 @@ final class ConsoleFixture {
                 new RecordingsPart.OfPresent(new RecordingsViewModel(
                         recorder, System::nanoTime, recordings::open, worker, FxBridge::later))));
         scene = new Scene(window, width, height);
-        Theming.apply(scene, theme);
         bridge = new FxBridge(store);
         bridge.show(window::accept);
         ticker.onTick(window::tick);
@@ -124,6 +127,23 @@ final class ConsoleFixture {
         stage.setScene(scene);
         stage.show();
         window.shownIn(stage);
+    }
+
+    /** The ids of all views, on the rail and behind the server's name. Not on the JavaFX thread. */
+    List<String> viewIds() {
+        Stream<String> onRail = UiRobot.onFx(() -> window.lookupAll(".rail .toggle-button")).stream()
+                .map(button -> button.getId().substring("rail-".length()));
+        return Stream.concat(onRail, Stream.concat(Stream.of("audit"), Views.IN_SERVER_MENU.stream()))
+                .toList();
+    }
+
+    /** Returns when the view is laid out. Not on the JavaFX thread. */
+    void open(String viewId) {
+        UiRobot.onFx(() -> {
+            window.open(viewId);
+            return null;
+        });
+        UiRobot.settle();
     }
 
     void connect() {

@@ -114,7 +114,7 @@ class ConsoleUiTest {
     }
 
     private static void chooseTls(FxRobot robot, int index) throws Exception {
-        robot.clickOn("#rail-connect");
+        robot.clickOn("#server-menu").clickOn("#server-connect");
         onFx(() -> {
             robot.lookup("#connect-tls")
                     .<ChoiceBox<?>>query()
@@ -139,7 +139,7 @@ class ConsoleUiTest {
     void anAcquireIsSentAndItsOutcomeTold() {
         network.acquireOutcome = new AcquireOutcome.Granted(99);
         showKeys();
-        robot.clickOn("#rail-requests").clickOn("#acquire-key").write("mine:1").clickOn("#acquire-button");
+        robot.clickOn("#rail-actions").clickOn("#acquire-key").write("mine:1").clickOn("#acquire-button");
 
         await().until(() -> isShown(robot, "granted with token 99"));
         assertThat(network.acquires).singleElement().satisfies(request -> {
@@ -151,7 +151,7 @@ class ConsoleUiTest {
     @Test
     void aKeyWithASpaceIsToldWhileItIsTyped() {
         showKeys();
-        robot.clickOn("#rail-requests").clickOn("#acquire-key").write("a b");
+        robot.clickOn("#rail-actions").clickOn("#acquire-key").write("a b");
 
         assertThat(isShown(robot, "A key has no space.")).isTrue();
         assertThat(robot.lookup("#acquire-button").queryButton().isDisabled()).isTrue();
@@ -191,7 +191,7 @@ class ConsoleUiTest {
         robot.clickOn("#force-release");
         await().until(() -> !network.releases.isEmpty());
         network.change(held("order:1", 13, System.nanoTime() + 600 * SECOND));
-        robot.clickOn("#rail-requests");
+        robot.clickOn("#rail-actions");
 
         await().until(() ->
                 isShown(robot, "not current: nothing was released; 10.0.3.13:4000 #32c8 holds it with token 13"));
@@ -232,7 +232,7 @@ class ConsoleUiTest {
             assertThat(onFx(() -> console.window.keys().selectedKeyProperty().get()))
                     .isEqualTo(Key.of("order:1"));
             assertThat(onFx(() -> table(robot).getSelectionModel().getSelectedIndex()))
-                    .isEqualTo(shown - 2);
+                    .isZero();
         }
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.intent.Intent;
+import io.ticketing.app.names.NameTable;
 import io.ticketing.app.state.Action;
 import io.ticketing.app.state.RequestEntry;
 import io.ticketing.app.state.RequestStatus;
@@ -28,11 +29,11 @@ class KeyActionsTest {
 
     private final Steps steps = new Steps(() -> SECOND);
     private final KeysViewModel keys =
-            new KeysViewModel(WindowClocks.ofPresent(() -> SECOND), Runnable::run, Runnable::run);
+            new KeysViewModel(WindowClocks.ofPresent(() -> SECOND), NameTable.EMPTY, Runnable::run, Runnable::run);
     private final List<Intent> intents = new ArrayList<>();
     private final List<Optional<Key>> acquires = new ArrayList<>();
     private final KeyActions actions =
-            new KeyActions(keys, steps::state, intents::add, acquires::add, () -> null, false);
+            new KeyActions(keys, steps::state, intents::add, acquires::add, () -> null, NameTable.EMPTY, false);
 
     @BeforeEach
     void selectALockOfOurs() {

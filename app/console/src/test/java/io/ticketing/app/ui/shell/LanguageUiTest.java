@@ -111,8 +111,8 @@ class LanguageUiTest {
         Bundles english = Bundles.english();
         Bundles german = Bundles.german();
         TreeSet<String> left = new TreeSet<>();
-        for (ToggleButton way : ways(robot)) {
-            open(way);
+        for (String view : console.viewIds()) {
+            console.open(view);
             speak(Language.GERMAN);
             shown().stream()
                     .filter(text -> english.say(text) && !german.say(text))
@@ -134,20 +134,8 @@ class LanguageUiTest {
         });
     }
 
-    private static List<ToggleButton> ways(FxRobot robot) {
-        return List.copyOf(robot.lookup(".rail .toggle-button").queryAllAs(ToggleButton.class));
-    }
-
     private static ToggleButton view(FxRobot robot, String id) {
         return robot.lookup("#rail-" + id).queryAs(ToggleButton.class);
-    }
-
-    private static void open(ToggleButton way) throws Exception {
-        onFx(() -> {
-            way.fire();
-            return null;
-        });
-        UiRobot.settle();
     }
 
     private void speak(Language language) throws Exception {

@@ -51,7 +51,7 @@ class OperatorActionsTest {
     void aLockOfOursIsReleasedWithRAndCarriesItsToken() throws Exception {
         console.network.acquireOutcome = new AcquireOutcome.Granted(12);
         connect();
-        robot.clickOn("#rail-requests").clickOn("#acquire-key").write("order:1").type(KeyCode.ENTER);
+        robot.clickOn("#rail-actions").clickOn("#acquire-key").write("order:1").type(KeyCode.ENTER);
         await().until(() -> isShown(robot, "granted with token 12"));
         robot.clickOn("#rail-keys");
         select(robot);
@@ -124,7 +124,7 @@ class OperatorActionsTest {
         openForceRelease(robot);
         robot.clickOn("#force-reason").write("holder hangs").clickOn("#force-release");
         await().until(() -> !console.network.releases.isEmpty());
-        robot.clickOn("#rail-requests");
+        robot.clickOn("#rail-actions");
 
         await().until(() -> isShown(robot, "token seen 12; reason: holder hangs"));
     }
@@ -179,7 +179,7 @@ class OperatorActionsTest {
     void theBytesStandByField() throws Exception {
         console.network.acquireOutcome = new AcquireOutcome.Granted(99);
         connect();
-        robot.clickOn("#rail-requests").clickOn("#acquire-key").write("k").clickOn("#acquire-button");
+        robot.clickOn("#rail-actions").clickOn("#acquire-key").write("k").clickOn("#acquire-button");
 
         await().until(() -> isShown(robot, "00 0a") && isShown(robot, "wait 10") && isShown(robot, "token 99"));
     }
@@ -187,7 +187,7 @@ class OperatorActionsTest {
     @Test
     void aWrongFieldSaysWhyAndTurnsTheButtonOff() throws Exception {
         connect();
-        robot.clickOn("#rail-requests").clickOn("#release-key").write("k");
+        robot.clickOn("#rail-actions").clickOn("#release-key").write("k");
         robot.clickOn("#release-token").write("0");
 
         await().until(() -> isShown(robot, "A token is an unsigned 64-bit number above 0."));

@@ -39,6 +39,7 @@ class ProfilesUiTest {
     @Start
     void start(Stage stage) {
         console = new ConsoleFixture(stage, folder.resolve("s.json"), Settings.Theme.LIGHT, 1_240, 760);
+        console.window.open("connect");
     }
 
     @AfterEach
@@ -76,7 +77,7 @@ class ProfilesUiTest {
         robot.clickOn("#connect-button");
         connectedTo(1);
 
-        robot.clickOn("#rail-connect").clickOn("#connect-address");
+        robot.clickOn("#server-menu").clickOn("#server-connect").clickOn("#connect-address");
         Screenshots.take("servers", robot.lookup("#saved-servers").query());
         assertThat(robot.lookup("#connect-client-token").<TextField>query().getText())
                 .isEmpty();
@@ -99,7 +100,10 @@ class ProfilesUiTest {
         assertThat(console.network.targets.getFirst().name()).isEqualTo("orders");
         assertThat(console.network.targets.getFirst().safeguards().production()).isTrue();
 
-        robot.clickOn("#rail-connect").clickOn("orders").type(KeyCode.DELETE);
+        robot.clickOn("#server-menu")
+                .clickOn("#server-connect")
+                .clickOn("orders")
+                .type(KeyCode.DELETE);
         Screenshots.take("forget", robot.lookup("#saved-servers").query());
         robot.type(KeyCode.ENTER);
         assertThat(saved()).containsExactlyInAnyOrder("orders", "stock");
@@ -125,7 +129,7 @@ class ProfilesUiTest {
                 .getText()
                 .contains("did not answer in time"));
         Screenshots.take("key-ring", robot.lookup("#saved-servers").query());
-        robot.clickOn("#connect-cancel").clickOn("#sandbox-quiet");
+        robot.clickOn("#connect-cancel").clickOn("#server-menu").clickOn("#server-sandbox-quiet");
         connectedTo(1);
     }
 
@@ -142,7 +146,7 @@ class ProfilesUiTest {
     }
 
     private void open(FxRobot robot, String name, int count) {
-        robot.clickOn("#rail-connect").clickOn(name).type(KeyCode.ENTER);
+        robot.clickOn("#server-menu").clickOn("#server-connect").clickOn(name).type(KeyCode.ENTER);
         connectedTo(count);
         robot.clickOn("#rail-keys");
     }

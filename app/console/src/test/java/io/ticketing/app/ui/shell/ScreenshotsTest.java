@@ -52,6 +52,8 @@ class ScreenshotsTest {
         ConsoleFixture console = onFx(() -> new ConsoleFixture(stage, folder.resolve("s.json"), theme, width, height));
         String suffix = theme.name().toLowerCase(Locale.ROOT) + "-" + (int) width;
         try {
+
+            console.open("connect");
             take("connect-" + suffix, console);
             fill(console);
             take("keys-" + suffix, console);

@@ -6,11 +6,16 @@ import static io.ticketing.app.ui.shell.UiRobot.onFx;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ticketing.app.Observed;
 import io.ticketing.app.settings.Settings;
 import io.ticketing.app.settings.Settings.Language;
 import io.ticketing.app.state.ClusterObservations;
 import io.ticketing.protocol.Key;
 import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
@@ -48,29 +53,50 @@ class TourUiTest {
     }
 
     @Test
-    void anEmptyConsoleOffersSandboxClusterConnectionAndTour(FxRobot robot) {
-        for (String offer : new String[] {"#sandbox-load", "#cluster-start", "#connect-button", "#tour-begin"}) {
-            assertThat(robot.lookup(offer).query().isVisible()).as(offer).isTrue();
+    void anEmptyConsoleOffersDemoConnectionAndTourBelowALabelledPicture(FxRobot robot) {
+        assertThat(onFx(() -> ShownTexts.of(console.window)))
+                .containsSubsequence(
+                        "Queue", "Key", "Holder", "Lease", "Fencing token", "See a demo", "Connect", "Take the tour");
+        robot.clickOn("#start-demo");
+        await().until(() -> !console.network.subscriptions.isEmpty()
+                && robot.lookup("#start-demo").tryQuery().isEmpty());
+    }
+
+    @Test
+    void everyViewExplainsItsOwnWords(FxRobot robot) {
+        Set<List<String>> explained = new HashSet<>();
+        for (String view : console.viewIds()) {
+            explained.add(onFx(() -> {
+                console.window.open(view);
+                robot.lookup("#help").queryButton().fire();
+                Node words = robot.lookup("#help-words").query();
+                words.getScene().getWindow().hide();
+                return ShownTexts.of(words);
+            }));
         }
+        assertThat(explained).hasSize(12).anySatisfy(words -> assertThat(words).contains("Lease", "Broken link"));
     }
 
     @Test
     void aClusterOfThisMachineIsAClickAway(FxRobot robot) {
         console.network.welcomes = node -> ClusterObservations.welcome(ClusterObservations.slotOf(node));
-        robot.clickOn("#cluster-start");
+        robot.clickOn("#server-menu").clickOn("#server-cluster");
         await().until(() -> console.network.subscriptions.size() >= 1);
-        await().until(() -> onFx(() -> view(robot, "keys").isSelected()));
+        await().until(() -> onFx(() -> view(robot, "overview").isSelected()));
     }
 
     @Test
     @Tag("pictures")
     void theTourGoesThroughRealThingsAndEndsAtTheConnection(FxRobot robot) throws Exception {
-        robot.clickOn("#tour-begin");
+        robot.clickOn("#start-tour");
         assertThat(title(robot)).startsWith("Tour, 1 of 12");
         robot.type(KeyCode.SPACE);
         await().until(() -> !console.network.subscriptions.isEmpty());
-        console.network.snapshot(held("order:1", 12, System.nanoTime() + 60 * SECOND));
-        await().until(() -> onFx(() -> console.window.keys().shown().size()) == 1);
+        long now = System.nanoTime();
+        console.network.snapshot(
+                held("a", 11, now + 60 * SECOND, List.of(Observed.waiter(7, now))),
+                held("order:1", 12, now + 60 * SECOND, List.of(Observed.waiter(8, now), Observed.waiter(9, now))));
+        await().until(() -> onFx(() -> console.window.keys().shown().size()) == 2);
         for (int step = 3; step <= STEPS; step++) {
             robot.type(KeyCode.SPACE);
             assertThat(title(robot)).startsWith("Tour, " + step + " of 12");
@@ -79,7 +105,7 @@ class TourUiTest {
         }
         assertThat(onFx(() -> console.window.keys().selectedKeyProperty().get()))
                 .isEqualTo(Key.of("order:1"));
-        assertThat(onFx(() -> view(robot, "connect").isSelected())).isTrue();
+        assertThat(robot.lookup("#connect-button").tryQuery()).isPresent();
 
         robot.type(KeyCode.SPACE);
         await().until(() -> !robot.lookup("#tour").query().isVisible());
@@ -88,7 +114,7 @@ class TourUiTest {
 
     @Test
     void oneCanGoBackAndLeaveAndComeBackFromThePalette(FxRobot robot) throws Exception {
-        robot.clickOn("#tour-begin").clickOn("#tour-next").clickOn("#tour-back");
+        robot.clickOn("#start-tour").clickOn("#tour-next").clickOn("#tour-back");
         assertThat(title(robot)).startsWith("Tour, 1 of 12");
         robot.type(KeyCode.ESCAPE);
         await().until(() -> !robot.lookup("#tour").query().isVisible());
@@ -101,7 +127,7 @@ class TourUiTest {
 
     @Test
     void theTourSpeaksGermanInTheMiddle(FxRobot robot) throws Exception {
-        robot.clickOn("#tour-begin");
+        robot.clickOn("#start-tour");
         onFx(() -> {
             console.window.speak(Language.GERMAN);
             return null;

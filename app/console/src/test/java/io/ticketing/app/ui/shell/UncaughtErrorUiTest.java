@@ -47,7 +47,7 @@ class UncaughtErrorUiTest {
         robot.clickOn("Copy details");
         await().until(() ->
                 "the details".equals(onFx(() -> Clipboard.getSystemClipboard().getString())));
-        robot.clickOn("#rail-requests");
-        await().until(() -> robot.lookup("#rail-requests").<ToggleButton>query().isSelected());
+        robot.clickOn("#rail-actions");
+        await().until(() -> robot.lookup("#rail-actions").<ToggleButton>query().isSelected());
     }
 }

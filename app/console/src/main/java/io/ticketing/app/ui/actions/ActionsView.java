@@ -1,0 +1,67 @@
+package io.ticketing.app.ui.actions;
+
+import io.ticketing.app.export.Exportable;
+import io.ticketing.app.export.Instants;
+import io.ticketing.app.fx.Frame;
+import io.ticketing.app.ui.audit.AuditView;
+import io.ticketing.app.ui.kit.Choice;
+import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.Panes;
+import io.ticketing.app.ui.kit.View;
+import io.ticketing.app.ui.requests.RequestsView;
+import io.ticketing.app.words.Texts;
+import java.util.List;
+import java.util.function.Supplier;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.geometry.Pos;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.StackPane;
+
+/** The requests of this console and the audit file, one in front at a time. On the JavaFX thread. */
+public final class ActionsView extends BorderPane implements View {
+    private final ObjectProperty<Part> part = new SimpleObjectProperty<>(Part.REQUESTS);
+    private final RequestsView requests;
+    private final AuditView audit;
+
+    private enum Part {
+        REQUESTS,
+        AUDIT
+    }
+
+    /** With the requests in front. */
+    public ActionsView(RequestsView requests, AuditView audit) {
+        this.requests = requests;
+        this.audit = audit;
+        Texts texts = Texts.beside(ActionsView.class);
+        setTop(Panes.bar(
+                Labels.title(texts.text("title")), new Choice<>("actions", one -> texts.text("part." + one), part)));
+        StackPane both = new StackPane(requests, audit);
+        both.setMinSize(0, 0);
+        both.setAlignment(Pos.TOP_LEFT);
+        setCenter(both);
+        requests.visibleProperty().bind(part.isEqualTo(Part.REQUESTS));
+        audit.visibleProperty().bind(part.isEqualTo(Part.AUDIT));
+    }
+
+    @Override
+    public void showPart(String formerId) {
+        part.set(formerId.equals("audit") ? Part.AUDIT : Part.REQUESTS);
+    }
+
+    @Override
+    public void accept(Frame frame) {
+        requests.accept(frame);
+    }
+
+    @Override
+    public void tick(long nowNanos) {
+        requests.tick(nowNanos);
+    }
+
+    @Override
+    public List<Exportable> exports(Supplier<Instants> now) {
+        List<View> views = audit.isVisible() ? List.of(audit, requests) : List.of(requests, audit);
+        return views.stream().flatMap(view -> view.exports(now).stream()).toList();
+    }
+}

@@ -1,0 +1,151 @@
+package io.ticketing.app.ui.names;
+
+import io.ticketing.app.names.NameField;
+import io.ticketing.app.names.NameRow;
+import io.ticketing.app.names.NamesFile;
+import io.ticketing.app.ui.kit.Buttons;
+import io.ticketing.app.ui.kit.EmptyView;
+import io.ticketing.app.ui.kit.Ems;
+import io.ticketing.app.ui.kit.Inputs;
+import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.LiveTable;
+import io.ticketing.app.ui.kit.Panes;
+import io.ticketing.app.ui.kit.View;
+import io.ticketing.app.words.Texts;
+import java.io.File;
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import javafx.collections.FXCollections;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.CheckBox;
+import javafx.scene.control.Label;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.control.TextField;
+import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+import javafx.stage.FileChooser;
+import javafx.stage.Window;
+import org.jspecify.annotations.Nullable;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
+
+/** The editor of a server's names: the table, and fields for a new or the selected row. On the JavaFX thread. */
+public final class NamesView extends ScrollPane implements View {
+    private final Texts texts = Texts.beside(NamesView.class);
+    private final NamesViewModel model;
+    private final LiveTable<NameRow> table =
+            new LiveTable<>("names-table", new NameColumns(), FXCollections.observableArrayList());
+    private final EmptyView empty = new EmptyView(MaterialDesignC.CARD_ACCOUNT_PHONE_OUTLINE, texts, "empty");
+    private final Map<NameField, TextField> fields = new EnumMap<>(NameField.class);
+    private final CheckBox lookup = new CheckBox(texts.text("lookup"));
+    private final Label where = Labels.note("names-file", "hint");
+    private final Label ignored = Labels.note("names-ignored", "warning-line");
+    private final Label problem = Labels.note("names-problem", "problem");
+    private final List<Node> needServer;
+
+    /** The view of this model. */
+    public NamesView(NamesViewModel model) {
+        this.model = model;
+        table.setPlaceholder(empty);
+        table.setAccessibleText(texts.text("title"));
+        table.fillWidth(0.4);
+        table.getSelectionModel().selectedItemProperty().addListener((_, _, row) -> {
+            if (row != null) {
+                fields.forEach((field, input) -> input.setText(field.of(row)));
+            }
+        });
+        Ems.prefHeight(table, 160);
+        table.setMinHeight(USE_PREF_SIZE);
+        VBox.setVgrow(table, Priority.ALWAYS);
+        Node files = files();
+        Node form = form();
+        needServer = List.of(files, form);
+        setContent(Panes.column(
+                "form-pane",
+                0,
+                Labels.paragraph(texts.text("title"), "view-title"),
+                files,
+                where,
+                ignored,
+                table,
+                form));
+        setFitToWidth(true);
+        setFitToHeight(true);
+        Inputs.acceptFiles(this, dropped -> model.open(dropped.getFirst()));
+    }
+
+    private Node files() {
+        lookup.setId("names-lookup");
+        lookup.setOnAction(_ -> model.allowLookup(lookup.isSelected()));
+        return new FlowPane(
+                12,
+                6,
+                Buttons.of("names-open", texts.text("open"), () -> choose(FileChooser::showOpenDialog)
+                        .ifPresent(model::open)),
+                Buttons.of("names-save-as", texts.text("save"), () -> choose(FileChooser::showSaveDialog)
+                        .ifPresent(model::saveAs)),
+                lookup);
+    }
+
+    private Optional<Path> choose(BiFunction<FileChooser, Window, @Nullable File> dialog) {
+        FileChooser chooser = new FileChooser();
+        chooser.setInitialFileName("names.yaml");
+        return Optional.ofNullable(dialog.apply(chooser, getScene().getWindow()))
+                .map(File::toPath);
+    }
+
+    private Node form() {
+        FlowPane inputs = new FlowPane(8, 6);
+        for (NameField field : NameField.values()) {
+            TextField input = new TextField();
+            input.setId("names-" + field.id());
+            input.setPromptText(texts.text("example." + field.id()));
+            input.setOnAction(_ -> put(selected()));
+            Ems.prefWidth(input, 176);
+            fields.put(field, input);
+            inputs.getChildren()
+                    .add(new VBox(2, Labels.naming(texts.text("column." + field.id()), input, "hint"), input));
+        }
+        Button add = Buttons.of("names-add", texts.text("add"), MaterialDesignP.PLUS, () -> put(null));
+        Button change = Buttons.of("names-change", texts.text("change"), () -> put(selected()));
+        Button remove = Buttons.of("names-remove", texts.text("remove"), () -> model.remove(selected()));
+        change.disableProperty()
+                .bind(table.getSelectionModel().selectedItemProperty().isNull());
+        remove.disableProperty().bind(change.disableProperty());
+        return Panes.column("card", 0, inputs, problem, new FlowPane(8, 6, add, change, remove));
+    }
+
+    private NameRow selected() {
+        return table.getSelectionModel().getSelectedItem();
+    }
+
+    private void put(@Nullable NameRow old) {
+        Map<NameField, String> typed = new EnumMap<>(NameField.class);
+        fields.forEach((field, input) -> typed.put(field, input.getText()));
+        model.put(old, typed, () -> {
+            table.getSelectionModel().clearSelection();
+            fields.values().forEach(TextField::clear);
+        });
+    }
+
+    @Override
+    public void tick(long nowNanos) {
+        NamesFile.Content content = model.content();
+        if (!table.getItems().equals(content.rows())) {
+            table.getSelectionModel().clearSelection();
+            table.getItems().setAll(content.rows());
+        }
+        needServer.forEach(part -> part.setDisable(model.target().isEmpty()));
+        empty.say(model.target().isEmpty() ? "unconnected" : "empty");
+        lookup.setSelected(model.isLookupAllowed());
+        where.setText(model.file().map(file -> texts.text("where", file)).orElse(""));
+        ignored.setText(content.ignored().isEmpty() ? "" : texts.text("ignored", String.join(", ", content.ignored())));
+        problem.setText(model.problem().map(Texts::said).orElse(""));
+    }
+}

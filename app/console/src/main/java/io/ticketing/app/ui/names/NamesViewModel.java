@@ -1,0 +1,208 @@
+package io.ticketing.app.ui.names;
+
+import io.ticketing.app.names.NameField;
+import io.ticketing.app.names.NameRow;
+import io.ticketing.app.names.NameTable;
+import io.ticketing.app.names.NamesFile;
+import io.ticketing.app.names.ServerNames;
+import io.ticketing.app.settings.NameSource;
+import io.ticketing.app.settings.SettingsKeeper;
+import io.ticketing.app.state.Target;
+import io.ticketing.app.words.AppProblem;
+import io.ticketing.file.PathText;
+import io.ticketing.problem.InvalidValue;
+import io.ticketing.problem.Problem;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps a window's names as the file of its server has them, and changes that file. While the file cannot be read, the names
+ * that it last had stay. On the JavaFX thread.
+ */
+public final class NamesViewModel {
+    private static final long READ_EVERY_NANOS = 5_000_000_000L;
+
+    private final SettingsKeeper settings;
+    private final ServerNames names;
+    private final Executor disk;
+    private final Executor fx;
+    private final Consumer<Problem> notice;
+    private Optional<Target> target = Optional.empty();
+    private NamesFile.Content content = NamesFile.Content.EMPTY;
+    private Optional<Problem> unreadable = Optional.empty();
+    private Optional<Problem> refused = Optional.empty();
+    private int running;
+    private long readNanos;
+
+    /**
+     * Of no server yet.
+     *
+     * @param disk runs one task after the other
+     * @param notice told once when the file cannot be read
+     */
+    public NamesViewModel(
+            SettingsKeeper settings, ServerNames names, Executor disk, Executor fx, Consumer<Problem> notice) {
+        this.settings = settings;
+        this.names = names;
+        this.disk = disk;
+        this.fx = fx;
+        this.notice = notice;
+    }
+
+    /** This server is shown now. */
+    public void moveTo(Optional<Target> next) {
+        if (!next.equals(target)) {
+            target = next;
+            refused = Optional.empty();
+            show(NamesFile.Content.EMPTY, NameTable.EMPTY);
+            names.allowLookup(isLookupAllowed());
+            read();
+        }
+    }
+
+    /** Takes over what colleagues have saved, every few seconds. */
+    public void tick(long nowNanos) {
+        if (running == 0 && Math.abs(nowNanos - readNanos) >= READ_EVERY_NANOS) {
+            readNanos = nowNanos;
+            read();
+        }
+    }
+
+    Optional<Target> target() {
+        return target;
+    }
+
+    NamesFile.Content content() {
+        return content;
+    }
+
+    /** Why the last change was refused, or else why the file cannot be read. */
+    Optional<Problem> problem() {
+        return refused.or(() -> unreadable);
+    }
+
+    Optional<Path> file() {
+        try {
+            return target.map(settings.now()::namesOf)
+                    .map(NameSource::file)
+                    .filter(file -> !file.isEmpty())
+                    .map(PathText::readPasted);
+        } catch (InvalidPathException ofAnotherSystem) {
+            return Optional.empty();
+        }
+    }
+
+    boolean isLookupAllowed() {
+        return target.map(settings.now()::namesOf)
+                .filter(NameSource::reverseLookup)
+                .isPresent();
+    }
+
+    void allowLookup(boolean isAllowed) {
+        changeSource(source -> source.withLookup(isAllowed));
+        names.allowLookup(isLookupAllowed());
+    }
+
+    private void changeSource(UnaryOperator<NameSource> change) {
+        target.ifPresent(server -> settings.change(now -> now.withNames(server, change)));
+    }
+
+    /** Takes the names from this file from now on, if it can be read. */
+    void open(Path file) {
+        use(file, _ -> {}, () -> {});
+    }
+
+    /** Writes the names to this file, and takes them from there from now on. */
+    void saveAs(Path file) {
+        List<NameRow> rows = content.rows();
+        use(file, to -> to.write(rows), () -> {});
+    }
+
+    /** Puts what was typed in the place of a row, or at the end for null; {@code saved} is told only if that worked. */
+    void put(@Nullable NameRow old, Map<NameField, String> typed, Runnable saved) {
+        try {
+            replace(old, NameRow.read(typed), saved);
+        } catch (InvalidValue wrong) {
+            refused = Optional.of(wrong.problem());
+        }
+    }
+
+    void remove(NameRow row) {
+        replace(row, List.of(), () -> {});
+    }
+
+    private void replace(@Nullable NameRow old, List<NameRow> added, Runnable saved) {
+        UnaryOperator<List<NameRow>> change = rows -> {
+            List<NameRow> next = new ArrayList<>(rows);
+            int place = next.indexOf(old);
+            next.remove(old);
+            next.addAll(place < 0 ? next.size() : place, added);
+            return next;
+        };
+        file().or(() -> target.map(settings::ownNamesFile))
+                .ifPresent(path -> use(path, file -> file.change(change), saved));
+    }
+
+    private void use(Path file, Consumer<NamesFile> first, Runnable done) {
+        refused = Optional.empty();
+        Runnable keep = () -> {
+            changeSource(source -> source.with(file));
+            done.run();
+        };
+        load(file, first, keep, problem -> refused = Optional.of(problem));
+    }
+
+    private void read() {
+        file().ifPresent(file -> load(file, _ -> {}, () -> {}, problem -> {
+            if (unreadable.isEmpty()) {
+                notice.accept(problem);
+            }
+            unreadable = Optional.of(problem);
+        }));
+    }
+
+    private void load(Path path, Consumer<NamesFile> first, Runnable done, Consumer<Problem> failed) {
+        Optional<Target> asked = target;
+        running++;
+        disk.execute(() -> {
+            try {
+                NamesFile file = new NamesFile(path);
+                first.accept(file);
+                NamesFile.Content read = file.read();
+                NameTable table = new NameTable(read.rows());
+                finish(asked, () -> {
+                    show(read, table);
+                    done.run();
+                });
+            } catch (InvalidValue wrong) {
+                finish(asked, () -> failed.accept(AppProblem.of("names.file", path, wrong.problem())));
+            }
+        });
+    }
+
+    /** What was read for one server names nothing on the next. */
+    private void finish(Optional<Target> asked, Runnable outcome) {
+        fx.execute(() -> {
+            running--;
+            if (asked.equals(target)) {
+                outcome.run();
+            }
+        });
+    }
+
+    private void show(NamesFile.Content next, NameTable table) {
+        unreadable = Optional.empty();
+        if (!next.equals(content)) {
+            content = next;
+            names.use(table);
+        }
+    }
+}

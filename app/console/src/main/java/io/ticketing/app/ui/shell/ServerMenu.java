@@ -1,0 +1,30 @@
+package io.ticketing.app.ui.shell;
+
+import io.ticketing.app.intent.Intent;
+import io.ticketing.app.words.Texts;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
+import javafx.scene.control.SeparatorMenuItem;
+
+/** The server's name in the top bar, which opens all that chooses what is shown. On the JavaFX thread. */
+final class ServerMenu extends MenuButton {
+    private final Texts texts = Texts.beside(ServerMenu.class);
+
+    ServerMenu(ConsoleServices services, Views views) {
+        setId("server-menu");
+        Views.IN_SERVER_MENU.forEach(id -> add(id, "feature." + id, () -> views.open(id)));
+        getItems().add(new SeparatorMenuItem());
+        add("sandbox-load", "sandbox.load", () -> services.switchServer(new Intent.StartSandbox(true)));
+        add("sandbox-quiet", "sandbox.quiet", () -> services.switchServer(new Intent.StartSandbox(false)));
+        add("cluster", "sandbox.cluster", () -> services.switchServer(new Intent.StartLocalCluster()));
+        getItems().add(new SeparatorMenuItem());
+        add("disconnect", "palette.disconnect", () -> services.switchServer(new Intent.Disconnect()));
+    }
+
+    private void add(String id, String name, Runnable action) {
+        MenuItem item = new MenuItem(texts.text(name));
+        item.setId("server-" + id);
+        item.setOnAction(_ -> action.run());
+        getItems().add(item);
+    }
+}

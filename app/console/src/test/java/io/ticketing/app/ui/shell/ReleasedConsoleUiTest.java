@@ -1,0 +1,121 @@
+package io.ticketing.app.ui.shell;
+
+import static io.ticketing.app.Observed.held;
+import static io.ticketing.app.ui.shell.UiRobot.onFx;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ticketing.app.Observed;
+import io.ticketing.app.settings.LinkTarget;
+import io.ticketing.app.settings.ProfileLink;
+import io.ticketing.app.settings.Settings;
+import io.ticketing.app.state.Safeguards;
+import io.ticketing.app.state.Tokens;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import javafx.scene.Node;
+import javafx.scene.control.SplitPane;
+import javafx.scene.control.TableColumn;
+import javafx.scene.control.TableView;
+import javafx.scene.control.ToggleButton;
+import javafx.scene.input.KeyCode;
+import javafx.stage.Stage;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.testfx.api.FxRobot;
+import org.testfx.framework.junit5.Start;
+
+/** What people saved and learned with release 0.1 goes on working. */
+@ExtendWith(UiRobot.class)
+class ReleasedConsoleUiTest {
+    private static final String SETTINGS =
+            """
+            {"version": 3,
+             "profiles": [{"name": "orders", "folder": "shop/eu",
+               "access": {"client": "127.0.0.1:6900", "observer": "127.0.0.1:6910", "tls": "off", "wire": "detect"},
+               "marks": {"colour": "RED", "production": true, "readOnly": false}, "tokens": "NONE", "used": null,
+               "layout": {
+                 "columns": {"KEY": {"visible": true, "width": 250.0}, "CONNECTION": {"visible": false, "width": 56.0}},
+                 "window": null,
+                 "filter": {"text": "order", "contended": false, "expired": false, "ours": false},
+                 "splits": {"events": 0.55, "details": 0.62}}}],
+             "comfort": {"language": "SYSTEM", "percent": 110, "motion": "REDUCED"}}
+            """;
+
+    @TempDir
+    private Path folder;
+
+    private ConsoleFixture console;
+
+    @Start
+    void start(Stage stage) throws IOException {
+        console = new ConsoleFixture(
+                stage, Files.writeString(folder.resolve("s.json"), SETTINGS), Settings.Theme.LIGHT, 1_280, 800);
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        console.close();
+    }
+
+    @Test
+    void aLinkOpensItsSavedServerAsItWasArranged(FxRobot robot) {
+        ProfileLink link = ((ProfileLink.Parsed.Link) ProfileLink.parse("ticketing://orders/?readonly=yes")).link();
+        robot.interact(() -> console.servers.connect(
+                LinkTarget.of(link, console.servers.profilesProperty().get()).orElseThrow(), Tokens.NONE));
+        await().until(() -> !console.network.subscriptions.isEmpty());
+        assertThat(console.network.targets.getFirst().safeguards()).isEqualTo(new Safeguards(true, true));
+        console.network.snapshot(held("order:1", 1, 0), held("stock:A", 2, 0));
+        console.network.script(Observed.granted(1, "order:1", 1));
+        await("the filter").until(() -> onFx(() -> console.window.keys().shown().size()) == 1);
+        console.open("keys");
+        robot.clickOn("order:1");
+        TableView<?> table = robot.lookup(".keys-table").query();
+        assertThat(table.getColumns().getFirst().getWidth()).isBetween(274.0, 276.0);
+        assertThat(table.getVisibleLeafColumns().stream().map(TableColumn::getId))
+                .contains("SINCE")
+                .doesNotContain("CONNECTION");
+        await().untilAsserted(() -> assertThat(robot.lookup(".split-pane").<SplitPane>queryAll())
+                .extracting(split -> Math.round(100 * split.getDividerPositions()[0]))
+                .containsExactlyInAnyOrder(55L, 62L));
+    }
+
+    @Test
+    void digitsAndNamesLeadToWhatTheyShowed(FxRobot robot) {
+        List<String> opened = new ArrayList<>();
+        for (int digit = 1; digit <= 9; digit++) {
+            robot.push(KeyCode.CONTROL, KeyCode.valueOf("DIGIT" + digit));
+            opened.add(openOnRail(robot));
+        }
+        assertThat(opened)
+                .containsExactly(
+                        "Keys",
+                        "Blocking",
+                        "Blocking",
+                        "Time line",
+                        "Events",
+                        "Our actions",
+                        "Cluster",
+                        "Overview",
+                        "Learn");
+        robot.push(KeyCode.CONTROL, KeyCode.K).write("show drill").type(KeyCode.ENTER);
+        assertThat(openOnRail(robot)).isEqualTo("Cluster");
+        robot.push(KeyCode.CONTROL, KeyCode.K).write("show audit").type(KeyCode.ENTER);
+        assertThat(robot.lookup(".audit-view").query().isVisible()).isTrue();
+        assertThat(robot.lookup(".rail .toggle-button").<ToggleButton>queryAll().stream()
+                        .sorted(Comparator.comparingDouble(Node::getLayoutY))
+                        .map(ToggleButton::getText))
+                .containsExactly(
+                        "Overview", "Keys", "Blocking", "Time line", "Events", "Cluster", "Our actions", "Learn");
+    }
+
+    private static String openOnRail(FxRobot robot) {
+        return robot.lookup(".rail .toggle-button:selected").queryLabeled().getText();
+    }
+}
