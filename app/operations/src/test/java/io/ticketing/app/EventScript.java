@@ -8,6 +8,7 @@ import io.ticketing.protocol.WireVersion;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Writes what a server tells of requests, one event after the other, at the instants of a clock that the test moves. */
@@ -21,6 +22,7 @@ public final class EventScript {
     private final List<ObservedEvent> pending = new ArrayList<>();
     private long sequence;
     private long setByMillis;
+    private Optional<String> nextAddress = Optional.empty();
     /** Local monotonic instant of the next event. */
     public long now;
 
@@ -43,6 +45,12 @@ public final class EventScript {
     /** The server's wall clock is set by this much. */
     public EventScript setClock(long byMillis) {
         setByMillis += byMillis;
+        return this;
+    }
+
+    /** The next event comes from this address instead of its owner's. */
+    public EventScript from(String address) {
+        nextAddress = Optional.of(address);
         return this;
     }
 
@@ -111,7 +119,7 @@ public final class EventScript {
                 token,
                 before,
                 asked ? connectionOf(who) : 0,
-                asked ? "10.0.3." + connectionOf(who) + ":4000" : "",
+                asked ? nextAddress.orElse("10.0.3." + connectionOf(who) + ":4000") : "",
                 WAIT_SECONDS,
                 30,
                 waitedMillis,
@@ -120,6 +128,7 @@ public final class EventScript {
                 0,
                 0,
                 WireVersion.V0_3));
+        nextAddress = Optional.empty();
         return this;
     }
 

@@ -23,7 +23,7 @@ import javafx.stage.Window;
 final class SoakBenchmark {
     private static final int SAMPLES = 60;
     private static final List<String> VIEWS = List.of(
-            "keys", "contention", "keys", "waitgraph", "timeline", "events", "keys", "rows", "nodes", "requests");
+            "blocking", "contention", "keys", "waitgraph", "timeline", "events", "keys", "rows", "nodes", "requests");
 
     private SoakBenchmark() {}
 
@@ -57,7 +57,7 @@ final class SoakBenchmark {
     private static List<String> where(Process server, long seconds) throws IOException {
         String[] words = new BufferedReader(new InputStreamReader(server.getInputStream(), StandardCharsets.UTF_8))
                 .readLine()
-                .split(" ");
+                .split(" ", -1);
         return List.of(
                 "--client=" + words[1],
                 "--observer=" + words[2],

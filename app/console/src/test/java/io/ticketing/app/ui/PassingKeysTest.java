@@ -62,6 +62,9 @@ class PassingKeysTest {
                 ObservedKey key = held("visitor:" + ++token, token, script.now + 30 * SECOND);
                 came.put(key.key(), Optional.of(key));
                 script.after(SECOND / 50).granted(7, token, key.key().text());
+                script.queued(8, key.key().text())
+                        .after(SECOND / 100)
+                        .timedOut(8, 10, key.key().text());
                 script.released(MatrixRow.R2, 7, token, 20, key.key().text());
             }
             show(came);
@@ -93,9 +96,14 @@ class PassingKeysTest {
         steps.reduce(new Action.Observed(SERVER, signal));
     }
 
+    /** The serial collector leaves garbage in place, up to 5 % of the heap, in all but every fourth full collection. */
     private static long heapBytes() {
         var memory = ManagementFactory.getMemoryMXBean();
-        memory.gc();
-        return memory.getHeapMemoryUsage().getUsed();
+        long least = Long.MAX_VALUE;
+        for (int i = 0; i < 4; i++) {
+            memory.gc();
+            least = Math.min(least, memory.getHeapMemoryUsage().getUsed());
+        }
+        return least;
     }
 }

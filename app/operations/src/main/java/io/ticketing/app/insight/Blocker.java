@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * A client that others wait for, whatever keys it holds. Instants are local monotonic. Immutable.
  *
- * @param holder its grant of the first of {@code keys}
+ * @param holder its grant of the first of {@code keys}, which tells whether its connection lives
  * @param keys that it holds and others wait for, the worst first: the roots of the tree of its victims; at least one, and of very many the worst
  * @param direct requests that wait for its keys
  * @param indirect requests that wait behind those, for keys that its victims hold or have reserved
@@ -30,11 +30,6 @@ public record Blocker(
     /** How many requests wait because of it. */
     public int waiting() {
         return direct + indirect;
-    }
-
-    /** Whether the connection that got its grant is still open. */
-    public boolean isConnected() {
-        return holder.connection() != 0;
     }
 
     /**

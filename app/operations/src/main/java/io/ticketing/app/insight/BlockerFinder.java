@@ -26,8 +26,6 @@ final class BlockerFinder {
     /** Keys in one tree, and as many victims; the figures count all. */
     private static final int MAX_LISTED = 250;
 
-    private static final long GROWTH_NANOS = 30_000_000_000L;
-
     private final OpenWaits open;
     private final AbandonedWaits abandoned;
     private final HeatCounter lastMinute;
@@ -156,7 +154,7 @@ final class BlockerFinder {
         Tree(Party root) {
             this.root = root;
             this.earlierNanos =
-                    Math.max(nowNanos - GROWTH_NANOS, open.coverage().unbrokenSinceNanos(nowNanos));
+                    Math.max(nowNanos - Growth.OVER_NANOS, open.coverage().unbrokenSinceNanos(nowNanos));
         }
 
         Blocker grow() {

@@ -66,7 +66,7 @@ final class Contention {
                     .forEach((window, slots) -> {
                         long slotNanos = window.nanos() / Window.SLOTS;
                         slots.spread(
-                                (Math.floorDiv(fromNanos, slotNanos) + 1) * slotNanos,
+                                Math.ceilDiv(fromNanos, slotNanos) * slotNanos,
                                 toNanos,
                                 (slot, _) -> slot.noteWaitingAtStart());
                     });
@@ -127,7 +127,7 @@ final class Contention {
                 .mapToObj(slot -> {
                     long start = nowNanos - coveredNanos + slot * slotNanos;
                     return Math.max(
-                            slots.get(slot).mostWaiting(cameBefore(waiting, start)),
+                            slots.get(slot).mostWaiting(cameBefore(waiting, start + 1)),
                             cameBefore(waiting, start + slotNanos));
                 })
                 .toList();

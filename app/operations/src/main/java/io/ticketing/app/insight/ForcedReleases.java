@@ -5,6 +5,7 @@ import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.protocol.MatrixRow;
+import io.ticketing.protocol.WireVersion;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +42,10 @@ final class ForcedReleases {
         String shown = holderAddresses.remove(release.fencingToken());
         String holder = grant == null ? shown : grant.address();
         Subject.OfOwner client = new Subject.OfOwner(release.owner());
-        boolean actedForIt = client.equals(clients.put(release.address(), client));
+        Subject.OfOwner before = clients.put(release.address(), client);
+        // Owners of wire 0.4 name a connection, not a client: there any known connection may be the holder's second
+        // one.
+        boolean actedForIt = release.wire() == WireVersion.V0_4 ? before != null : client.equals(before);
         if (holder == null || holder.isEmpty() || release.address().isEmpty() || holder.equals(release.address())) {
             return false;
         }

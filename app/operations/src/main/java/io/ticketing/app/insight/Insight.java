@@ -3,6 +3,8 @@ package io.ticketing.app.insight;
 import io.ticketing.app.state.BoundedMap;
 import io.ticketing.app.state.Changes;
 import io.ticketing.app.state.KeyMirror;
+import io.ticketing.app.state.RequestEntry;
+import io.ticketing.app.state.RequestStatus;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
@@ -50,6 +52,7 @@ public final class Insight {
     private long passedNanos;
     private @Nullable Counted counted;
     private long tidiedNanos;
+    private List<RequestEntry> ownRequests = List.of();
     private boolean hasSource;
     private long leaderSinceNanos;
     private long events;
@@ -106,6 +109,13 @@ public final class Insight {
     public void link(boolean isHeard, long nowNanos) {
         lag.link(isHeard, nowNanos);
         coverage.link(isHeard, nowNanos);
+    }
+
+    /** What this console asked for: its own forced releases need no guessing. */
+    void ownRequests(List<RequestEntry> requests) {
+        ownRequests = requests.stream()
+                .filter(entry -> entry.kind() == RequestEntry.Kind.FORCE_RELEASE)
+                .toList();
     }
 
     private void forgetAll() {
@@ -236,12 +246,20 @@ public final class Insight {
 
     private void released(ObservedEvent event) {
         ObservedEvent grant = holds.get(event.fencingToken());
-        boolean isForced = forced.isForced(event, grant, grant != null && grant.atNanos() < leaderSinceNanos);
+        boolean isForced =
+                forced.isForced(event, grant, grant != null && grant.atNanos() < leaderSinceNanos) || isOwnForce(event);
         if (isForced) {
             activity.mark(new Marker.ForcedRelease(
                     event.atNanos(), event.keys().getFirst(), event.fencingToken(), event.address()));
         }
         holdEnded(event, isForced ? Bar.Ending.FORCED : Bar.Ending.RELEASED);
+    }
+
+    private boolean isOwnForce(ObservedEvent release) {
+        return ownRequests.stream()
+                .anyMatch(entry -> entry.fencingToken() == release.fencingToken()
+                        && (entry.status() instanceof RequestStatus.Running
+                                || entry.status() instanceof RequestStatus.Released));
     }
 
     private void holdEnded(ObservedEvent event, Bar.Ending outcome) {

@@ -2,7 +2,9 @@ package io.ticketing.app.insight;
 
 import io.ticketing.app.state.Changes;
 import io.ticketing.app.state.ConsoleState;
+import io.ticketing.app.state.RequestEntry;
 import io.ticketing.app.state.Store;
+import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 
@@ -23,6 +25,7 @@ public final class InsightFeed implements Insights, AutoCloseable {
     private volatile InsightSnapshot newest = InsightSnapshot.NONE;
     private volatile InsightQuery query = InsightQuery.FIRST;
     private volatile boolean isHeard;
+    private volatile List<RequestEntry> requests = List.of();
 
     /**
      * Begins to follow this store.
@@ -37,6 +40,7 @@ public final class InsightFeed implements Insights, AutoCloseable {
 
     private void onStep(ConsoleState state, Changes changes) {
         isHeard = state.link().isLive();
+        requests = state.requests();
         if (!changes.equals(Changes.NONE)) {
             backlog.add(changes);
         }
@@ -48,7 +52,9 @@ public final class InsightFeed implements Insights, AutoCloseable {
             while (!backlog.isClosed()) {
                 long leftMillis = (nextNanos - nanoTime.getAsLong()) / NANOS_PER_MILLI;
                 if (leftMillis > 0) {
-                    backlog.take(leftMillis).forEach(changes -> insight.accept(changes, nanoTime.getAsLong()));
+                    List<Changes> taken = backlog.take(leftMillis);
+                    insight.ownRequests(requests);
+                    taken.forEach(changes -> insight.accept(changes, nanoTime.getAsLong()));
                 } else {
                     insight.link(isHeard, nanoTime.getAsLong());
                     newest = insight.snapshot(query, nanoTime.getAsLong());

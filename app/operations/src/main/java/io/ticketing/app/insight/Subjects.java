@@ -1,8 +1,9 @@
 package io.ticketing.app.insight;
 
+import io.ticketing.app.names.NameTable;
+import io.ticketing.app.names.Names;
 import io.ticketing.app.words.Formats;
 import io.ticketing.protocol.Key;
-import io.ticketing.protocol.KeyText;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -16,12 +17,17 @@ public final class Subjects {
 
     /** As it may be shown. */
     public static String name(Subject subject) {
+        return name(subject, NameTable.EMPTY);
+    }
+
+    /** The same, with who is behind it. */
+    public static String name(Subject subject, Names names) {
         return switch (subject) {
-            case Subject.OfKey(Key key) -> KeyText.escaped(key);
+            case Subject.OfKey(Key key) -> names.key(key);
             case Subject.OfOwner owner -> owner.isSeries() ? series(owner) : Formats.unsigned(owner.owner());
             case Subject.OfConnection(long number, String address) ->
-                Formats.unsigned(number) + "  " + KeyText.escaped(address);
-            case Subject.OfAddress(String host) -> KeyText.escaped(host);
+                Formats.unsigned(number) + "  " + names.client(address);
+            case Subject.OfAddress(String host) -> names.client(host);
         };
     }
 

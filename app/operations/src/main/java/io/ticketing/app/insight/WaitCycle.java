@@ -20,9 +20,10 @@ public record WaitCycle(List<WaitLink> links, boolean certain, long foundNanos) 
                 .orElseThrow();
     }
 
-    /** Which grants and waits it is made of. */
-    List<Long> identity() {
+    /** Which grants and waits it is made of, wherever one begins. */
+    public List<Long> identity() {
         return links.stream()
+                .sorted(Comparator.comparingLong(WaitLink::fencingToken))
                 .flatMap(link -> List.of(link.fencingToken(), link.request().sequence()).stream())
                 .toList();
     }

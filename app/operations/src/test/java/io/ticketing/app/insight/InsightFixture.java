@@ -1,6 +1,7 @@
 package io.ticketing.app.insight;
 
 import io.ticketing.app.EventScript;
+import io.ticketing.app.ScriptedLocks;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedKey;
 import java.util.List;
@@ -48,5 +49,10 @@ public final class InsightFixture {
 
     public InsightSnapshot at(InsightQuery query, long nowNanos) {
         return insight.snapshot(query, nowNanos);
+    }
+
+    /** After the state of these locks and their events, which arrive only now. */
+    public InsightSnapshot of(ScriptedLocks locks, InsightQuery query) {
+        return keys(locks.script.now, locks.keys()).see(locks.script).at(query, locks.script.now);
     }
 }

@@ -6,6 +6,7 @@ import io.ticketing.app.insight.Figures;
 import io.ticketing.app.insight.Subject;
 import io.ticketing.app.insight.Subjects;
 import io.ticketing.app.insight.Window;
+import io.ticketing.app.names.Names;
 import io.ticketing.app.table.Columns;
 import io.ticketing.app.words.Formats;
 import java.util.Comparator;
@@ -16,11 +17,11 @@ import java.util.function.ToLongFunction;
 /** The columns of the table of contention. */
 final class ContentionColumns extends Columns<Figures> {
     /** @param window over which the figures were counted */
-    ContentionColumns(Supplier<Window> window) {
+    ContentionColumns(Names names, Supplier<Window> window) {
         ContentionWords words = new ContentionWords(texts());
-        shown("SUBJECT", 190, (row, _) -> Subjects.name(row.subject()))
+        shown("SUBJECT", 190, (row, _) -> Subjects.name(row.subject(), names))
                 .styled("subject-cell")
-                .hinted(row -> Subjects.name(row.subject()));
+                .hinted(row -> Subjects.name(row.subject(), names));
         field("key", row -> row.subject() instanceof Subject.OfKey key ? new Cell.OfKey(key.key()) : Cell.NOTHING);
         field("owner", row -> owner(row.subject()));
         field("connection", row -> connection(row.subject()));
@@ -45,6 +46,7 @@ final class ContentionColumns extends Columns<Figures> {
                 .styled("trend-cell")
                 .hinted(row -> words.trend(row.trend(), window.get()))
                 .sorted(Comparator.comparingInt(row -> row.trend().stream().reduce(0, Integer::sum)));
+        field("name", row -> new Cell.Text(Subjects.name(row.subject(), names)));
         screenOrder("SUBJECT", "TREND");
     }
 

@@ -7,7 +7,9 @@ import io.ticketing.app.insight.Insights;
 import io.ticketing.app.insight.Subject;
 import io.ticketing.app.insight.Subjects;
 import io.ticketing.app.insight.Window;
+import io.ticketing.app.names.Names;
 import io.ticketing.app.ui.kit.LiveRow;
+import io.ticketing.app.ui.kit.RecentTouch;
 import io.ticketing.app.ui.kit.ShownLists;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -24,24 +26,22 @@ import javafx.collections.ObservableList;
  * second, but never while somebody acts on the table. On the JavaFX thread.
  */
 public final class ContentionViewModel {
-    private static final long HOLD_NANOS = 1_000_000_000L;
 
     private final Insights insights;
     private final ObservableList<LiveRow<Figures>> shown = FXCollections.observableArrayList();
-    private final ContentionColumns columns =
-            new ContentionColumns(() -> newest().query().window());
+    private final ContentionColumns columns;
+    private final RecentTouch touch = new RecentTouch();
     private final ObjectProperty<Grouping> grouping = new SimpleObjectProperty<>(Grouping.KEY);
     private final ObjectProperty<Window> window = new SimpleObjectProperty<>(Window.FIVE_MINUTES);
     private InsightSnapshot newest = InsightSnapshot.NONE;
     private List<LiveRow<Figures>> rows = List.of();
     private String column = "WAITING";
     private boolean ascending;
-    private boolean isHeld;
-    private long heldUntilNanos;
 
     /** An empty table. */
-    public ContentionViewModel(Insights insights) {
+    public ContentionViewModel(Insights insights, Names names) {
         this.insights = insights;
+        this.columns = new ContentionColumns(names, () -> newest().query().window());
         grouping.addListener((_, _, next) -> insights.query(query -> query.by(next)));
         window.addListener((_, _, next) -> insights.query(query -> query.over(next)));
     }
@@ -79,13 +79,12 @@ public final class ContentionViewModel {
 
     /** Somebody acts on the table: it is not sorted again for a second. */
     public void touch(long nowNanos) {
-        isHeld = true;
-        heldUntilNanos = nowNanos + HOLD_NANOS;
+        touch.note(nowNanos);
     }
 
     /** Takes the newest figures, if they answer what is wanted. */
     public void tick(long nowNanos) {
-        isHeld = isHeld && nowNanos - heldUntilNanos < 0;
+
         InsightSnapshot next = insights.newest();
         boolean answers =
                 next.query().grouping() == grouping.get() && next.query().window() == window.get();
@@ -93,15 +92,15 @@ public final class ContentionViewModel {
                 || next.query().grouping() != newest.query().grouping();
         if (answers && anew) {
             newest = next;
-            take(next.rows());
+            take(next.rows(), nowNanos);
         } else if (answers) {
             newest = next;
         }
     }
 
-    private void take(List<Figures> figures) {
+    private void take(List<Figures> figures, long nowNanos) {
         rows = LiveRow.updated(rows, figures, Figures::subject);
-        if (!isHeld) {
+        if (!touch.lasts(nowNanos)) {
             order();
         }
     }

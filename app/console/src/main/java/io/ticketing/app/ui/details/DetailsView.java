@@ -1,17 +1,23 @@
 package io.ticketing.app.ui.details;
 
+import io.ticketing.app.export.Instants;
+import io.ticketing.app.names.Names;
+import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.CopyLabel;
 import io.ticketing.app.ui.kit.EmptyView;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.Retranslation;
+import io.ticketing.app.ui.names.ContactPane;
 import io.ticketing.app.words.Texts;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.protocol.KeyText;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.FlowPane;
@@ -20,7 +26,7 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
-/** The pane of the selected key: holder, token, lease, wait queue in order, last events, actions. */
+/** The pane of the selected key: holder, token, lease, its queue over time and by client, last events, actions. */
 public final class DetailsView extends StackPane {
     private final Texts texts = Texts.beside(DetailsView.class);
     private final DetailsViewModel model;
@@ -28,28 +34,50 @@ public final class DetailsView extends StackPane {
     private final BorderPane pane = new BorderPane();
     private final CopyLabel key = new CopyLabel(texts.text("copy"), "details-key");
     private final Label withoutHolder = Labels.wrapped("", "notice");
-    private final HolderFacts facts = new HolderFacts(texts);
-    private final QueueList queue = new QueueList(texts);
+    private final HolderFacts facts;
+    private final ContactPane contact;
+    private final QueueChart chart = new QueueChart(texts);
+    private final Supplier<Instants> moment;
+    private final QueueList queue;
     private final LastEvents events = new LastEvents(texts);
     private final FlowPane actions = new FlowPane(6, 6);
     private @Nullable KeyDetails shown;
 
-    /** The pane of this model. */
-    public DetailsView(DetailsViewModel model) {
+    /**
+     * @param moment the one that is shown
+     * @param openTimeLine leads to that of the selected key
+     */
+    public DetailsView(DetailsViewModel model, Names names, Supplier<Instants> moment, Runnable openTimeLine) {
         this.model = model;
+        this.moment = moment;
+        this.facts = new HolderFacts(texts, names);
+        this.contact = new ContactPane(names);
+        this.queue = new QueueList(texts, names);
         getStyleClass().add("details-view");
         withoutHolder.managedProperty().bind(withoutHolder.visibleProperty());
         actions.getStyleClass().add("details-actions");
-        pane.setCenter(content());
+        pane.setCenter(content(openTimeLine));
         pane.setBottom(actions);
         pane.setVisible(false);
         getChildren().addAll(nothing, pane);
         Retranslation.whenDone(this, () -> shown = null);
     }
 
-    private Node content() {
+    private Node content(Runnable openTimeLine) {
+        Button timeLine =
+                Buttons.of("details-timeline", texts.text("timeline"), MaterialDesignC.CHART_TIMELINE, openTimeLine);
         VBox content = Panes.column(
-                "details-content", 8, key, withoutHolder, facts, heading("queue"), queue, heading("events"), events);
+                "details-content",
+                8,
+                key,
+                withoutHolder,
+                contact,
+                facts,
+                new FlowPane(12, 4, Labels.title(texts.text("queue")), timeLine),
+                chart,
+                queue,
+                heading("events"),
+                events);
         return Panes.scrolling(content);
     }
 
@@ -67,10 +95,10 @@ public final class DetailsView extends StackPane {
         Optional<KeyDetails> details = model.at(nowNanos);
         nothing.setVisible(details.isEmpty());
         pane.setVisible(details.isPresent());
-        details.ifPresent(now -> show(now, nowNanos));
+        details.ifPresent(now -> show(now, moment.get()));
     }
 
-    private void show(KeyDetails details, long nowNanos) {
+    private void show(KeyDetails details, Instants now) {
         ObservedKey state = details.state();
         ObservedHolder holder = state == null ? null : state.holder();
         if (!details.equals(shown)) {
@@ -80,9 +108,12 @@ public final class DetailsView extends StackPane {
             events.show(details.lastEvents());
         }
         if (holder != null) {
-            facts.tick(holder, details.status(), nowNanos);
+            facts.tick(holder, details.status(), now);
         }
-        queue.show(state == null ? List.of() : state.queue(), state == null ? 0 : state.waiters(), nowNanos);
+        int waiters = state == null ? 0 : state.waiters();
+        contact.show(holder == null ? "" : holder.address(), details.key());
+        chart.show(model.queueOf(details.key()), waiters, now);
+        queue.show(state == null ? List.of() : state.queue(), waiters, now);
     }
 
     private void showHolder(@Nullable ObservedKey state, @Nullable ObservedHolder holder) {

@@ -1,5 +1,8 @@
 package io.ticketing.app.ui.details;
 
+import io.ticketing.app.insight.InsightSnapshot;
+import io.ticketing.app.insight.Insights;
+import io.ticketing.app.insight.Series;
 import io.ticketing.app.ui.events.EventsViewModel;
 import io.ticketing.app.ui.keys.KeyRow;
 import io.ticketing.app.ui.keys.KeyStatus;
@@ -16,17 +19,22 @@ import java.util.function.Consumer;
 public final class DetailsViewModel {
     private final KeysViewModel keys;
     private final EventsViewModel events;
+    private final Insights insights;
 
     /**
      * Details of whatever key is selected.
      *
      * @param watchQueues told whose wait queues are wanted from now on
      */
-    public DetailsViewModel(KeysViewModel keys, EventsViewModel events, Consumer<Set<Key>> watchQueues) {
+    public DetailsViewModel(
+            KeysViewModel keys, EventsViewModel events, Consumer<Set<Key>> watchQueues, Insights insights) {
+        this.insights = insights;
         this.keys = keys;
         this.events = events;
-        keys.selectedKeyProperty()
-                .addListener((_, _, selected) -> watchQueues.accept(selected == null ? Set.of() : Set.of(selected)));
+        keys.selectedKeyProperty().addListener((_, _, selected) -> {
+            watchQueues.accept(selected == null ? Set.of() : Set.of(selected));
+            insights.query(query -> query.selecting(Optional.ofNullable(selected)));
+        });
     }
 
     /** The selected key at this instant, or empty when none is. */
@@ -38,6 +46,12 @@ public final class DetailsViewModel {
         return Optional.of(keys.row(selected)
                 .map(row -> ofRow(row, nowNanos))
                 .orElseGet(() -> new KeyDetails(selected, null, KeyStatus.RELEASED, false, events.lastOf(selected))));
+    }
+
+    /** The length of this key's queue over time; nothing while it is still being counted. */
+    Series queueOf(Key key) {
+        InsightSnapshot newest = insights.newest();
+        return newest.query().selected().equals(Optional.of(key)) ? newest.queue() : Series.NONE;
     }
 
     private KeyDetails ofRow(KeyRow row, long nowNanos) {

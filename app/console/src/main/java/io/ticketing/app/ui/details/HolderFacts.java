@@ -1,5 +1,7 @@
 package io.ticketing.app.ui.details;
 
+import io.ticketing.app.export.Instants;
+import io.ticketing.app.names.Names;
 import io.ticketing.app.ui.keys.KeyStatus;
 import io.ticketing.app.ui.kit.CopyLabel;
 import io.ticketing.app.ui.kit.Labels;
@@ -20,16 +22,18 @@ import javafx.scene.layout.Region;
 /** Who holds the key: owner, address, connection, token, lease, and the set that it is part of. */
 final class HolderFacts extends GridPane {
     private final Texts texts;
+    private final Names names;
     private final CopyLabel owner;
-    private final Label address = Labels.wrapped("");
+    private final Label address = Labels.paragraph("");
     private final Label connection = Labels.wrapped("");
     private final CopyLabel token;
-    private final Label lease = new Label();
+    private final Label lease = Labels.paragraph("");
     private final LeaseBar leaseBar = new LeaseBar();
-    private final Label held = new Label();
+    private final Label held = Labels.paragraph("");
     private final Label set = Labels.wrapped("");
 
-    HolderFacts(Texts texts) {
+    HolderFacts(Texts texts, Names names) {
+        this.names = names;
         this.texts = texts;
         this.owner = new CopyLabel(texts.text("copy"), "mono");
         this.token = new CopyLabel(texts.text("copy"), "mono");
@@ -49,11 +53,11 @@ final class HolderFacts extends GridPane {
     }
 
     private void addColumns() {
-        ColumnConstraints names = new ColumnConstraints();
-        names.setMinWidth(Region.USE_PREF_SIZE);
+        ColumnConstraints titles = new ColumnConstraints();
+        titles.setMinWidth(Region.USE_PREF_SIZE);
         ColumnConstraints values = new ColumnConstraints();
         values.setHgrow(Priority.ALWAYS);
-        getColumnConstraints().addAll(names, values);
+        getColumnConstraints().addAll(titles, values);
     }
 
     private void add(String name, Node value) {
@@ -63,7 +67,7 @@ final class HolderFacts extends GridPane {
     void show(ObservedKey state, ObservedHolder holder) {
         owner.show(Formats.unsigned(holder.owner()), Formats.unsigned(holder.owner()));
         token.show(Formats.unsigned(holder.fencingToken()), Formats.unsigned(holder.fencingToken()));
-        address.setText(holder.address());
+
         connection.setText(
                 switch (holder.presence()) {
                     case CONNECTED -> Formats.unsigned(holder.connection());
@@ -76,15 +80,22 @@ final class HolderFacts extends GridPane {
                         : state.setKeys().stream().map(KeyText::escaped).collect(Collectors.joining(", ")));
     }
 
-    void tick(ObservedHolder holder, KeyStatus status, long nowNanos) {
-        long leftNanos = holder.leaseEndsNanos() - nowNanos;
+    void tick(ObservedHolder holder, KeyStatus status, Instants now) {
+        address.setText(holder.address().isEmpty() ? "–" : names.client(holder.address()));
+        long leftNanos = holder.leaseEndsNanos() - now.nowNanos();
         boolean expired = status == KeyStatus.EXPIRED;
         leaseBar.setShare(expired ? 0 : leftNanos / (holder.leaseMillis() * 1e6));
         lease.setText(
                 expired
                         ? texts.text("lease.expired")
                         : texts.text(
-                                "lease.left", Formats.seconds(leftNanos), Formats.leaseSeconds(holder.leaseMillis())));
-        held.setText(Formats.seconds(nowNanos - holder.grantedNanos()));
+                                "lease.left",
+                                Formats.seconds(leftNanos),
+                                Formats.leaseSeconds(holder.leaseMillis()),
+                                Formats.clockTime(now.wallMillisAt(holder.leaseEndsNanos()))));
+        held.setText(texts.text(
+                "held.since",
+                Formats.seconds(now.nowNanos() - holder.grantedNanos()),
+                Formats.clockTime(now.wallMillisAt(holder.grantedNanos()))));
     }
 }

@@ -1,60 +1,71 @@
 package io.ticketing.app.ui.details;
 
+import io.ticketing.app.export.Instants;
+import io.ticketing.app.names.Names;
 import io.ticketing.app.ui.kit.Labels;
-import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import io.ticketing.observer.ObservedWaiter;
+import java.util.List;
+import java.util.stream.Collectors;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.VBox;
 
-/** One place in the queue, whose times move. */
+/** One client in the queue, with the place and times of its first request; its hint lists its requests. */
 final class WaiterRow extends HBox {
     private static final long LONGER_THAN_ANY_WAIT_NANOS = 70_000 * 1_000_000_000L;
+    private static final int MAX_HINTED = 20;
 
     private final Texts texts;
+    private final Names names;
     private final Label place = Labels.of("", "place");
-    private final Label waited = Labels.uncut("", "figure");
-    private final Label left = Labels.uncut("", "muted");
-    private ObservedWaiter waiter;
+    private final Label who = new Label();
+    private final Label requests = Labels.uncut("", "strip-title");
+    private final Label times = Labels.of("", "muted", "waiter-times");
+    private final Tooltip hint = new Tooltip();
 
-    WaiterRow(Texts texts, ObservedWaiter waiter) {
+    WaiterRow(Texts texts, Names names) {
         super(8);
         this.texts = texts;
-        this.waiter = waiter;
+        this.names = names;
         getStyleClass().add("waiter-row");
-        left.setTooltip(new Tooltip(texts.text("queue.lease", Formats.leaseSeconds(waiter.leaseMillis()))));
-        getChildren().addAll(place, who(), Panes.spacer(), waited, left);
+        who.setTooltip(hint);
+        getChildren().addAll(place, new VBox(new HBox(6, who, requests), times));
     }
 
-    /** Whether this is the same one, whose place and times may be others by now. */
-    boolean isOf(ObservedWaiter other) {
-        return waiter.connection() == other.connection()
-                && waiter.owner() == other.owner()
-                && waiter.leaseMillis() == other.leaseMillis();
+    void show(List<ObservedWaiter> ofClient, List<ObservedWaiter> queue, Instants now) {
+        ObservedWaiter first = ofClient.getFirst();
+        place.setText(Integer.toString(queue.indexOf(first) + 1));
+        who.setText(names.client(first.address()));
+        requests.setText(ofClient.size() == 1 ? "" : "× " + ofClient.size());
+        times.setText(times(first, now));
+        hint.setText(
+                who.isHover()
+                        ? ofClient.stream()
+                                .limit(MAX_HINTED)
+                                .map(waiter -> line(waiter, queue.indexOf(waiter) + 1, now))
+                                .collect(Collectors.joining("\n"))
+                        : who.getText());
     }
 
-    void update(int position, ObservedWaiter now) {
-        place.setText(Integer.toString(position));
-        waiter = now;
+    private String line(ObservedWaiter waiter, int position, Instants now) {
+        return texts.text(
+                "queue.hint",
+                position,
+                Formats.unsigned(waiter.owner()),
+                names.client(waiter.address()),
+                Formats.leaseSeconds(waiter.leaseMillis()),
+                times(waiter, now));
     }
 
-    private Label who() {
-        Label who = new Label(waiter.address() + " " + Formats.shortOwner(waiter.owner()));
-        who.setMinWidth(0);
-        who.setTooltip(new Tooltip(texts.text("queue.hint", Formats.unsigned(waiter.owner()), waiter.address())));
-        return who;
-    }
-
-    void tick(long nowNanos) {
-        waited.setText(texts.text("queue.waited", Formats.seconds(nowNanos - waiter.queuedNanos())));
-        left.setText(leftWords(waiter.waitEndsNanos() - nowNanos));
-    }
-
-    private String leftWords(long leftNanos) {
+    private String times(ObservedWaiter waiter, Instants now) {
+        long leftNanos = waiter.waitEndsNanos() - now.nowNanos();
+        String waited = Formats.seconds(now.nowNanos() - waiter.queuedNanos());
+        String since = Formats.clockTime(now.wallMillisAt(waiter.queuedNanos()));
         return leftNanos > LONGER_THAN_ANY_WAIT_NANOS
-                ? texts.text("queue.left.forever")
-                : texts.text("queue.left", Formats.seconds(leftNanos));
+                ? texts.text("queue.times.forever", waited, since)
+                : texts.text("queue.times", waited, since, Formats.seconds(leftNanos));
     }
 }

@@ -20,7 +20,7 @@ public final class HelpDialog {
         return switch (viewId) {
             case "overview" -> "holder queue grant refusal caused alarm";
             case "keys" -> "key holder lease token queue owner gone force";
-            case "blocking" -> "holder caused cycle gone heat";
+            case "blocking" -> "holder behind caused cycle gone heat";
             case "timeline" -> "holder queue lease force";
             case "events" -> "grant refusal row token owner";
             case "cluster" -> "node leader term drill";

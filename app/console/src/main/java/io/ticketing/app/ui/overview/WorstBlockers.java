@@ -54,7 +54,7 @@ final class WorstBlockers extends VBox {
             });
         });
         Hyperlink all = new Hyperlink(texts.text("blockers.all"));
-        all.setOnAction(_ -> destinations.view().accept("contention"));
+        all.setOnAction(_ -> destinations.view().accept("blocking"));
         setVgrow(table, Priority.ALWAYS);
         getChildren().addAll(Panes.row(8, Labels.title(texts.text("blockers")), Panes.spacer(), all), table);
     }

@@ -10,9 +10,9 @@ import io.ticketing.app.ui.alarms.AlarmsViewModel;
 import io.ticketing.app.ui.alarms.ThresholdsForm;
 import io.ticketing.app.ui.audit.AuditView;
 import io.ticketing.app.ui.audit.AuditViewModel;
+import io.ticketing.app.ui.blocking.BlockingRoutes;
+import io.ticketing.app.ui.blocking.BlockingView;
 import io.ticketing.app.ui.connect.ConnectView;
-import io.ticketing.app.ui.contention.ContentionView;
-import io.ticketing.app.ui.contention.ContentionViewModel;
 import io.ticketing.app.ui.drill.DrillView;
 import io.ticketing.app.ui.events.EventTabs;
 import io.ticketing.app.ui.events.EventsViewModel;
@@ -32,17 +32,15 @@ import io.ticketing.app.ui.recordings.ComparisonView;
 import io.ticketing.app.ui.recordings.RecordingsView;
 import io.ticketing.app.ui.recordings.RecordingsViewModel;
 import io.ticketing.app.ui.start.StartView;
-import io.ticketing.app.ui.waitgraph.WaitGraphView;
-import io.ticketing.app.ui.waitgraph.WaitGraphViewModel;
 import io.ticketing.app.words.Texts;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import javafx.scene.Node;
 import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
-import org.kordamp.ikonli.materialdesign2.MaterialDesignG;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignK;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
@@ -74,12 +72,11 @@ final class FeatureMaker {
     List<Feature> make(NamesViewModel names, Runnable beginTour) {
         WindowClocks clocks = services.clocks();
         Runnable connect = navigation.views()::openConnect;
-        var contention = new ContentionViewModel(services.insights());
-        var waits = new WaitGraphViewModel(services.insights());
+
         add(Views.OVERVIEW, MaterialDesignV.VIEW_DASHBOARD_OUTLINE, overview());
         add("keys", MaterialDesignK.KEY_VARIANT, workbench.view(), workbench);
-        add("contention", MaterialDesignC.CHART_BAR, new ContentionView(contention, clocks, navigation::lead, connect));
-        add("waitgraph", MaterialDesignG.GRAPH_OUTLINE, new WaitGraphView(waits, clocks, navigation::lead, connect));
+        add("blocking", MaterialDesignL.LOCK_CLOCK, blocking(connect));
+
         add("timeline", MaterialDesignC.CHART_TIMELINE, navigation.timeLine());
         if (services.isPast()) {
             add("events", MaterialDesignF.FORMAT_LIST_BULLETED, new RecordedEventsView(events));
@@ -141,6 +138,15 @@ final class FeatureMaker {
                         navigation::showAt),
                 (scene, percent) ->
                         Theming.apply(scene, services.settings().now().theme(), percent));
+    }
+
+    private BlockingView blocking(Runnable connect) {
+        BlockingRoutes routes = new BlockingRoutes(
+                navigation::lead,
+                (key, atNanos) -> navigation.showAt(Optional.of(key), atNanos),
+                services.isPast() ? Optional.empty() : Optional.of(workbench.actions()::forceReleaseOf),
+                connect);
+        return new BlockingView(services.insights(), services.names(), services.clocks(), services::now, routes);
     }
 
     private EventTabs eventTabs() {

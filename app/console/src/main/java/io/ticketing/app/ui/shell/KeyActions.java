@@ -153,6 +153,17 @@ final class KeyActions {
         });
     }
 
+    /** Selects the key and asks, unless another token holds it by now. */
+    void forceReleaseOf(Key key, long seenToken) {
+        keys.selectedKeyProperty().set(key);
+        if (selectedRow()
+                .map(KeyRow::holder)
+                .filter(holder -> holder.fencingToken() == seenToken)
+                .isPresent()) {
+            forceRelease();
+        }
+    }
+
     /** Closes an open dialog without releasing. */
     void closeDialog() {
         if (dialog != null && dialog.isShowing()) {

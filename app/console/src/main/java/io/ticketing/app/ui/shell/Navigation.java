@@ -29,10 +29,11 @@ record Navigation(
                 new KeysViewModel(services.clocks(), services.names(), services.worker(), services.fx()),
                 new NodesViewModel(node -> services.intents().accept(new Intent.ShowReplica(node)), services.isPast()),
                 new TimeLineView(
-                        new TimeLineViewModel(services.insights()),
+                        new TimeLineViewModel(services.insights(), services::now),
+                        services.names(),
                         services.clocks().pace(),
                         views::openConnect,
-                        () -> views.open("contention")),
+                        () -> views.open("blocking")),
                 new RequestsView(services.intents(), services.names(), services.owners()),
                 services);
     }

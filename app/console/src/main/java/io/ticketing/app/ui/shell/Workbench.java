@@ -48,8 +48,15 @@ final class Workbench implements View {
         this.events = new EventsViewModel(services.recordings().wall(), services.worker(), services.fx());
         this.actions = actions;
         this.keys = new KeysView(model, services::now, columns, navigation.views()::openConnect);
-        this.details = new DetailsView(new DetailsViewModel(
-                model, events, wanted -> services.intents().accept(new Intent.WatchQueues(wanted))));
+        this.details = new DetailsView(
+                new DetailsViewModel(
+                        model,
+                        events,
+                        wanted -> services.intents().accept(new Intent.WatchQueues(wanted)),
+                        services.insights()),
+                services.names(),
+                services::now,
+                navigation::showTimeLineOfSelectedKey);
         this.tables = new SideSplit(Orientation.VERTICAL, 0.7, keys, new EventsView(events));
         this.view = new SideSplit(Orientation.HORIZONTAL, 0.73, tables, details);
         tables.keepIn(layouts, "events");

@@ -2,6 +2,7 @@ package io.ticketing.app.ui.timeline;
 
 import io.ticketing.app.export.Cell;
 import io.ticketing.app.insight.Bar;
+import io.ticketing.app.names.Names;
 import io.ticketing.app.table.Columns;
 import java.util.function.LongUnaryOperator;
 
@@ -10,7 +11,7 @@ final class BarColumns extends Columns<Bar> {
     private static final double NANOS_PER_MILLI = 1e6;
 
     /** @param wallAt the server's wall clock at an instant */
-    BarColumns(long nowNanos, LongUnaryOperator wallAt) {
+    BarColumns(long nowNanos, LongUnaryOperator wallAt, Names names) {
         field("kind", bar -> new Cell.Text(bar.kind().name()));
         field("keys", bar -> Cell.keys(bar.keys()));
         field("fencingToken", bar -> Cell.unsigned(bar.fencingToken()));
@@ -26,5 +27,6 @@ final class BarColumns extends Columns<Bar> {
                         (bar.outcome() == Bar.Ending.FORCED ? Bar.Ending.RELEASED : bar.outcome()).name()));
         field("beginSeen", bar -> new Cell.Flag(bar.beginSeen()));
         field("forced", bar -> new Cell.Flag(bar.outcome() == Bar.Ending.FORCED));
+        field("client", bar -> Cell.text(names.client(bar.address())));
     }
 }

@@ -3,26 +3,26 @@ package io.ticketing.app.ui.timeline;
 import io.ticketing.app.insight.Bar;
 import io.ticketing.app.insight.Subject;
 import io.ticketing.protocol.Key;
-import io.ticketing.protocol.KeyText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Puts bars into lanes so that none covers another. A key has its holds in the first lane, of which there is one at a time,
  * and its waits below; whoever asks for keys has a lane for each key. Immutable.
  *
- * @param names of the lanes, empty where a lane needs none
+ * @param keys of the lanes of a client, each at the first of its lanes
  * @param leftOut bars for which there was no lane
  */
-record Lanes(List<Placed> bars, List<String> names, int leftOut) {
+record Lanes(List<Placed> bars, List<Optional<Key>> keys, int leftOut) {
     static final Lanes NONE = new Lanes(List.of(), List.of(), 0);
-    private static final int MOST = 120;
+    private static final int MOST = 1_000;
 
-    /** Those of the bars that reach into the span; what lasts goes on until now. */
-    static Lanes of(Subject subject, List<Bar> bars, Span span, long nowNanos) {
+    /** Those of the bars that reach into the span, by their beginning; what lasts goes on until now. */
+    static List<Bar> within(List<Bar> bars, Span span, long nowNanos) {
         List<Bar> visible = new ArrayList<>();
         for (Bar bar : bars) {
             if (bar.fromNanos() - span.endNanos() < 0 && end(bar, nowNanos) - span.beginNanos() > 0) {
@@ -30,6 +30,11 @@ record Lanes(List<Placed> bars, List<String> names, int leftOut) {
             }
         }
         visible.sort(Comparator.comparingLong(bar -> bar.fromNanos() - span.endNanos()));
+        return visible;
+    }
+
+    /** @param visible by their beginning */
+    static Lanes of(Subject subject, List<Bar> visible, long nowNanos) {
         return subject instanceof Subject.OfKey ? ofKey(visible, nowNanos) : ofKeys(visible, nowNanos);
     }
 
@@ -55,24 +60,24 @@ record Lanes(List<Placed> bars, List<String> names, int leftOut) {
         visible.forEach(bar -> bar.keys().forEach(key -> byKey.computeIfAbsent(key, _ -> new ArrayList<>())
                 .add(bar)));
         List<Placed> placed = new ArrayList<>();
-        List<String> names = new ArrayList<>();
+        List<Optional<Key>> keys = new ArrayList<>();
         int leftOut = 0;
         for (Map.Entry<Key, List<Bar>> each : byKey.entrySet()) {
-            Packing lanes = new Packing(MOST - names.size());
-            int first = names.size();
+            Packing lanes = new Packing(MOST - keys.size());
+            int first = keys.size();
             each.getValue().forEach(bar -> lanes.place(bar, nowNanos, first, placed));
             for (int i = 0; i < lanes.endsNanos.size(); i++) {
-                names.add(i == 0 ? KeyText.escaped(each.getKey()) : "");
+                keys.add(i == 0 ? Optional.of(each.getKey()) : Optional.empty());
             }
             leftOut += lanes.leftOut;
         }
-        return new Lanes(placed, names, leftOut);
+        return new Lanes(placed, keys, leftOut);
     }
 
     /** How many lanes there are. */
     int count() {
         int highest = bars.stream().mapToInt(Placed::lane).max().orElse(0);
-        return Math.max(names.size(), highest + 1);
+        return Math.max(keys.size(), highest + 1);
     }
 
     /** The first lane that is free takes the next bar. */

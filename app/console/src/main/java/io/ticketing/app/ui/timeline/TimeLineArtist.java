@@ -5,27 +5,33 @@ import io.ticketing.app.drawing.Sketch;
 import io.ticketing.app.drawing.Ticks;
 import io.ticketing.app.insight.Bar;
 import io.ticketing.app.insight.Gap;
+import io.ticketing.app.insight.Subject;
 import io.ticketing.app.words.Formats;
+import io.ticketing.protocol.Key;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** Draws the bars, the hand-overs between them, gaps and the axis, and knows afterwards what is where. */
+/** Draws, from the top: the axis, the holders of a key, the depth of the queue, and the lanes, which scroll. Knows afterwards what is where. */
 final class TimeLineArtist {
     /** Sizes in ems of the drawing's text. */
     private static final double AXIS_EMS = 2;
 
-    private static final double MAX_LANE_EMS = 2;
-    private static final double LABEL_LANE_EMS = 1.18;
+    private static final double HOLDER_EMS = 2.6;
+    private static final double DEPTH_EMS = 9;
+    private static final double LANE_EMS = 1.7;
+
+    /** As many as a picture in a file has; a larger one could not be painted. */
+    private static final int MAX_EXPORTED_LANES = 200;
+
     private static final double TICK_EMS = 10;
     private static final double NAME_EMS = 13.6;
-    private static final double MIN_LANE = 3;
 
     private final TimeLineViewModel model;
     private final TimeLineWords words;
     private Sketch sketch = new Sketch(1, 1, 11);
-    private double laneHeight = 1;
+    private int scrolledLanes;
     private double left;
 
     TimeLineArtist(TimeLineViewModel model, TimeLineWords words) {
@@ -33,9 +39,41 @@ final class TimeLineArtist {
         this.words = words;
     }
 
-    /** The height at which every lane has its full one, in pixels. */
+    /** The height at which no lane has to be scrolled to, in pixels. */
     double fullHeight(double em) {
-        return (AXIS_EMS + MAX_LANE_EMS * Math.max(1, model.lanes().count())) * em;
+        return (AXIS_EMS
+                                + fixedLanes() * HOLDER_EMS
+                                + DEPTH_EMS
+                                + LANE_EMS * Math.min(MAX_EXPORTED_LANES, scrollingLanes()))
+                        * em
+                + 1;
+    }
+
+    /** The holders of a key stay above the queue. */
+    private int fixedLanes() {
+        return model.isOfKey() ? 1 : 0;
+    }
+
+    private int scrollingLanes() {
+        return model.lanes().count() - fixedLanes();
+    }
+
+    /** How many of the lanes that scroll had room when it was last drawn. */
+    int lanesInSight() {
+        return Math.max(1, (int) ((sketch.height() - lanesTop()) / (LANE_EMS * sketch.em())));
+    }
+
+    int lanesOutOfSight() {
+        return Math.max(0, scrollingLanes() - lanesInSight());
+    }
+
+    void scrollTo(int lanes) {
+        scrolledLanes = lanes;
+    }
+
+    private boolean isInSight(int lane) {
+        int place = lane - fixedLanes() - scrolledLanes;
+        return lane < fixedLanes() || (place >= 0 && place < lanesInSight());
     }
 
     void draw(Sketch empty) {
@@ -44,15 +82,16 @@ final class TimeLineArtist {
             return;
         }
         Lanes lanes = model.lanes();
-        left = lanes.names().isEmpty() ? 0 : NAME_EMS * sketch.em();
-        laneHeight = Math.clamp(
-                (sketch.height() - axis()) / Math.max(1, lanes.count()), MIN_LANE, MAX_LANE_EMS * sketch.em());
-        drawUnseen();
+        left = model.isOfKey() ? 0 : NAME_EMS * sketch.em();
+
         drawAxis();
+        drawDepth();
+        drawUnseen();
         drawNames(lanes);
         drawBars(lanes);
         drawHandOvers(lanes);
         model.line().gaps().forEach(this::drawGap);
+        drawForcedReleases();
     }
 
     private double axis() {
@@ -64,19 +103,55 @@ final class TimeLineArtist {
     }
 
     private double y(int lane) {
-        return axis() + lane * laneHeight;
+        return lane < fixedLanes() ? axis() : lanesTop() + (lane - fixedLanes() - scrolledLanes) * height(lane);
+    }
+
+    private double height(int lane) {
+        return (lane < fixedLanes() ? HOLDER_EMS : LANE_EMS) * sketch.em();
+    }
+
+    private double depthTop() {
+        return axis() + fixedLanes() * HOLDER_EMS * sketch.em();
+    }
+
+    private double lanesTop() {
+        return model.isOfKey() && !model.singleWaitsProperty().get()
+                ? sketch.height()
+                : depthTop() + DEPTH_EMS * sketch.em();
+    }
+
+    private void drawDepth() {
+        Sketch area = new Sketch(sketch.width() - left, lanesTop() - depthTop(), sketch.em());
+        model.depth().draw(area, model.span(), words);
+        sketch.put(area.done(), Math.floor(left), Math.floor(depthTop()));
+    }
+
+    /** Across everything, since the queue often falls there. */
+    private void drawForcedReleases() {
+        double freeFrom = left;
+        for (Bar bar : model.bars()) {
+            double x = x(bar.toNanos());
+            if (bar.outcome() == Bar.Ending.FORCED && x >= left && x <= sketch.width()) {
+                sketch.line(x, axis(), x, sketch.height(), Ink.ALARM, 2);
+                double labelX = x - sketch.widthOf(words.forced());
+                if (labelX >= freeFrom) {
+                    sketch.text(labelX, depthTop() + sketch.em() / 2, words.forced(), Ink.ALARM);
+                }
+                freeFrom = x;
+            }
+        }
     }
 
     private double within(double x) {
         return Math.clamp(x, left, Math.max(left, sketch.width()));
     }
 
-    /** Before the first event that was seen nothing is known. */
+    /** Before the first event that was seen only a part is known. */
     private void drawUnseen() {
         double width = within(x(model.line().fromNanos())) - left;
         if (width > 0) {
-            sketch.box(left, axis(), width, sketch.height() - axis(), Ink.TRACK);
-            sketch.text(left + 8, sketch.height() - 10, words.unseen(), Ink.MUTED, width - 16);
+            sketch.box(left, axis(), width, sketch.height() - axis(), Ink.TRACK, 0.5);
+            sketch.text(left + 8, sketch.height() - 1.5 * sketch.em(), words.unseen(), Ink.MUTED, width - 16);
         }
     }
 
@@ -87,15 +162,19 @@ final class TimeLineArtist {
                 model.wallAt(model.span().endNanos()),
                 most)) {
             double x = left + (sketch.width() - left) * tick.share();
-            sketch.line(x, axis() - 6, x, sketch.height(), Ink.LINE);
+            sketch.line(x, axis() - 6, x, sketch.height(), Ink.TRACK);
             String time = Formats.timeOfDay(tick.wallMillis());
             sketch.text(x + 3, axis() / 2, tick.isFine() ? time : time.substring(0, 8), Ink.MUTED);
         }
     }
 
     private void drawNames(Lanes lanes) {
-        for (int lane = 0; lane < lanes.names().size(); lane++) {
-            sketch.text(8, y(lane) + laneHeight / 2, lanes.names().get(lane), Ink.TEXT, left - 16);
+        for (int lane = 0; lane < lanes.keys().size(); lane++) {
+            Optional<Key> key = lanes.keys().get(lane);
+            if (key.isPresent() && isInSight(lane)) {
+                sketch.text(
+                        8, y(lane) + height(lane) / 2, words.name(new Subject.OfKey(key.get())), Ink.TEXT, left - 16);
+            }
         }
     }
 
@@ -106,7 +185,7 @@ final class TimeLineArtist {
             double from = within(x(placed.bar().fromNanos()));
             double to = within(x(Lanes.end(placed.bar(), model.nowNanos())));
             boolean isNew = to - drawnTo.getOrDefault(placed.lane(), -1.0) >= 0.5;
-            if (isNew) {
+            if (isNew && isInSight(placed.lane())) {
                 drawnTo.put(placed.lane(), Math.max(to, from + 1));
                 drawBar(placed, from, Math.max(1, to - from));
             }
@@ -115,15 +194,13 @@ final class TimeLineArtist {
 
     private void drawBar(Placed placed, double x, double width) {
         Bar bar = placed.bar();
-        double gap = laneHeight > 8 ? 2 : 0.5;
+        double gap = 2;
         double y = y(placed.lane()) + gap;
-        double height = laneHeight - 2 * gap;
+        double height = height(placed.lane()) - 2 * gap;
         Ink ink = ink(bar);
-        sketch.box(x, y, width, height, ink, bar.kind() == Bar.Kind.HOLD ? 0.85 : 0.45);
+        sketch.box(x, y, width, height, ink, bar.kind() == Bar.Kind.HOLD ? 0.85 : 0.25);
         sketch.outline(x, y, width, height, ink, !bar.beginSeen());
-        if (laneHeight >= LABEL_LANE_EMS * sketch.em()) {
-            write(bar, x, y + height / 2, width);
-        }
+        write(bar, x, y + height / 2, width);
     }
 
     private void write(Bar bar, double x, double y, double width) {
@@ -158,18 +235,21 @@ final class TimeLineArtist {
         for (Placed placed : lanes.bars()) {
             int to = holds.getOrDefault(placed.bar().fencingToken(), Integer.MAX_VALUE);
             double x = x(placed.bar().toNanos());
-            boolean isLink = placed.bar().outcome() == Bar.Ending.GRANTED && to < placed.lane();
-            if (isLink && x >= left && Math.abs(x - lastX) >= 3) {
+            boolean isLink = placed.bar().outcome() == Bar.Ending.GRANTED
+                    && to < placed.lane()
+                    && isInSight(to)
+                    && isInSight(placed.lane());
+            if (isLink && x >= left && Math.abs(x - lastX) >= 2 * sketch.em()) {
                 lastX = x;
-                drawLink(x, y(placed.lane()) + laneHeight / 2, y(to) + laneHeight);
+                drawLink(x, y(placed.lane()) + height(placed.lane()) / 2, y(to) + height(to));
             }
         }
     }
 
     private void drawLink(double x, double fromY, double toY) {
-        sketch.line(x, fromY, x, toY, Ink.TEXT);
-        sketch.line(x, toY, x - 3, toY + 4, Ink.TEXT);
-        sketch.line(x, toY, x + 3, toY + 4, Ink.TEXT);
+        sketch.line(x, fromY, x, toY, Ink.MUTED);
+        sketch.line(x, toY, x - 3, toY + 4, Ink.MUTED);
+        sketch.line(x, toY, x + 3, toY + 4, Ink.MUTED);
     }
 
     private void drawGap(Gap gap) {
@@ -188,12 +268,19 @@ final class TimeLineArtist {
 
     /** What is drawn at this place. */
     Optional<Bar> at(double x, double y) {
-        int lane = (int) Math.floor((y - axis()) / laneHeight);
+
         return model.lanes().bars().stream()
-                .filter(placed -> placed.lane() == lane)
+                .filter(placed -> isInSight(placed.lane())
+                        && y >= y(placed.lane())
+                        && y < y(placed.lane()) + height(placed.lane()))
                 .map(Placed::bar)
                 .filter(bar -> x >= x(bar.fromNanos()) - 1 && x <= x(Lanes.end(bar, model.nowNanos())) + 1)
                 .findFirst();
+    }
+
+    /** Whether the depth of the queue is drawn at this place. */
+    boolean isDepthAt(double x, double y) {
+        return x >= left && y >= depthTop() && y < lanesTop();
     }
 
     /** Where a place lies in the span. */

@@ -7,6 +7,7 @@ import io.ticketing.app.export.Rows;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.insight.Subject;
 import io.ticketing.app.insight.Subjects;
+import io.ticketing.app.names.Names;
 import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.Charts;
 import io.ticketing.app.ui.kit.Clipboards;
@@ -23,10 +24,12 @@ import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import javafx.geometry.Orientation;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.control.ScrollBar;
 import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
@@ -34,8 +37,8 @@ import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.input.ScrollEvent;
 import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
@@ -52,7 +55,9 @@ public final class TimeLineView extends BorderPane implements View {
     private static final int MANY = 1_500;
 
     private final Texts texts = Texts.beside(TimeLineView.class);
-    private final TimeLineWords words = new TimeLineWords(texts);
+    private final TimeLineWords words;
+    private final Names names;
+    private final ScrollBar lanes = new ScrollBar();
     private final TimeLineViewModel model;
     private final TimeLineArtist artist;
     private final DrawingPane canvas;
@@ -77,8 +82,10 @@ public final class TimeLineView extends BorderPane implements View {
      * @param connect what the button of the empty view does without a server
      * @param findKeys what it does with one: leads to keys that are worth a look
      */
-    public TimeLineView(TimeLineViewModel model, LongSupplier pace, Runnable connect, Runnable findKeys) {
+    public TimeLineView(TimeLineViewModel model, Names names, LongSupplier pace, Runnable connect, Runnable findKeys) {
         this.model = model;
+        this.names = names;
+        this.words = new TimeLineWords(texts, names);
         this.artist = new TimeLineArtist(model, words);
         this.canvas = new DrawingPane(artist::draw);
         this.pace = pace;
@@ -89,6 +96,7 @@ public final class TimeLineView extends BorderPane implements View {
         setTop(new VBox(bar(), leftOut));
         setCenter(new StackPane(canvas, empty));
         setBottom(exactBar());
+        setRight(lanesBar());
         handleInput();
         explain(false);
         Retranslation.whenDone(this, () -> {
@@ -98,23 +106,60 @@ public final class TimeLineView extends BorderPane implements View {
         });
     }
 
-    private HBox bar() {
+    private FlowPane bar() {
         Label title = Labels.uncut(texts.text("title"), "strip-title");
         subject.setId("timeline-subject");
         subject.setPromptText(texts.text("prompt"));
         subject.setAccessibleText(texts.text("prompt"));
         subject.setPrefColumnCount(20);
-        HBox.setHgrow(subject, Priority.SOMETIMES);
+
         subject.setOnAction(_ -> showTyped());
         ofOwner.setId("timeline-owner");
-        HBox bar = Panes.bar(title, subject, ofOwner, problem, Panes.spacer(), length, follow());
+        FlowPane bar = Panes.flowingBar(title, subject, ofOwner, problem, singleWaits(), follow());
+        bar.setHgap(8);
         bar.getChildren()
                 .addAll(
                         button("zoom-in", MaterialDesignM.MAGNIFY_PLUS_OUTLINE, () -> zoom(1 / ZOOM, 0.5)),
                         button("zoom-out", MaterialDesignM.MAGNIFY_MINUS_OUTLINE, () -> zoom(ZOOM, 0.5)),
-                        button("copy", MaterialDesignC.CONTENT_COPY, this::copy));
+                        button("copy", MaterialDesignC.CONTENT_COPY, this::copy),
+                        length);
         ofOwner.setMinWidth(Region.USE_PREF_SIZE);
         return bar;
+    }
+
+    private ToggleButton singleWaits() {
+        ToggleButton waits = new ToggleButton(texts.text("waits"));
+        waits.setId("timeline-waits");
+        waits.selectedProperty().bindBidirectional(model.singleWaitsProperty());
+        waits.setOnAction(_ -> isDrawDue = true);
+        return waits;
+    }
+
+    private ScrollBar lanesBar() {
+        lanes.setId("timeline-lanes");
+        lanes.setOrientation(Orientation.VERTICAL);
+        lanes.setMax(0);
+        lanes.visibleProperty().bind(lanes.maxProperty().greaterThan(0));
+        lanes.managedProperty().bind(lanes.visibleProperty());
+        lanes.valueProperty().addListener((_, _, value) -> {
+            artist.scrollTo((int) Math.round(value.doubleValue()));
+            canvas.draw();
+        });
+        return lanes;
+    }
+
+    private void scroll(int byLanes) {
+        int hidden = artist.lanesOutOfSight();
+        lanes.setMax(hidden);
+        lanes.setVisibleAmount(hidden * artist.lanesInSight() / (double) (hidden + artist.lanesInSight()));
+        lanes.setBlockIncrement(artist.lanesInSight());
+        lanes.setValue(Math.clamp(lanes.getValue() + byLanes, 0, hidden));
+    }
+
+    private String reading(double x, double y) {
+        return artist.isDepthAt(x, y)
+                ? words.depthAt(model.span().at(artist.shareAt(x)), model)
+                : artist.at(x, y).map(bar -> words.exact(bar, model)).orElse(texts.text("hint"));
     }
 
     private ToggleButton follow() {
@@ -176,11 +221,7 @@ public final class TimeLineView extends BorderPane implements View {
             move(artist.shareAt(draggedFromX) - artist.shareAt(event.getX()));
             draggedFromX = event.getX();
         });
-        canvas.addEventHandler(
-                MouseEvent.MOUSE_MOVED,
-                event -> exact.setText(artist.at(event.getX(), event.getY())
-                        .map(bar -> words.exact(bar, model))
-                        .orElse(texts.text("hint"))));
+        canvas.addEventHandler(MouseEvent.MOUSE_MOVED, event -> exact.setText(reading(event.getX(), event.getY())));
         canvas.addEventHandler(KeyEvent.KEY_PRESSED, this::keyPressed);
         canvas.setFocusTraversable(true);
         canvas.setAccessibleRole(AccessibleRole.IMAGE_VIEW);
@@ -200,6 +241,10 @@ public final class TimeLineView extends BorderPane implements View {
             case MINUS, SUBTRACT -> zoom(ZOOM, 0.5);
             case LEFT -> move(-0.1);
             case RIGHT -> move(0.1);
+            case UP -> scroll(-1);
+            case DOWN -> scroll(1);
+            case PAGE_UP -> scroll(-artist.lanesInSight());
+            case PAGE_DOWN -> scroll(artist.lanesInSight());
             case SPACE ->
                 model.followingProperty().set(!model.followingProperty().get());
             default -> {
@@ -210,9 +255,7 @@ public final class TimeLineView extends BorderPane implements View {
     }
 
     private void copy() {
-        Clipboards.copy(model.lanes().bars().stream()
-                .map(placed -> words.line(placed.bar(), model))
-                .collect(Collectors.joining("\n")));
+        Clipboards.copy(model.bars().stream().map(bar -> words.line(bar, model)).collect(Collectors.joining("\n")));
     }
 
     /** What can be exported: the part of time that is shown. */
@@ -220,16 +263,15 @@ public final class TimeLineView extends BorderPane implements View {
     public List<Exportable> exports(Supplier<Instants> now) {
         return List.of(
                 new Exportable.Chart("timeline-chart", this::drawing),
-                new Exportable.Table("timeline", () -> new BarColumns(model.nowNanos(), model.wallAt())
-                        .sheet(Rows.of(
-                                model.lanes().bars().stream().map(Placed::bar).toList()))));
+                new Exportable.Table("timeline", () -> new BarColumns(model.nowNanos(), model.wallAt(), names)
+                        .sheet(Rows.of(model.bars()))));
     }
 
     private Drawing drawing() {
         Span span = model.span();
         TimeLineArtist fresh = new TimeLineArtist(model, words);
         return Charts.over(
-                texts.text("title.of", model.subject().map(Subjects::name).orElse("")),
+                texts.text("title.of", model.subject().map(words::name).orElse("")),
                 model.wallAt(span.beginNanos()),
                 model.wallAt(span.endNanos()),
                 Charts.WIDTH,
@@ -264,6 +306,7 @@ public final class TimeLineView extends BorderPane implements View {
         empty.setVisible(model.subject().isEmpty());
         canvas.setVisible(model.subject().isPresent());
         canvas.draw();
+        scroll(0);
         length.setText(words.length(model.span()));
         leftOut.setText(words.leftOut(model.line(), model.lanes(), model.span()));
         if (exact.getText().isEmpty()) {

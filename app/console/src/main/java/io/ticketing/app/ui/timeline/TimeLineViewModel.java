@@ -1,5 +1,7 @@
 package io.ticketing.app.ui.timeline;
 
+import io.ticketing.app.export.Instants;
+import io.ticketing.app.insight.Bar;
 import io.ticketing.app.insight.InsightSnapshot;
 import io.ticketing.app.insight.Insights;
 import io.ticketing.app.insight.Subject;
@@ -7,8 +9,10 @@ import io.ticketing.app.insight.Subjects;
 import io.ticketing.app.insight.TimeLineSnapshot;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Supplier;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 
@@ -18,26 +22,34 @@ import javafx.beans.property.SimpleBooleanProperty;
  */
 public final class TimeLineViewModel {
     private static final long SECOND = 1_000_000_000L;
-    private static final long NANOS_PER_MILLI = 1_000_000L;
+
     private static final long FIRST_LENGTH_NANOS = 60 * SECOND;
 
     private final Insights insights;
+    private final Supplier<Instants> moment;
+    private final BooleanProperty singleWaits = new SimpleBooleanProperty();
     private final BooleanProperty following = new SimpleBooleanProperty(true);
     private Optional<Subject> subject = Optional.empty();
     private InsightSnapshot newest = InsightSnapshot.NONE;
     private Span span = new Span(0, FIRST_LENGTH_NANOS);
     private Lanes lanes = Lanes.NONE;
+    private List<Bar> bars = List.of();
+    private QueueDepth depth = QueueDepth.NONE;
     private long nowNanos;
 
-    /** Nobody's yet. */
-    public TimeLineViewModel(Insights insights) {
+    /** Nobody's yet; {@code moment} tells clock times until an event has told the server's. */
+    public TimeLineViewModel(Insights insights, Supplier<Instants> moment) {
         this.insights = insights;
+        this.moment = moment;
+        singleWaits.addListener((_, _, _) -> layOut());
     }
 
     /** Shows the time line of this subject from now on, following the present. */
     public void show(Subject next) {
         subject = Optional.of(next);
         following.set(true);
+        // A client may do nothing but wait.
+        singleWaits.set(!isOfKey());
         insights.query(query -> query.at(next));
     }
 
@@ -76,6 +88,24 @@ public final class TimeLineViewModel {
         return following;
     }
 
+    /** Whether each wait has a bar of its own, besides counting for the depth of the queue. */
+    BooleanProperty singleWaitsProperty() {
+        return singleWaits;
+    }
+
+    boolean isOfKey() {
+        return subject.filter(Subject.OfKey.class::isInstance).isPresent();
+    }
+
+    /** All holds and waits of the span, drawn singly or not. */
+    List<Bar> bars() {
+        return bars;
+    }
+
+    QueueDepth depth() {
+        return depth;
+    }
+
     Span span() {
         return span;
     }
@@ -105,27 +135,34 @@ public final class TimeLineViewModel {
 
     /** The same for later, as the two clocks stand to each other now. */
     LongUnaryOperator wallAt() {
-        TimeLineSnapshot now = line();
-        return nanos -> now.wallMillis() + (nanos - now.toNanos()) / NANOS_PER_MILLI;
+        Instants now = line().wallMillis() == 0 ? moment.get() : new Instants(line().toNanos(), line().wallMillis());
+        return now::wallMillisAt;
     }
 
     /** Time passes; returns whether anything is to be drawn anew. */
+    @SuppressWarnings("ReferenceEquality") // An unchanged value is the same object, and a large one.
     boolean tick(long now) {
         InsightSnapshot next = insights.newest();
         boolean isNews = next != newest;
         nowNanos = now;
         newest = next;
+        boolean hasJumped = following.get() && Math.abs(now - span.endNanos()) > SECOND / 4;
         if (following.get()) {
             span = span.endingAt(now);
         }
-        if (isNews || following.get()) {
+        if (isNews || hasJumped || !isReady()) {
             layOut();
         }
         return isNews || following.get();
     }
 
     private void layOut() {
-        lanes = isReady() ? Lanes.of(subject.orElseThrow(), line().bars(), span, nowNanos) : Lanes.NONE;
+        bars = isReady() ? Lanes.within(line().bars(), span, nowNanos) : List.of();
+        depth = isReady() ? new QueueDepth(bars, line().unseen()) : QueueDepth.NONE;
+        List<Bar> drawn = bars.stream()
+                .filter(bar -> singleWaits.get() || bar.kind() == Bar.Kind.HOLD)
+                .toList();
+        lanes = subject.map(whose -> Lanes.of(whose, drawn, nowNanos)).orElse(Lanes.NONE);
     }
 
     /** Longer with a factor above 1; while it follows the present, that stays at the end. */

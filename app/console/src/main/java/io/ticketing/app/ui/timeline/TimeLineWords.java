@@ -3,7 +3,10 @@ package io.ticketing.app.ui.timeline;
 import io.ticketing.app.insight.Bar;
 import io.ticketing.app.insight.ClockSet;
 import io.ticketing.app.insight.Gap;
+import io.ticketing.app.insight.Subject;
+import io.ticketing.app.insight.Subjects;
 import io.ticketing.app.insight.TimeLineSnapshot;
+import io.ticketing.app.names.Names;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.KeyText;
@@ -19,20 +22,23 @@ final class TimeLineWords {
     private static final long NANOS_PER_MILLI = 1_000_000L;
 
     private final Texts texts;
+    private final Names names;
 
-    TimeLineWords(Texts texts) {
+    TimeLineWords(Texts texts, Names names) {
+        this.names = names;
         this.texts = texts;
     }
 
     /** What may stand inside of a bar, the longest first. Tokens differ in their last digits. */
     List<String> labels(Bar bar) {
         String owner = Formats.shortOwner(bar.owner());
+        String client = names.client(bar.address()) + " " + owner;
         if (bar.kind() != Bar.Kind.HOLD) {
-            return List.of(owner);
+            return List.of(client, owner);
         }
         String token = Formats.unsigned(bar.fencingToken());
         String end = token.length() > LAST_DIGITS ? "…" + token.substring(token.length() - LAST_DIGITS) : token;
-        return List.of(token + " " + owner, token, end);
+        return List.of(token + "  " + client, token + " " + owner, token, end);
     }
 
     /** At the end of a bar: a sign that needs no colour. */
@@ -57,11 +63,11 @@ final class TimeLineWords {
         return String.join(
                 "  ",
                 texts.text("kind." + bar.kind()),
-                bar.keys().stream().map(KeyText::escaped).collect(Collectors.joining(" + ")),
+                bar.keys().stream().map(names::key).collect(Collectors.joining(" + ")),
                 bar.fencingToken() == 0
                         ? owner
                         : String.join("  ", texts.text("token", Formats.unsigned(bar.fencingToken())), owner),
-                KeyText.escaped(bar.address()),
+                names.client(bar.address()),
                 texts.text(
                         bar.beginSeen() ? "times" : "times.unseen",
                         Formats.timeOfDay(model.wallAt(bar.fromNanos())),
@@ -84,6 +90,28 @@ final class TimeLineWords {
                 Formats.timeOfDay(model.wallAt(end)),
                 Long.toString((end - bar.fromNanos()) / 1_000),
                 texts.text("outcome." + bar.outcome()));
+    }
+
+    String name(Subject subject) {
+        return Subjects.name(subject, names);
+    }
+
+    String depth(int highest) {
+        return highest == 0 ? texts.text("depth.none") : texts.text("depth", Formats.count(highest));
+    }
+
+    /** How many waited at this instant. */
+    String depthAt(long nanos, TimeLineViewModel model) {
+        return nanos < model.line().fromNanos()
+                ? unseen()
+                : texts.text(
+                        "depth.at",
+                        Formats.timeOfDay(model.wallAt(nanos)),
+                        Formats.count(model.depth().at(nanos)));
+    }
+
+    String forced() {
+        return texts.text("forced");
     }
 
     String unseen() {

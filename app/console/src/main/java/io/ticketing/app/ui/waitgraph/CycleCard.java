@@ -1,53 +1,89 @@
 package io.ticketing.app.ui.waitgraph;
 
+import io.ticketing.app.insight.Party;
+import io.ticketing.app.insight.Subject;
 import io.ticketing.app.insight.WaitCycle;
 import io.ticketing.app.insight.WaitLink;
+import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.Panes;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
-import javafx.scene.control.Tooltip;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 
-/** A possible deadlock: who waits for whom around the circle, and what ends it soonest. */
+/** A possible deadlock: who waits for whom around the cycle, each a link; the lease that ends it soonest, and the release that would now. */
 final class CycleCard extends VBox {
     private final WaitCycle cycle;
     private final WaitWords words;
-    private final Label end = Labels.of("", "cycle-end");
+    private final Consumer<Subject> open;
+    private final Map<Hyperlink, Supplier<String>> links = new HashMap<>();
+    private final Label end = Labels.paragraph("", "cycle-end");
+    private final Button release;
 
-    CycleCard(WaitCycle cycle, WaitWords words) {
+    CycleCard(WaitCycle cycle, WaitWords words, Consumer<Subject> open, Runnable forceRelease) {
         this.cycle = cycle;
         this.words = words;
+        this.open = open;
+        this.release = Buttons.of(
+                "cycle-release", words.release(cycle), MaterialDesignL.LOCK_OPEN_ALERT_OUTLINE, forceRelease);
+        release.getStyleClass().add("danger-button");
+        release.setMnemonicParsing(false);
+        release.setMinWidth(0);
+        release.managedProperty().bind(release.visibleProperty());
         getStyleClass().addAll("card", "cycle-card");
-        Label heading = new Label(words.heading(cycle), Icons.of(MaterialDesignA.ALERT_OCTAGON, "mark-alarm"));
-        heading.getStyleClass().add("cycle-heading");
-        getChildren().addAll(heading, circle(), end, Labels.wrapped(words.explanation(cycle), "muted"));
+        getChildren()
+                .addAll(
+                        circle(),
+                        Panes.row(8, end, Panes.spacer(), release),
+                        Labels.paragraph(words.explanation(cycle), "muted"));
     }
 
     private FlowPane circle() {
-        FlowPane circle = new FlowPane(6, 4);
+        Label heading = new Label(words.heading(cycle), Icons.of(MaterialDesignA.ALERT_OCTAGON, "mark-alarm"));
+        heading.getStyleClass().add("cycle-heading");
+        FlowPane circle =
+                new FlowPane(4, 4, heading, party(cycle.links().getFirst().waiter()));
         for (WaitLink link : cycle.links()) {
-            circle.getChildren().addAll(party(words.party(link.waiter())), arrow(link));
+            circle.getChildren()
+                    .addAll(
+                            arrow(),
+                            link(new Subject.OfKey(link.key()), () -> words.key(link.key()), "cycle-key"),
+                            arrow(),
+                            party(link.holder()));
         }
-        circle.getChildren().add(party(words.party(cycle.links().getFirst().waiter())));
         return circle;
     }
 
-    private static Node party(String name) {
-        return Labels.of(name, "cycle-party");
+    private Node party(Party party) {
+        return link(party.subject(), () -> words.party(party), "cycle-party");
     }
 
-    private Node arrow(WaitLink link) {
-        Label label = new Label(words.key(link), Icons.of(MaterialDesignA.ARROW_RIGHT_THIN, "cycle-arrow"));
-        label.getStyleClass().add("cycle-key");
-        label.setTooltip(new Tooltip(words.key(link)));
-        return label;
+    private static Node arrow() {
+        return Icons.of(MaterialDesignA.ARROW_RIGHT_THIN, "cycle-arrow");
     }
 
-    /** Lets the lease run. */
-    void tick(long nowNanos) {
+    private Node link(Subject subject, Supplier<String> name, String styleClass) {
+        Hyperlink link = new Hyperlink();
+        link.getStyleClass().add(styleClass);
+        link.setOnAction(_ -> open.accept(subject));
+        links.put(link, name);
+        return link;
+    }
+
+    /** Lets the lease run, and takes names that have become known. */
+    void tick(long nowNanos, boolean mayRelease) {
         end.setText(words.end(cycle, nowNanos));
+        links.forEach((link, name) -> link.setText(name.get()));
+        release.setVisible(mayRelease);
     }
 }

@@ -1,48 +1,87 @@
 package io.ticketing.app.ui.waitgraph;
 
+import io.ticketing.app.fx.Frame;
+import io.ticketing.app.insight.Insights;
+import io.ticketing.app.insight.Subject;
 import io.ticketing.app.insight.WaitCycle;
+import io.ticketing.app.insight.WaitLink;
+import io.ticketing.app.names.Names;
 import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.Retranslation;
+import io.ticketing.app.ui.kit.ShownLists;
+import io.ticketing.app.ui.kit.View;
+import io.ticketing.app.words.Texts;
+import io.ticketing.protocol.Key;
+import java.util.LinkedHashMap;
 import java.util.List;
-import javafx.collections.ListChangeListener;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.VBox;
 
-/** A card for each possible deadlock; takes no place without one. */
-final class CyclesPane extends ScrollPane {
-    private static final double CARD_HEIGHT = 134;
-    private static final double MAX_HEIGHT = 270;
-
-    private final WaitGraphViewModel model;
+/** A card for each possible deadlock; takes no place without one. On the JavaFX thread. */
+public final class CyclesPane extends ScrollPane implements View {
+    private final Insights insights;
     private final WaitWords words;
-    private final VBox cards = Panes.column("cycle-cards", 8);
+    private final Consumer<Subject> open;
+    private final Optional<ObjLongConsumer<Key>> forceRelease;
+    private final VBox column = Panes.column("cycle-cards", 8);
 
-    CyclesPane(WaitGraphViewModel model, WaitWords words) {
-        this.model = model;
-        this.words = words;
+    /** A card stays as long as its cycle, or it would be replaced between press and click. */
+    private final Map<List<Long>, CycleCard> cards = new LinkedHashMap<>();
+
+    private boolean mayRelease;
+
+    /**
+     * @param open leads to the key or client that was clicked
+     * @param forceRelease asks whether to release a key from this token; empty where nothing can be released
+     */
+    public CyclesPane(
+            Insights insights, Names names, Consumer<Subject> open, Optional<ObjLongConsumer<Key>> forceRelease) {
+        this.insights = insights;
+        this.words = new WaitWords(Texts.beside(CyclesPane.class), names);
+        this.open = open;
+        this.forceRelease = forceRelease;
         getStyleClass().add("cycles");
         setId("cycles");
-        setContent(cards);
+        setContent(column);
         setFitToWidth(true);
         setHbarPolicy(ScrollBarPolicy.NEVER);
         managedProperty().bind(visibleProperty());
-        model.cycles().addListener((ListChangeListener<WaitCycle>) _ -> show());
-        Retranslation.whenDone(this, this::show);
-        show();
+        setVisible(false);
+        Retranslation.whenDone(this, cards::clear);
     }
 
-    private void show() {
-        List<CycleCard> next = model.cycles().stream()
-                .map(cycle -> new CycleCard(cycle, words))
-                .toList();
-        cards.getChildren().setAll(next);
-        setVisible(!next.isEmpty());
-        double height = Math.min(MAX_HEIGHT, CARD_HEIGHT * next.size());
-        setMinHeight(height);
-        setPrefHeight(height);
+    @Override
+    public void accept(Frame frame) {
+        mayRelease = forceRelease.isPresent()
+                && frame.state().link().isLive()
+                && frame.state()
+                        .target()
+                        .filter(target -> !target.safeguards().readOnly())
+                        .isPresent();
     }
 
-    void tick(long nowNanos) {
-        cards.getChildren().forEach(card -> ((CycleCard) card).tick(nowNanos));
+    @Override
+    public void tick(long nowNanos) {
+        List<WaitCycle> cycles = insights.newest().graph().cycles();
+        cards.keySet().retainAll(cycles.stream().map(WaitCycle::identity).toList());
+        cycles.forEach(cycle ->
+                cards.computeIfAbsent(cycle.identity(), _ -> card(cycle)).tick(nowNanos, mayRelease));
+        ShownLists.update(column.getChildren(), List.copyOf(cards.values()));
+        setVisible(!cards.isEmpty());
+        // A scroll pane does not ask how high its content is at the width that it has.
+        setPrefHeight(Math.ceil(column.prefHeight(getWidth() > 0 ? getWidth() : -1)) + 2);
+    }
+
+    private CycleCard card(WaitCycle cycle) {
+        WaitLink soonest = cycle.endsSoonest();
+        return new CycleCard(
+                cycle,
+                words,
+                open,
+                () -> forceRelease.ifPresent(ask -> ask.accept(soonest.key(), soonest.fencingToken())));
     }
 }

@@ -2,13 +2,14 @@ package io.ticketing.app.ui.waitgraph;
 
 import io.ticketing.app.drawing.Ink;
 import io.ticketing.app.drawing.Sketch;
+import io.ticketing.app.insight.Subject;
 import io.ticketing.app.insight.WaitLink;
 import io.ticketing.app.ui.waitgraph.GraphPlan.Arrow;
 import io.ticketing.app.ui.waitgraph.GraphPlan.Place;
 import io.ticketing.app.ui.waitgraph.GraphPlan.Spot;
 import io.ticketing.app.words.Formats;
-import io.ticketing.protocol.KeyText;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -52,6 +53,18 @@ final class GraphArtist {
         });
     }
 
+    /** Whose box is at this place, in ems. */
+    Optional<Subject> at(double x, double y) {
+        return plan.places().entrySet().stream()
+                .filter(box -> Math.abs(x - left(box.getValue()) - BOX / 2) <= BOX / 2
+                        && Math.abs(y - middle(box.getValue())) <= BOX_HEIGHT / 2)
+                .findFirst()
+                .map(box -> switch (box.getKey()) {
+                    case Spot.Who who -> who.party().subject();
+                    case Spot.What what -> new Subject.OfKey(what.key());
+                });
+    }
+
     private static double left(Place place) {
         return place.column() * (BOX + GAP) + 0.5;
     }
@@ -76,7 +89,7 @@ final class GraphArtist {
         double end = BOX * em - em / 2 - sketch.widthOf(waits);
         sketch.box(left, top, BOX * em, BOX_HEIGHT * em, Ink.SURFACE);
         sketch.box(left, top, BOX * em, BOX_HEIGHT * em, Ink.TRACK);
-        sketch.text(left + em / 2, middle, KeyText.escaped(what.key()), Ink.ACCENT, end - em);
+        sketch.text(left + em / 2, middle, words.key(what.key()), Ink.ACCENT, end - em);
         sketch.text(left + end, middle, waits, Ink.MUTED);
     }
 

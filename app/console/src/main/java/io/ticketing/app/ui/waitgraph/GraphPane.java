@@ -1,12 +1,17 @@
 package io.ticketing.app.ui.waitgraph;
 
+import io.ticketing.app.insight.Subject;
 import io.ticketing.app.ui.kit.DrawingPane;
 import io.ticketing.app.ui.kit.ThemeColours;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import javafx.scene.Cursor;
 import javafx.scene.control.ScrollPane;
+import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.StackPane;
 
-/** The links as a picture, which may be larger than its place. */
+/** The links as a picture, which may be larger than its place. A click on a box leads to its key or client. */
 final class GraphPane extends StackPane {
     private final WaitWords words;
     private final WaitGraphViewModel model;
@@ -14,14 +19,23 @@ final class GraphPane extends StackPane {
     private final DrawingPane picture = new DrawingPane(colours, sketch -> artist().draw(sketch));
     private Object drawn = List.of();
 
-    GraphPane(WaitWords words, WaitGraphViewModel model) {
+    GraphPane(WaitWords words, WaitGraphViewModel model, Consumer<Subject> open, Runnable touched) {
         this.words = words;
         this.model = model;
+        picture.setOnMouseMoved(event -> {
+            touched.run();
+            picture.setCursor(at(event).isPresent() ? Cursor.HAND : Cursor.DEFAULT);
+        });
+        picture.setOnMouseClicked(event -> at(event).ifPresent(open));
         ScrollPane scroll = new ScrollPane(picture);
         scroll.setId("wait-picture");
         scroll.setFitToWidth(true);
         scroll.setFitToHeight(true);
         getChildren().addAll(colours.node(), scroll);
+    }
+
+    private Optional<Subject> at(MouseEvent event) {
+        return artist().at(event.getX() / colours.em(), event.getY() / colours.em());
     }
 
     private GraphArtist artist() {

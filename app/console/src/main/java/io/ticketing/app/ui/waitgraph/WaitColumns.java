@@ -2,15 +2,18 @@ package io.ticketing.app.ui.waitgraph;
 
 import io.ticketing.app.export.Cell;
 import io.ticketing.app.insight.WaitLink;
+import io.ticketing.app.names.Names;
 import io.ticketing.app.table.Columns;
 import java.util.function.Predicate;
 
 /** The columns of the table of who waits for whom. */
 final class WaitColumns extends Columns<WaitLink> {
 
-    WaitColumns(Predicate<WaitLink> isOnCycle) {
-        WaitWords words = new WaitWords(texts());
-        field("key", link -> new Cell.OfKey(link.key())).shown("KEY", 190).styled("subject-cell");
+    WaitColumns(Names names, Predicate<WaitLink> isOnCycle) {
+        WaitWords words = new WaitWords(texts(), names);
+        field("key", link -> new Cell.OfKey(link.key()))
+                .shown("KEY", 190, (link, _) -> names.key(link.key()))
+                .styled("subject-cell");
         field("waiterAddress", link -> Cell.text(link.waiter().address()))
                 .shown("WAITER", 210, (link, _) -> words.party(link.waiter()));
         field("waiterConnection", link -> Cell.unsigned(link.waiter().connection()));
@@ -32,6 +35,8 @@ final class WaitColumns extends Columns<WaitLink> {
                 .shown("LEASE", 100, words::leaseEnds)
                 .figure();
         field("inCircle", link -> new Cell.Flag(isOnCycle.test(link))).shown("MARK", 34, (_, _) -> "");
+        field("waiterName", link -> new Cell.Text(link.waiter().name(names)));
+        field("holderName", link -> new Cell.Text(link.holder().name(names)));
         screenOrder("MARK", "WAITER", "SINCE", "WAITS");
     }
 }

@@ -6,6 +6,7 @@ import io.ticketing.app.export.Instants;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.insight.Subject;
 import io.ticketing.app.insight.WaitLink;
+import io.ticketing.app.names.Names;
 import io.ticketing.app.ui.kit.Charts;
 import io.ticketing.app.ui.kit.Choice;
 import io.ticketing.app.ui.kit.EmptyView;
@@ -26,7 +27,6 @@ import javafx.scene.control.SplitPane;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
-import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignG;
 
@@ -34,12 +34,13 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignG;
 public final class WaitGraphView extends BorderPane implements View {
 
     private final Texts texts = Texts.beside(WaitGraphView.class);
-    private final WaitWords words = new WaitWords(texts);
+    private final WaitWords words;
+    private final Names names;
     private final WaitGraphViewModel model;
     private final LiveTable<WaitLink> table;
     private final GraphPane picture;
     private final ObjectProperty<Look> look = new SimpleObjectProperty<>(Look.TABLE);
-    private final CyclesPane cycles;
+
     private final FairnessPane fairness;
     private final Label counts = Labels.of("", "muted");
     private final Label leftOut = Labels.of("", "warning-text");
@@ -59,14 +60,17 @@ public final class WaitGraphView extends BorderPane implements View {
      * @param open leads to what was clicked
      * @param connect what the button of the empty view does
      */
-    public WaitGraphView(WaitGraphViewModel model, WindowClocks clocks, Consumer<Subject> open, Runnable connect) {
+    public WaitGraphView(
+            WaitGraphViewModel model, Names names, WindowClocks clocks, Consumer<Subject> open, Runnable connect) {
         this.model = model;
+        this.names = names;
+        this.words = new WaitWords(texts, names);
         this.clocks = clocks;
         this.connect = connect;
         this.table = new LiveTable<>(
-                "wait-table", new WaitColumns(model::isOnCycle), model.links(), link -> link, clocks.shown());
-        this.picture = new GraphPane(words, model);
-        this.cycles = new CyclesPane(model, words);
+                "wait-table", new WaitColumns(names, model::isOnCycle), model.links(), link -> link, clocks.shown());
+        this.picture = new GraphPane(words, model, open, () -> model.touch(clocks.paceNanos()));
+
         this.fairness = new FairnessPane(model, words, texts);
         this.empty = new EmptyView(MaterialDesignG.GRAPH_OUTLINE, texts, "empty.none");
         getStyleClass().add("waitgraph-view");
@@ -82,7 +86,7 @@ public final class WaitGraphView extends BorderPane implements View {
         // A picture of nothing would hide what the empty table says.
         picture.visibleProperty().bind(look.isEqualTo(Look.PICTURE).and(Bindings.isNotEmpty(model.links())));
         table.visibleProperty().bind(picture.visibleProperty().not());
-        setTop(new VBox(bar(), cycles));
+        setTop(bar());
         setCenter(parts);
         explain(false);
     }
@@ -97,7 +101,8 @@ public final class WaitGraphView extends BorderPane implements View {
     public List<Exportable> exports(Supplier<Instants> now) {
         return List.of(
                 new Exportable.Chart("waits-chart", () -> drawing(now.get())),
-                new Exportable.Table("waits", () -> new WaitColumns(model.cycleTest()).sheet(model.links(), now.get())),
+                new Exportable.Table(
+                        "waits", () -> new WaitColumns(names, model.cycleTest()).sheet(model.links(), now.get())),
                 new Exportable.Table("overtaken", () -> new OvertakingColumns().sheet(model.errors(), now.get())));
     }
 
@@ -129,7 +134,7 @@ public final class WaitGraphView extends BorderPane implements View {
         if (picture.isVisible()) {
             picture.tick();
         }
-        cycles.tick(nowNanos);
+
         fairness.tick();
         counts.setText(words.counts(model.graph()));
         leftOut.setText(words.leftOut(model.graph()));

@@ -7,6 +7,7 @@ import io.ticketing.app.insight.Overtaking;
 import io.ticketing.app.insight.WaitCycle;
 import io.ticketing.app.insight.WaitGraph;
 import io.ticketing.app.insight.WaitLink;
+import io.ticketing.app.ui.kit.RecentTouch;
 import io.ticketing.app.ui.kit.ShownLists;
 import java.util.HashSet;
 import java.util.List;
@@ -31,8 +32,7 @@ public final class WaitGraphViewModel {
     private Set<List<Long>> onCycles = Set.of();
     private boolean isTaken;
     private long takenNanos;
-    private boolean isHeld;
-    private long heldUntilNanos;
+    private final RecentTouch touch = new RecentTouch();
 
     /** Nothing yet. */
     public WaitGraphViewModel(Insights insights) {
@@ -81,14 +81,13 @@ public final class WaitGraphViewModel {
 
     /** Somebody acts on the table: its rows stay for a second. */
     public void touch(long nowNanos) {
-        isHeld = true;
-        heldUntilNanos = nowNanos + SECOND;
+        touch.note(nowNanos);
     }
 
     /** Takes what is new. */
     @SuppressWarnings("ReferenceEquality") // An unchanged value is the same object, and a large one.
     public void tick(long nowNanos) {
-        isHeld = isHeld && nowNanos - heldUntilNanos < 0;
+
         InsightSnapshot next = insights.newest();
         if (next == newest) {
             return;
@@ -100,7 +99,7 @@ public final class WaitGraphViewModel {
                 .flatMap(cycle -> cycle.links().stream())
                 .map(WaitGraphViewModel::identity)
                 .collect(Collectors.toCollection(HashSet::new));
-        if (!isHeld && (!isTaken || links.isEmpty() || nowNanos - takenNanos >= SECOND)) {
+        if (!touch.lasts(nowNanos) && (!isTaken || links.isEmpty() || nowNanos - takenNanos >= SECOND)) {
             isTaken = true;
             takenNanos = nowNanos;
             ShownLists.update(links, next.graph().links());

@@ -6,32 +6,32 @@ import io.ticketing.app.insight.Party;
 import io.ticketing.app.insight.WaitCycle;
 import io.ticketing.app.insight.WaitGraph;
 import io.ticketing.app.insight.WaitLink;
+import io.ticketing.app.names.Names;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
+import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
 
 /** Links, cycles and violations in words. */
 final class WaitWords {
     private final Texts texts;
+    private final Names names;
 
-    WaitWords(Texts texts) {
+    WaitWords(Texts texts, Names names) {
+        this.names = names;
         this.texts = texts;
     }
 
     /** By its address, and by how many owners it has if that is more than one. */
     String party(Party party) {
-        String address = KeyText.escaped(party.address());
+        String address = party.name(names);
         return party.owners() > 1
                 ? texts.text("party", address, party.owners())
                 : texts.text("party.owner", address, Formats.shortOwner(party.owner()));
     }
 
-    String key(WaitLink link) {
-        return KeyText.escaped(link.key());
-    }
-
-    String since(WaitLink link, long nowNanos) {
-        return Formats.seconds(nowNanos - link.request().sinceNanos());
+    String key(Key key) {
+        return names.key(key);
     }
 
     String leaseEnds(WaitLink link, long nowNanos) {
@@ -53,8 +53,12 @@ final class WaitWords {
         long left = soonest.leaseEndsNanos() - nowNanos;
         String token = Formats.unsigned(soonest.fencingToken());
         return left > 0
-                ? texts.text("cycle.ends", key(soonest), token, Formats.seconds(left))
-                : texts.text("cycle.ended", key(soonest), token);
+                ? texts.text("cycle.ends", KeyText.escaped(soonest.key()), token, Formats.seconds(left))
+                : texts.text("cycle.ended", KeyText.escaped(soonest.key()), token);
+    }
+
+    String release(WaitCycle cycle) {
+        return texts.text("cycle.release", KeyText.escaped(cycle.endsSoonest().key()));
     }
 
     String counts(WaitGraph graph) {
@@ -85,19 +89,14 @@ final class WaitWords {
         String overtaken = texts.text(
                 "request.queued",
                 Formats.unsigned(error.overtaken().owner()),
-                KeyText.escaped(error.overtaken().address()),
+                names.client(error.overtaken().address()),
                 Formats.count(error.overtaken().sequence()));
         String other = Formats.unsigned(error.overtakerOwner());
-        String address = KeyText.escaped(error.overtakerAddress());
+        String address = names.client(error.overtakerAddress());
         String overtaker = error.overtakerQueued() == 0
                 ? texts.text("request.new", other, address)
                 : texts.text("request.queued", other, address, Formats.count(error.overtakerQueued()));
         return texts.text(
-                "error",
-                KeyText.escaped(error.key()),
-                overtaken,
-                overtaker,
-                Formats.unsigned(error.overtakerToken()),
-                error.row());
+                "error", key(error.key()), overtaken, overtaker, Formats.unsigned(error.overtakerToken()), error.row());
     }
 }

@@ -14,6 +14,7 @@ import io.ticketing.app.insight.InsightSnapshot;
 import io.ticketing.app.insight.Subject;
 import io.ticketing.app.insight.Subjects;
 import io.ticketing.app.insight.Window;
+import io.ticketing.app.names.NameTable;
 import io.ticketing.app.ui.FakeInsights;
 import io.ticketing.app.ui.kit.LiveRow;
 import io.ticketing.app.words.Texts;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 class ContentionViewModelTest {
     private final FakeInsights insights = new FakeInsights();
-    private final ContentionViewModel model = new ContentionViewModel(insights);
+    private final ContentionViewModel model = new ContentionViewModel(insights, NameTable.EMPTY);
     private final ContentionWords words = new ContentionWords(Texts.beside(ContentionView.class));
     private long now = 100 * SECOND;
 

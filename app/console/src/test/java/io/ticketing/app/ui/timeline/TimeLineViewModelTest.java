@@ -5,20 +5,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.ticketing.app.EventScript;
+import io.ticketing.app.Observed;
 import io.ticketing.app.drawing.Mark;
 import io.ticketing.app.drawing.Sketch;
 import io.ticketing.app.drawing.Ticks;
+import io.ticketing.app.export.Instants;
 import io.ticketing.app.export.Rows;
 import io.ticketing.app.export.Written;
 import io.ticketing.app.insight.Bar;
 import io.ticketing.app.insight.InsightFixture;
 import io.ticketing.app.insight.Subject;
+import io.ticketing.app.names.NameTable;
 import io.ticketing.app.ui.FakeInsights;
 import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +32,8 @@ class TimeLineViewModelTest {
     private static final long START = 10_000 * SECOND;
 
     private final FakeInsights insights = new FakeInsights();
-    private final TimeLineViewModel model = new TimeLineViewModel(insights);
+    private final TimeLineViewModel model =
+            new TimeLineViewModel(insights, () -> new Instants(START, 1_700_000_000_000L));
     private final InsightFixture scene = new InsightFixture();
     private final EventScript script = new EventScript(START);
 
@@ -40,6 +47,8 @@ class TimeLineViewModelTest {
         handOn();
         assertThat(model.showTyped("k", false)).isEmpty();
         show();
+        assertThat(model.lanes().count()).as("until single waits are asked for").isOne();
+        model.singleWaitsProperty().set(true);
         assertThat(model.lanes().bars())
                 .extracting(placed -> placed.bar().kind() + " " + placed.bar().owner() + " in " + placed.lane())
                 .containsExactlyInAnyOrder("HOLD 1 in 0", "WAIT 2 in 1", "WAIT 3 in 2", "HOLD 2 in 0");
@@ -50,7 +59,7 @@ class TimeLineViewModelTest {
         script.granted(2, 5, "a").after(SECOND).granted(2, 6, "b").after(SECOND);
         assertThat(model.showTyped("2", true)).isEmpty();
         show();
-        assertThat(model.lanes().names()).containsExactly("a", "b");
+        assertThat(model.lanes().keys()).containsExactly(Optional.of(Key.of("a")), Optional.of(Key.of("b")));
     }
 
     @Test
@@ -124,17 +133,18 @@ class TimeLineViewModelTest {
     }
 
     @Test
-    void twoHundredWaitersAreDrawnAsFarAsThereAreLanesAndTheOthersCounted() {
+    void moreThanAThousandWaitersAreDrawnAsFarAsThereAreLanesAndTheOthersCounted() {
         script.granted(1, 5, "k");
-        for (int i = 0; i < 200; i++) {
+        for (int i = 0; i < 1_080; i++) {
             script.queued(100 + i, "k");
         }
         script.after(SECOND);
         model.showTyped("k", false);
         show();
-        assertThat(model.lanes().count()).isEqualTo(120);
+        model.singleWaitsProperty().set(true);
+        assertThat(model.lanes().count()).isEqualTo(1_000);
         assertThat(model.lanes().leftOut()).isEqualTo(81);
-        TimeLineWords words = new TimeLineWords(Texts.beside(TimeLineView.class));
+        TimeLineWords words = new TimeLineWords(Texts.beside(TimeLineView.class), NameTable.EMPTY);
         assertThat(words.leftOut(model.line(), model.lanes(), model.span())).isEqualTo("81 waits not drawn");
     }
 
@@ -145,7 +155,7 @@ class TimeLineViewModelTest {
         show();
         script.setClock(-3_600_000).after(SECOND).released(MatrixRow.R2, 1, 5, 1_000, "k");
         show();
-        TimeLineWords words = new TimeLineWords(Texts.beside(TimeLineView.class));
+        TimeLineWords words = new TimeLineWords(Texts.beside(TimeLineView.class), NameTable.EMPTY);
         assertThat(words.leftOut(model.line(), model.lanes(), model.span()))
                 .startsWith("times before ")
                 .contains("60 min 00 s early");
@@ -159,12 +169,12 @@ class TimeLineViewModelTest {
         handOn();
         model.showTyped("k", false);
         show();
-        TimeLineWords words = new TimeLineWords(Texts.beside(TimeLineView.class));
+        TimeLineWords words = new TimeLineWords(Texts.beside(TimeLineView.class), NameTable.EMPTY);
         Bar first = model.lanes().bars().getFirst().bar();
         assertThat(words.exact(first, model))
                 .startsWith("held  k  token 5  owner 1  10.0.3.1:4000  ")
                 .endsWith(" (3.0 s)  released");
-        assertThat(words.labels(first)).startsWith("5 #0001", "5");
+        assertThat(words.labels(first)).startsWith("5  10.0.3.1:4000 #0001", "5 #0001", "5");
     }
 
     @Test
@@ -172,27 +182,29 @@ class TimeLineViewModelTest {
         script.granted(1, 30_931_200_005_012L, "k").after(SECOND);
         model.showTyped("k", false);
         show();
-        TimeLineWords words = new TimeLineWords(Texts.beside(TimeLineView.class));
+        TimeLineWords words = new TimeLineWords(Texts.beside(TimeLineView.class), NameTable.EMPTY);
         assertThat(words.labels(model.lanes().bars().getFirst().bar()))
-                .containsExactly("30931200005012 #0001", "30931200005012", "…5012");
+                .endsWith("30931200005012 #0001", "30931200005012", "…5012");
     }
 
     @Test
-    void theSameBarsAreDrawnAndExported() {
+    void holdsAreDrawnAndExportedWithTheWaits() {
         handOn();
         model.showTyped("k", false);
         show();
-        TimeLineArtist artist = new TimeLineArtist(model, new TimeLineWords(Texts.beside(TimeLineView.class)));
+        TimeLineArtist artist =
+                new TimeLineArtist(model, new TimeLineWords(Texts.beside(TimeLineView.class), NameTable.EMPTY));
         Sketch sketch = new Sketch(1_000, artist.fullHeight(12), 12);
         artist.draw(sketch);
         assertThat(sketch.done().marks())
                 .filteredOn(Mark.Outline.class::isInstance)
                 .hasSize(model.lanes().bars().size());
 
-        List<Bar> bars = model.lanes().bars().stream().map(Placed::bar).toList();
-        assertThat(Written.csv(new BarColumns(model.nowNanos(), model.wallAt()).sheet(Rows.of(bars))))
-                .hasSize(1 + bars.size())
-                .anySatisfy(line -> assertThat(line).startsWith("HOLD,k,5,1,").endsWith(",3000,RELEASED,true"));
+        List<Bar> bars = model.bars();
+        assertThat(Written.csv(new BarColumns(model.nowNanos(), model.wallAt(), NameTable.EMPTY).sheet(Rows.of(bars))))
+                .hasSize(1 + 4)
+                .anySatisfy(line ->
+                        assertThat(line).startsWith("HOLD,k,5,1,").endsWith(",3000,RELEASED,true,false,10.0.3.1:4000"));
     }
 
     @Test
@@ -205,6 +217,81 @@ class TimeLineViewModelTest {
                 .hasSize(11)
                 .allMatch(Ticks.Tick::isFine);
         assertThat(Ticks.of(Span.MAX_NANOS / 1_000_000, 1_764_590_465_250L, 10)).hasSizeBetween(3, 10);
+    }
+
+    @Test
+    void twoHundredWaitersAreOneAreaAndOnDemandEachCanBeRead() {
+        script.granted(1, 5, "k");
+        for (int i = 1; i <= 200; i++) {
+            script.after(SECOND / 10).queued(10L * i, "k");
+        }
+        script.after(20 * SECOND);
+        model.showTyped("k", false);
+        show();
+        assertThat(model.depth().at(START + 5 * SECOND)).isEqualTo(50);
+        assertThat(drawnTexts(0)).contains("up to 200 waiting").noneMatch(text -> text.startsWith("10.0.3."));
+
+        model.singleWaitsProperty().set(true);
+        assertThat(IntStream.range(0, 20)
+                        .boxed()
+                        .flatMap(page -> drawnTexts(10 * page).stream())
+                        .distinct())
+                .filteredOn(text -> text.startsWith("10.0.3."))
+                .hasSize(200);
+    }
+
+    @Test
+    void aShortPeakOfTheQueueIsNotLost() {
+        script.queued(2, "k")
+                .after(25 * SECOND)
+                .queued(3, "k")
+                .after(1_000_000)
+                .timedOut(3, 1, "k")
+                .after(34 * SECOND);
+        model.showTyped("k", false);
+        show();
+        assertThat(model.depth().peaks(model.span(), 3)).containsExactly(1, 2, 1);
+    }
+
+    @Test
+    void aHolderAndQueueFromBeforeAnyEventAreShownAtTheirClockTime() {
+        scene.keys(
+                START,
+                Observed.held(
+                        "k",
+                        5,
+                        START + 10 * SECOND,
+                        List.of(Observed.waiter(2, START - SECOND), Observed.waiter(3, START))));
+        script.after(SECOND);
+        model.showTyped("k", false);
+        show();
+        assertThat(model.bars())
+                .extracting(bar -> model.wallAt(bar.fromNanos()))
+                .containsExactly(1_700_000_000_000L - 20_000);
+        assertThat(model.depth().at(script.now)).isEqualTo(2);
+    }
+
+    @Test
+    void aForcedReleaseIsMarked() {
+        handOn();
+        model.showTyped("k", false);
+        show();
+        assertThat(drawnTexts(0)).doesNotContain("forced release");
+        script.from("10.9.9.9:1").released(MatrixRow.R1, 2, 6, 1_000, "k").after(SECOND);
+        show();
+        assertThat(drawnTexts(0)).contains("forced release");
+    }
+
+    private List<String> drawnTexts(int scrolledLanes) {
+        TimeLineArtist artist =
+                new TimeLineArtist(model, new TimeLineWords(Texts.beside(TimeLineView.class), NameTable.EMPTY));
+        Sketch sketch = new Sketch(1_000, 500, 12);
+        artist.scrollTo(scrolledLanes);
+        artist.draw(sketch);
+        return sketch.done().marks().stream()
+                .flatMap(mark ->
+                        mark instanceof Mark.Text text && text.y() < 500 ? Stream.of(text.text()) : Stream.empty())
+                .toList();
     }
 
     private void handOn() {

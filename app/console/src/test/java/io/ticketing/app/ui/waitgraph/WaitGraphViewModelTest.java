@@ -10,6 +10,7 @@ import io.ticketing.app.drawing.Sketch;
 import io.ticketing.app.insight.InsightFixture;
 import io.ticketing.app.insight.InsightQuery;
 import io.ticketing.app.insight.WaitLink;
+import io.ticketing.app.names.NameTable;
 import io.ticketing.app.ui.FakeInsights;
 import io.ticketing.app.words.Texts;
 import io.ticketing.observer.ObservedHolder;
@@ -29,12 +30,12 @@ class WaitGraphViewModelTest {
     private final WaitGraphViewModel model = new WaitGraphViewModel(insights);
     private final InsightFixture scene = new InsightFixture();
     private final EventScript script = new EventScript(START);
-    private WaitWords words = new WaitWords(Texts.beside(WaitGraphView.class));
+    private WaitWords words = new WaitWords(Texts.beside(WaitGraphView.class), NameTable.EMPTY);
 
     @BeforeEach
     void english() {
         Locale.setDefault(Locale.ENGLISH);
-        words = new WaitWords(Texts.beside(WaitGraphView.class));
+        words = new WaitWords(Texts.beside(WaitGraphView.class), NameTable.EMPTY);
     }
 
     @Test
@@ -85,7 +86,7 @@ class WaitGraphViewModelTest {
         assertThat(texts).hasSizeGreaterThan(10).allSatisfy(text -> {
             assertThat(text.x() + widthOf(text)).isLessThanOrEqualTo(picture.width());
             assertThat(texts)
-                    .filteredOn(other -> other != text && covers(text, other))
+                    .filteredOn(other -> !other.equals(text) && covers(text, other))
                     .isEmpty();
         });
     }

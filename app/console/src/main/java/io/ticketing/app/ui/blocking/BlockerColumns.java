@@ -1,0 +1,92 @@
+package io.ticketing.app.ui.blocking;
+
+import io.ticketing.app.export.Cell;
+import io.ticketing.app.export.Instants;
+import io.ticketing.app.insight.Blocker;
+import io.ticketing.app.names.Names;
+import io.ticketing.app.table.Column;
+import io.ticketing.app.table.Columns;
+import io.ticketing.app.words.Formats;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** The columns of the table of blockers and their victims. */
+final class BlockerColumns extends Columns<BlockerRow> {
+    private final Names names;
+
+    /** @param shown the moment that is shown */
+    BlockerColumns(Names names, Supplier<Instants> shown) {
+        this.names = names;
+        field("kind", row -> new Cell.Text(row.kind().name()));
+        field("depth", row -> new Cell.Whole(row.depth()));
+        listed("client", (row, _) -> Cell.text(row.party().name(names)))
+                .shown("WHO", 320, (row, _) -> who(row))
+                .styled("who-cell")
+                .hinted(this::who);
+        listed("owner", (row, _) -> new Cell.Unsigned(row.party().owner()));
+        field("key", row -> new Cell.OfKey(row.key()))
+                .shown("KEYS", 190, (row, _) -> keys(row))
+                .hinted(this::keys);
+        field("waiting", row -> new Cell.Whole(row.waiting()))
+                .shown("DIRECT", 76)
+                .figure();
+        ofHolder("waitingBehind", blocker -> new Cell.Whole(blocker.indirect()))
+                .shown(
+                        "INDIRECT",
+                        76,
+                        (row, _) -> row.isHolder() && row.blocker().indirect() > 0
+                                ? Formats.count(row.blocker().indirect())
+                                : "")
+                .figure();
+        listed("causedMillis", (row, _) -> new Cell.Span(row.causedNanos()))
+                .shown("CAUSED", 130)
+                .styled("figure", "caused-cell");
+        listed("since", (row, now) -> now.time(row.sinceNanos()))
+                .shown(
+                        "SINCE",
+                        84,
+                        (row, _) -> row.kind() == BlockerRow.Kind.UNLISTED
+                                ? ""
+                                : Formats.clockTime(shown.get().wallMillisAt(row.sinceNanos())))
+                .figure();
+        ofHolder("growing", blocker -> new Cell.Flag(blocker.isGrowing()))
+                .shown(
+                        "TREND",
+                        100,
+                        (row, _) -> row.isHolder() && row.blocker().isGrowing() ? texts().text("growing") : "");
+        ofHolder(
+                        "presence",
+                        blocker -> new Cell.Text(blocker.holder().presence().name()))
+                .shown("PRESENCE", 120, (row, _) -> presence("presence.", row))
+                .hinted(row -> presence("presence.hint.", row));
+    }
+
+    private Column<BlockerRow> ofHolder(String name, Function<Blocker, Cell> value) {
+        return field(name, row -> row.isHolder() ? value.apply(row.blocker()) : Cell.NOTHING);
+    }
+
+    private Column<BlockerRow> listed(String name, BiFunction<BlockerRow, Instants, Cell> value) {
+        return field(name, (row, now) -> row.kind() == BlockerRow.Kind.UNLISTED ? Cell.NOTHING : value.apply(row, now));
+    }
+
+    private String who(BlockerRow row) {
+        return switch (row.kind()) {
+            case HOLDER, VICTIM -> row.party().name(names);
+            case KEY -> names.key(row.key());
+            case UNLISTED -> texts().text("unlisted");
+        };
+    }
+
+    private String keys(BlockerRow row) {
+        if (!row.isHolder()) {
+            return "";
+        }
+        int more = row.blocker().keys().size() - 1;
+        return more == 0 ? names.key(row.key()) : texts().text("keys", names.key(row.key()), more);
+    }
+
+    private String presence(String stem, BlockerRow row) {
+        return row.isHolder() ? texts().text(stem + row.blocker().holder().presence()) : "";
+    }
+}

@@ -1,0 +1,183 @@
+package io.ticketing.app.ui.blocking;
+
+import io.ticketing.app.export.Exportable;
+import io.ticketing.app.export.Instants;
+import io.ticketing.app.fx.Frame;
+import io.ticketing.app.insight.Subject;
+import io.ticketing.app.names.NameTable;
+import io.ticketing.app.names.Names;
+import io.ticketing.app.ui.kit.Buttons;
+import io.ticketing.app.ui.kit.EmptyView;
+import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.LiveCell;
+import io.ticketing.app.ui.kit.LiveRow;
+import io.ticketing.app.ui.kit.LiveTable;
+import io.ticketing.app.ui.kit.Panes;
+import io.ticketing.app.ui.kit.View;
+import io.ticketing.app.ui.kit.WindowClocks;
+import io.ticketing.app.ui.names.ContactPane;
+import io.ticketing.app.words.Formats;
+import io.ticketing.app.words.Texts;
+import io.ticketing.observer.ObservedHolder;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import javafx.geometry.Pos;
+import javafx.scene.control.Label;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+import org.kordamp.ikonli.Ikon;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignK;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
+
+/** A row for each holder that others wait for, which opens into the tree of its victims; below, whom to call for the selected one. */
+final class BlockersPane extends BorderPane implements View {
+    /** Deeper lines of a chain would be pushed out of their column. */
+    private static final int MAX_INDENTS = 8;
+
+    private final Texts texts = Texts.beside(BlockersPane.class);
+    private final BlockersViewModel model;
+    private final WindowClocks clocks;
+    private final BlockingRoutes routes;
+    private final BlockerColumns columns;
+    private final LiveTable<LiveRow<BlockerRow>> table;
+    private final EmptyView empty = new EmptyView(MaterialDesignL.LOCK_CLOCK, texts, "empty.none");
+    private final ContactPane contact;
+    private final Label client = new Label();
+    private final HBox ofSelected;
+    private final Label leftOut = Labels.paragraph("", "muted", "left-out");
+
+    BlockersPane(
+            BlockersViewModel model, Names names, WindowClocks clocks, Supplier<Instants> now, BlockingRoutes routes) {
+        this.model = model;
+        this.clocks = clocks;
+        this.routes = routes;
+        this.columns = new BlockerColumns(names, now);
+        this.table = new LiveTable<>("blockers-table", columns, model.shown(), LiveRow::value, clocks.shown());
+        this.contact = new ContactPane(names);
+        this.ofSelected = Panes.bar(
+                Buttons.of("blocker-timeline", texts.text("timeline"), MaterialDesignC.CHART_TIMELINE, () -> selected()
+                        .ifPresent(row -> routes.open().accept(row.party().subject()))),
+                client,
+                contact);
+        HBox.setHgrow(contact, Priority.ALWAYS);
+        contact.setAlignment(Pos.CENTER_LEFT);
+        ofSelected.getStyleClass().add("selected-blocker");
+        ofSelected.managedProperty().bind(ofSelected.visibleProperty());
+        ofSelected
+                .visibleProperty()
+                .bind(table.getSelectionModel().selectedItemProperty().isNotNull());
+        prepareTable();
+        setMinHeight(0);
+        setCenter(table);
+        setBottom(new VBox(leftOut, ofSelected));
+        explain(false);
+    }
+
+    private void prepareTable() {
+        table.setPlaceholder(empty);
+        table.setAccessibleText(texts.text("title"));
+        table.fillWidth(0.8);
+        table.onOpen(row -> open(row.value()));
+        table.onTouch(() -> model.touch(clocks.paceNanos()));
+        table.rowState("holder", row -> row.value().isHolder());
+        table.decorate("WHO", (cell, row) -> indent(cell, row.value()));
+        table.decorate(
+                "TREND",
+                (cell, row) -> cell.icon(
+                        row.value().isHolder() && row.value().blocker().isGrowing()
+                                ? MaterialDesignT.TRENDING_UP
+                                : null,
+                        "mark-warning"));
+        table.decorate(
+                "PRESENCE",
+                (cell, row) -> cell.icon(
+                        row.value().isHolder()
+                                        && row.value().blocker().holder().presence() == ObservedHolder.Presence.GONE
+                                ? MaterialDesignL.LINK_OFF
+                                : null,
+                        "mark-alarm"));
+        table.addEventFilter(KeyEvent.KEY_PRESSED, event -> {
+            if (event.getCode() == KeyCode.RIGHT || event.getCode() == KeyCode.LEFT) {
+                selected()
+                        .ifPresent(row ->
+                                keepingSelection(() -> model.setOpen(row.blocker(), event.getCode() == KeyCode.RIGHT)));
+                event.consume();
+            }
+        });
+    }
+
+    private void indent(LiveCell<?> cell, BlockerRow row) {
+        Ikon icon =
+                switch (row.kind()) {
+                    case HOLDER ->
+                        model.isOpen(row.blocker()) ? MaterialDesignC.CHEVRON_DOWN : MaterialDesignC.CHEVRON_RIGHT;
+                    case KEY -> MaterialDesignK.KEY_VARIANT;
+                    case VICTIM, UNLISTED -> MaterialDesignT.TIMER_SAND;
+                };
+        cell.icon(icon, "tree-icon");
+        String style = "-fx-padding: 0 0.5em 0 " + (0.5 + 1.25 * Math.min(MAX_INDENTS, row.depth())) + "em;";
+        if (!style.equals(cell.getStyle())) {
+            cell.setStyle(style);
+        }
+    }
+
+    private void open(BlockerRow row) {
+        switch (row.kind()) {
+            case HOLDER -> keepingSelection(() -> model.setOpen(row.blocker(), !model.isOpen(row.blocker())));
+            case KEY, UNLISTED -> routes.open().accept(new Subject.OfKey(row.key()));
+            case VICTIM -> routes.open().accept(row.party().subject());
+        }
+    }
+
+    private Optional<BlockerRow> selected() {
+        return Optional.ofNullable(table.getSelectionModel().getSelectedItem()).map(LiveRow::value);
+    }
+
+    /** When the selected line goes, the selection passes to its blocker, and never to a neighbour. */
+    private void keepingSelection(Runnable change) {
+        LiveRow<BlockerRow> before = table.getSelectionModel().getSelectedItem();
+        change.run();
+        if (before != null && !before.equals(table.getSelectionModel().getSelectedItem())) {
+            Object root = BlockerRow.of(before.value().blocker()).identity();
+            table.getSelectionModel().clearSelection();
+            model.shown().reversed().stream()
+                    .filter(row -> row.equals(before) || row.value().identity().equals(root))
+                    .findFirst()
+                    .ifPresent(table.getSelectionModel()::select);
+        }
+    }
+
+    @Override
+    public void accept(Frame frame) {
+        table.setStale(!frame.state().link().isLive());
+        explain(frame.state().target().isPresent());
+    }
+
+    private void explain(boolean isConnected) {
+        empty.say(isConnected ? "empty.calm" : "empty.none");
+        empty.offer(isConnected ? "" : texts.text("empty.button"), routes.connect());
+    }
+
+    @Override
+    public void tick(long nowNanos) {
+        keepingSelection(() -> model.tick(clocks.paceNanos()));
+        table.render(nowNanos);
+        selected().ifPresent(row -> {
+            client.setText(row.party().name(NameTable.EMPTY));
+            contact.show(row.party().address(), row.key());
+        });
+        leftOut.setText(model.leftOut() == 0 ? "" : texts.text("leftout", Formats.count(model.leftOut())));
+    }
+
+    @Override
+    public List<Exportable> exports(Supplier<Instants> now) {
+        return List.of(new Exportable.Table("blockers", () -> columns.sheet(model.all(), now.get())));
+    }
+}

@@ -1,0 +1,86 @@
+package io.ticketing.app.ui.blocking;
+
+import io.ticketing.app.insight.Blocker;
+import io.ticketing.app.insight.Blockers;
+import io.ticketing.app.insight.InsightSnapshot;
+import io.ticketing.app.insight.Insights;
+import io.ticketing.app.insight.Subject;
+import io.ticketing.app.ui.kit.LiveRow;
+import io.ticketing.app.ui.kit.RecentTouch;
+import io.ticketing.app.ui.kit.ShownLists;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import javafx.collections.FXCollections;
+import javafx.collections.ObservableList;
+
+/** The blockers, the worst first, with the trees of those that were opened. No row moves while somebody acts on them. On the JavaFX thread. */
+final class BlockersViewModel {
+    private final Insights insights;
+    private final ObservableList<LiveRow<BlockerRow>> shown = FXCollections.observableArrayList();
+    private final Set<Subject> opened = new HashSet<>();
+    private final RecentTouch touch = new RecentTouch();
+    private Blockers blockers = InsightSnapshot.NONE.blockers();
+    private Blockers newest = blockers;
+
+    BlockersViewModel(Insights insights) {
+        this.insights = insights;
+    }
+
+    ObservableList<LiveRow<BlockerRow>> shown() {
+        return shown;
+    }
+
+    int leftOut() {
+        return blockers.leftOut();
+    }
+
+    /** Every tree, opened or not. */
+    List<BlockerRow> all() {
+        return newest.worst().stream()
+                .flatMap(blocker -> BlockerRow.treeOf(blocker).stream())
+                .toList();
+    }
+
+    boolean isOpen(Blocker blocker) {
+        return opened.contains(blocker.party().subject());
+    }
+
+    void setOpen(Blocker blocker, boolean isOpen) {
+        if (isOpen) {
+            opened.add(blocker.party().subject());
+        } else {
+            opened.remove(blocker.party().subject());
+        }
+        ShownLists.update(shown, updatedRows(blockers));
+    }
+
+    void touch(long paceNanos) {
+        touch.note(paceNanos);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // An unchanged value is the same object, and a large one.
+    void tick(long paceNanos) {
+        Blockers next = insights.newest().blockers();
+        if (next != blockers && (shown.isEmpty() || !touch.lasts(paceNanos))) {
+            blockers = next;
+            opened.retainAll(next.worst().stream()
+                    .map(blocker -> blocker.party().subject())
+                    .toList());
+            ShownLists.update(shown, updatedRows(next));
+        } else if (next != newest) {
+            // The figures go on in the rows as they stand.
+            var _ = updatedRows(next);
+        }
+        newest = next;
+    }
+
+    private List<LiveRow<BlockerRow>> updatedRows(Blockers of) {
+        List<BlockerRow> rows = of.worst().stream()
+                .flatMap(blocker ->
+                        isOpen(blocker) ? BlockerRow.treeOf(blocker).stream() : Stream.of(BlockerRow.of(blocker)))
+                .toList();
+        return LiveRow.updated(shown, rows, BlockerRow::identity);
+    }
+}

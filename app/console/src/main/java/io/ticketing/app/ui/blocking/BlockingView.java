@@ -1,0 +1,109 @@
+package io.ticketing.app.ui.blocking;
+
+import io.ticketing.app.export.Exportable;
+import io.ticketing.app.export.Instants;
+import io.ticketing.app.fx.Frame;
+import io.ticketing.app.insight.Insights;
+import io.ticketing.app.names.Names;
+import io.ticketing.app.ui.contention.ContentionView;
+import io.ticketing.app.ui.contention.ContentionViewModel;
+import io.ticketing.app.ui.kit.Choice;
+import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.Panes;
+import io.ticketing.app.ui.kit.View;
+import io.ticketing.app.ui.kit.WindowClocks;
+import io.ticketing.app.ui.waitgraph.CyclesPane;
+import io.ticketing.app.ui.waitgraph.WaitGraphView;
+import io.ticketing.app.ui.waitgraph.WaitGraphViewModel;
+import io.ticketing.app.words.Texts;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
+
+/** Who blocks whom? Cycles stand on top; below them the blockers with the heat map, the figures, or the wait graph. */
+public final class BlockingView extends BorderPane implements View {
+    private final Texts texts = Texts.beside(BlockingView.class);
+    private final ObjectProperty<Part> part = new SimpleObjectProperty<>(Part.BLOCKERS);
+    private final Map<Part, List<View>> views = new EnumMap<>(Part.class);
+    private final StackPane parts = new StackPane();
+    private final CyclesPane cycles;
+
+    private enum Part {
+        BLOCKERS,
+        FIGURES,
+        GRAPH
+    }
+
+    /** @param now the moment that is shown */
+    public BlockingView(
+            Insights insights, Names names, WindowClocks clocks, Supplier<Instants> now, BlockingRoutes routes) {
+        ContentionViewModel contention = new ContentionViewModel(insights, names);
+        BlockersPane blockers = new BlockersPane(new BlockersViewModel(insights), names, clocks, now, routes);
+        HeatMapPane heatMap = new HeatMapPane(insights, contention.windowProperty(), names, clocks.pace(), now, routes);
+        ContentionView figures = new ContentionView(contention, clocks, routes.open(), routes.connect());
+        WaitGraphView graph =
+                new WaitGraphView(new WaitGraphViewModel(insights), names, clocks, routes.open(), routes.connect());
+        add(Part.BLOCKERS, Panes.split(0.56, blockers, heatMap), blockers, heatMap);
+        add(Part.FIGURES, figures, figures);
+        add(Part.GRAPH, graph, graph);
+        cycles = new CyclesPane(insights, names, routes.open(), routes.forceRelease());
+        cycles.maxHeightProperty().bind(heightProperty().divide(3));
+        getStyleClass().add("blocking-view");
+        parts.setMinSize(0, 0);
+        setMinSize(0, 0);
+        setTop(new VBox(
+                Panes.bar(
+                        Labels.title(texts.text("title")),
+                        Panes.spacer(),
+                        new Choice<>("blocking", one -> texts.text("part." + one), part)),
+                cycles));
+        setCenter(parts);
+    }
+
+    private void add(Part which, Region content, View... ofPart) {
+        views.put(which, List.of(ofPart));
+        content.setMinSize(0, 0);
+        content.visibleProperty().bind(part.isEqualTo(which));
+        content.managedProperty().bind(content.visibleProperty());
+        parts.getChildren().add(content);
+    }
+
+    @Override
+    public void showPart(String formerId) {
+        part.set(formerId.equals("waitgraph") ? Part.GRAPH : Part.FIGURES);
+    }
+
+    @Override
+    public void accept(Frame frame) {
+        cycles.accept(frame);
+        views.values().stream().flatMap(List::stream).forEach(view -> view.accept(frame));
+    }
+
+    @Override
+    public void tick(long nowNanos) {
+        cycles.tick(nowNanos);
+        shown().forEach(view -> view.tick(nowNanos));
+    }
+
+    private Stream<View> shown() {
+        return views.getOrDefault(part.get(), List.of()).stream();
+    }
+
+    /** A hidden part takes what is new just before it is exported. */
+    @Override
+    public List<Exportable> exports(Supplier<Instants> now) {
+        return Stream.concat(shown(), views.values().stream().flatMap(List::stream))
+                .distinct()
+                .flatMap(view -> view.exports(now).stream()
+                        .map(one -> one.after(() -> view.tick(now.get().nowNanos()))))
+                .toList();
+    }
+}

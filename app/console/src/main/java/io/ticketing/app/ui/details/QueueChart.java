@@ -1,0 +1,89 @@
+package io.ticketing.app.ui.details;
+
+import io.ticketing.app.drawing.Ink;
+import io.ticketing.app.drawing.LineChart;
+import io.ticketing.app.drawing.Sketch;
+import io.ticketing.app.export.Instants;
+import io.ticketing.app.insight.Growth;
+import io.ticketing.app.insight.Series;
+import io.ticketing.app.ui.kit.DrawingPane;
+import io.ticketing.app.ui.kit.Ems;
+import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.ThemeColours;
+import io.ticketing.app.words.Formats;
+import io.ticketing.app.words.Texts;
+import java.util.List;
+import java.util.stream.IntStream;
+import javafx.scene.control.Label;
+import javafx.scene.layout.VBox;
+
+/** Is it getting worse? The length of the queue in a sentence and, if anybody waited lately, as a chart. */
+final class QueueChart extends VBox {
+    private static final double HEIGHT = 92;
+
+    private final Texts texts;
+    private final Label verdict = Labels.note("queue-trend");
+    private final ThemeColours colours = new ThemeColours();
+    private final DrawingPane canvas = new DrawingPane(colours, this::draw);
+    private Series queue = Series.NONE;
+    private Instants now = new Instants(0, 0);
+    private Object drawn = List.of();
+
+    QueueChart(Texts texts) {
+        this.texts = texts;
+        canvas.setId("queue-chart");
+        canvas.managedProperty().bind(canvas.visibleProperty());
+        Ems.prefHeight(canvas, HEIGHT);
+        getChildren().addAll(colours.node(), verdict, canvas);
+    }
+
+    void show(Series next, int waiters, Instants nextNow) {
+        queue = next;
+        now = nextNow;
+        verdict.setText(verdict(waiters));
+        canvas.setVisible(queue.highest() > 0);
+        List<?> wanted = List.of(queue, colours.of(Ink.SURFACE));
+        if (!wanted.equals(drawn)) {
+            drawn = wanted;
+            canvas.draw();
+        }
+    }
+
+    private String verdict(int waiters) {
+        if (waiters == 0) {
+            return texts.text("queue.none");
+        }
+        return IntStream.range(0, queue.values().size() - 1)
+                .filter(slot -> queue.nanosAt(slot + 1) > now.nowNanos() - Growth.OVER_NANOS
+                        && !queue.values().get(slot).isNaN())
+                .mapToObj(slot -> compared(waiters, slot))
+                .findFirst()
+                .orElseGet(() -> texts.text("trend.unknown", Formats.count(waiters)));
+    }
+
+    private String compared(int waiters, int slot) {
+        long earlier = Math.round(queue.values().get(slot));
+        return texts.text(
+                "trend." + Growth.of((double) earlier, waiters),
+                Formats.count(waiters),
+                Formats.count(earlier),
+                Formats.clockTime(now.wallMillisAt(queue.nanosAt(slot))));
+    }
+
+    private void draw(Sketch sketch) {
+        List<LineChart.Sample> samples = IntStream.range(0, queue.values().size())
+                .mapToObj(slot -> new LineChart.Sample(
+                        now.wallMillisAt(Math.min(now.nowNanos(), queue.nanosAt(slot + 1))),
+                        queue.values().get(slot)))
+                .toList();
+        if (!samples.isEmpty() && queue.fromNanos() < now.nowNanos()) {
+            new LineChart(
+                            samples,
+                            now.wallMillisAt(queue.fromNanos()),
+                            samples.getLast().wallMillis(),
+                            Ink.WAITING,
+                            List.of())
+                    .draw(sketch);
+        }
+    }
+}

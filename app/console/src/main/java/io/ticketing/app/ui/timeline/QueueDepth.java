@@ -1,0 +1,79 @@
+package io.ticketing.app.ui.timeline;
+
+import io.ticketing.app.drawing.Ink;
+import io.ticketing.app.drawing.Sketch;
+import io.ticketing.app.insight.Bar;
+import io.ticketing.app.insight.Waiters;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+
+/** How many waited at each instant. Instants are local monotonic. Immutable. */
+final class QueueDepth {
+    static final QueueDepth NONE = new QueueDepth(List.of(), List.of());
+
+    /** In order; at one instant who leaves comes first. */
+    private final List<Step> steps = new ArrayList<>();
+
+    private record Step(long atNanos, int change) {}
+
+    /** @param unseen who waits and has no bar */
+    QueueDepth(List<Bar> bars, List<Waiters> unseen) {
+        unseen.forEach(waiters -> steps.add(new Step(waiters.sinceNanos(), waiters.count())));
+        for (Bar bar : bars) {
+            if (bar.kind() == Bar.Kind.WAIT) {
+                steps.add(new Step(bar.fromNanos(), 1));
+                if (bar.outcome() != Bar.Ending.LASTS) {
+                    steps.add(new Step(bar.toNanos(), -1));
+                }
+            }
+        }
+        steps.sort(Comparator.comparingLong(Step::atNanos).thenComparingInt(Step::change));
+    }
+
+    int at(long nanos) {
+        return steps.stream()
+                .takeWhile(step -> step.atNanos() <= nanos)
+                .mapToInt(Step::change)
+                .sum();
+    }
+
+    /** The most that waited in each of so many equal parts of a span, so that no short peak is lost. */
+    int[] peaks(Span span, int parts) {
+        int[] peaks = new int[parts];
+        int depth = 0;
+        int next = 0;
+        for (int part = 0; part < parts; part++) {
+            long begin = span.at(part / (double) parts);
+            long end = span.at((part + 1.0) / parts);
+            peaks[part] = depth;
+            while (next < steps.size() && steps.get(next).atNanos() < end) {
+                Step step = steps.get(next++);
+                depth += step.change();
+                peaks[part] = step.atNanos() <= begin ? depth : Math.max(peaks[part], depth);
+            }
+        }
+        return peaks;
+    }
+
+    /** Fills the sketch with the area over this span, and its scale. */
+    void draw(Sketch sketch, Span span, TimeLineWords words) {
+        int[] peaks = peaks(span, Math.max(1, (int) sketch.width()));
+        int highest = Arrays.stream(peaks).max().orElse(0);
+        double top = 2 * sketch.em();
+        double base = Math.floor(sketch.height() - sketch.em() / 2);
+        sketch.line(0, top, sketch.width(), top, Ink.TRACK);
+        sketch.line(0, base, sketch.width(), base, Ink.LINE);
+        int from = 0;
+        for (int x = 1; x <= peaks.length; x++) {
+            if (x == peaks.length || peaks[x] != peaks[from]) {
+                double height = (base - top) * peaks[from] / Math.max(1, highest);
+                sketch.box(from, base - height, x - from, height, Ink.WAITING, 0.3);
+                sketch.box(from, base - height, x - from, Math.min(1.5, height), Ink.WAITING);
+                from = x;
+            }
+        }
+        sketch.text(8, top - 0.7 * sketch.em(), words.depth(highest), Ink.WAITING);
+    }
+}

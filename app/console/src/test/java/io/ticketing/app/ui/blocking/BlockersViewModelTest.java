@@ -1,0 +1,83 @@
+package io.ticketing.app.ui.blocking;
+
+import static io.ticketing.app.Observed.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.ScriptedLocks;
+import io.ticketing.app.export.Instants;
+import io.ticketing.app.export.Written;
+import io.ticketing.app.insight.InsightFixture;
+import io.ticketing.app.insight.InsightQuery;
+import io.ticketing.app.names.NameRow;
+import io.ticketing.app.names.NameTable;
+import io.ticketing.app.names.Names;
+import io.ticketing.app.names.Service;
+import io.ticketing.app.ui.FakeInsights;
+import io.ticketing.app.ui.kit.LiveRow;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class BlockersViewModelTest {
+    private static final long START = 7_200 * SECOND;
+
+    private final ScriptedLocks locks = new ScriptedLocks(START);
+    private final InsightFixture insight = new InsightFixture();
+    private final FakeInsights insights = new FakeInsights();
+    private final BlockersViewModel model = new BlockersViewModel(insights);
+
+    @Test
+    void aHolderOpensIntoItsVictimsThoseThatBlockOthersFirstAndStaysOpen() {
+        locks.hold(1, "a")
+                .hold(3, "b")
+                .queue(2, "a")
+                .queue(3, "a")
+                .queue(4, "b")
+                .after(1);
+        assertThat(show()).containsExactly("0 HOLDER 1 a", "0 HOLDER 3 b");
+        model.setOpen(model.shown().getFirst().value().blocker(), true);
+        locks.after(1);
+        assertThat(show())
+                .containsExactly(
+                        "0 HOLDER 1 a",
+                        "1 KEY 1 a",
+                        "2 VICTIM 3 a",
+                        "3 KEY 3 b",
+                        "4 VICTIM 4 b",
+                        "2 VICTIM 2 a",
+                        "0 HOLDER 3 b");
+    }
+
+    @Test
+    void underThePointerFiguresGoOnAndRowsStay() {
+        locks.hold(1, "a").hold(2, "b").queue(3, "a").after(1);
+        show();
+        locks.queue(4, "b").queue(5, "b").after(5);
+        model.touch(locks.script.now);
+        assertThat(show()).containsExactly("0 HOLDER 1 a");
+        assertThat(model.shown().getFirst().value().causedNanos()).isEqualTo(6 * SECOND);
+        locks.after(2);
+        assertThat(show()).containsExactly("0 HOLDER 2 b", "0 HOLDER 1 a");
+    }
+
+    @Test
+    void theExportHasClosedTreesTooWithNames() {
+        locks.hold(1, "a").disconnect("a").queue(2, "a").after(40);
+        show();
+        Instants now = new Instants(START, 0);
+        Names names = new NameTable(List.of(new NameRow("", "10.0.3.1", new Service("billing", "", "", ""))));
+        List<String> lines = Written.csv(new BlockerColumns(names, () -> now).sheet(model.all(), now));
+        assertThat(lines).hasSize(4);
+        assertThat(lines.get(1))
+                .startsWith("HOLDER,0,billing (10.0.3.1:4000),1,a,1,0,40000,")
+                .endsWith(",false,GONE");
+    }
+
+    private List<String> show() {
+        insights.say(insight.of(locks, InsightQuery.FIRST));
+        model.tick(locks.script.now);
+        return LiveRow.values(model.shown()).stream()
+                .map(row -> row.depth() + " " + row.kind() + " " + row.party().owner() + " "
+                        + row.key().text())
+                .toList();
+    }
+}

@@ -1,0 +1,54 @@
+package io.ticketing.app.ui.shell;
+
+import io.ticketing.app.EventScript;
+import io.ticketing.app.Observed;
+import io.ticketing.app.ScriptedLocks;
+import io.ticketing.app.names.NameRow;
+import io.ticketing.app.names.NameTable;
+import io.ticketing.app.names.Service;
+import io.ticketing.observer.ObserverSignal;
+import java.util.List;
+
+/** Four minutes of a server: a holder that hangs before 200 requests, after one that was forced; a dead holder; a cycle; many orders. */
+final class BlockedServer {
+    static final String HOT = "payment:settle";
+
+    private BlockedServer() {}
+
+    static void tell(ConsoleFixture console) {
+        ScriptedLocks locks = new ScriptedLocks(System.nanoTime() - 240 * Observed.SECOND);
+        locks.hold(7, HOT)
+                .hold(2, "report:daily")
+                .disconnect("report:daily")
+                .hold(210, "ledger:eu")
+                .hold(3, "stock:A")
+                .after(1)
+                .hold(4, "stock:B");
+        for (int second = 1; second < 240; second++) {
+            switch (second) {
+                case 30 -> locks.queue(1, HOT);
+                case 60, 70, 80, 90, 100, 110 -> locks.queue(1_000 + second, "report:daily");
+                case 120, 130, 140, 150, 160 -> locks.queue(1_000 + second, "ledger:eu");
+                case 170 -> locks.queue(3, "stock:B").queue(4, "stock:A");
+                case 205 -> locks.releaseFrom("10.0.9.9:5000", HOT);
+                default -> {}
+            }
+            if (second >= 40) {
+                locks.queue(200 + 10 * (second % 40) + second / 40, HOT);
+            }
+            String passing = (second % 60 < 35 ? "order:" : "user:") + second;
+            locks.hold(5, passing).queue(6, passing).after(1).release(passing).release(passing);
+        }
+        console.names.use(new NameTable(List.of(
+                new NameRow(
+                        "",
+                        "10.0.3.1",
+                        new Service("settlement", "Payments", "payments@example.org", "https://example.org/settle")),
+                new NameRow("", "10.0.3.20-10.0.3.59", new Service("checkout", "Shop", "", "")))));
+        console.network.snapshot(locks.keys());
+        console.network.say(new ObserverSignal.Events(locks.script.take(), 0));
+        // An event of now, since cycles are not looked for while events are late.
+        console.network.say(new ObserverSignal.Events(
+                new EventScript(System.nanoTime()).busy(6, "user:1").take(), 0));
+    }
+}

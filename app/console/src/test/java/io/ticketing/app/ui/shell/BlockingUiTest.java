@@ -1,0 +1,106 @@
+package io.ticketing.app.ui.shell;
+
+import static io.ticketing.app.ui.shell.UiRobot.isShown;
+import static io.ticketing.app.ui.shell.UiRobot.onFx;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ticketing.app.settings.Settings;
+import io.ticketing.client.ReleaseRequest;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeySet;
+import java.nio.file.Path;
+import javafx.scene.Node;
+import javafx.scene.control.Label;
+import javafx.scene.input.KeyCode;
+import javafx.stage.Stage;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.testfx.framework.junit5.Start;
+
+/** Everything in the room leads on. */
+@ExtendWith(UiRobot.class)
+class BlockingUiTest {
+    private final UiRobot robot = new UiRobot();
+
+    @TempDir
+    private Path folder;
+
+    private ConsoleFixture console;
+
+    @Start
+    void start(Stage stage) {
+        console = new ConsoleFixture(stage, folder.resolve("s.json"), Settings.Theme.LIGHT, 1_280, 800);
+    }
+
+    @BeforeEach
+    void connect() {
+        console.connectAndAwaitKeys();
+        BlockedServer.tell(console);
+        open("blocking");
+        await().until(() -> isShown(robot, "growing")
+                && robot.lookup("#cycle-release").tryQuery().isPresent());
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        console.close();
+    }
+
+    @Test
+    void aHolderLeadsThroughItsTreeToTheDetailsOfAKeyAndOnToItsTimeLine() {
+        robot.clickOn("settlement (10.0.3.1:4000)");
+        await().until(() -> isShown(robot, "payments@example.org"));
+        robot.type(KeyCode.DOWN, KeyCode.ENTER);
+        assertThat(selectedKey()).isEqualTo(BlockedServer.HOT);
+        await().untilAsserted(() -> assertThat(
+                        robot.lookup("#queue-trend").queryLabeled().getText())
+                .matches("\\w+: 200 waiting, \\d+ at [\\d:]{8}\\."));
+        assertThat(robot.lookup("× 5").queryAllAs(Node.class))
+                .filteredOn(Label.class::isInstance)
+                .hasSize(40);
+        robot.clickOn("#details-timeline");
+        assertThat(robot.lookup("#timeline-subject").queryTextInputControl().getText())
+                .isEqualTo(BlockedServer.HOT);
+    }
+
+    @Test
+    void theHeatMapThePictureAndTheCycleCanBeClicked() {
+        clickAt("#heat-canvas", 30, 28);
+        await().until(() -> selectedKey().equals("ledger:eu"));
+        open("waitgraph");
+        robot.clickOn("#waits-picture");
+        clickAt("#wait-picture", 300, 18);
+        await().until(() -> selectedKey().equals(BlockedServer.HOT));
+        open("contention");
+        robot.clickOn(".cycle-key");
+        assertThat(selectedKey()).startsWith("stock:");
+        open("blocking");
+        robot.clickOn("#cycle-release");
+        assertThat(console.network.releases).isEmpty();
+        robot.clickOn(".armed");
+        await().untilAsserted(() -> assertThat(console.network.releases)
+                .containsExactly(new ReleaseRequest(KeySet.of(Key.of("stock:A")), 5_004)));
+    }
+
+    private void clickAt(String query, double x, double y) {
+        UiRobot.settle();
+        robot.clickOn(onFx(() -> robot.lookup(query).query().localToScreen(x, y)));
+    }
+
+    private String selectedKey() {
+        return onFx(
+                () -> String.valueOf(console.window.keys().selectedKeyProperty().get()));
+    }
+
+    private void open(String view) {
+        onFx(() -> {
+            console.window.open(view);
+            return null;
+        });
+        UiRobot.settle();
+    }
+}

@@ -1,0 +1,137 @@
+package io.ticketing.app.insight;
+
+import static io.ticketing.app.Observed.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.ScriptedLocks;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class BlockersTest {
+    private static final long START = 7_200 * SECOND;
+
+    private final ScriptedLocks locks = new ScriptedLocks(START);
+    private final InsightFixture insight = new InsightFixture();
+
+    @Test
+    void aClientIsOneRowWhateverKeysItHoldsAndCausesWhatIsWaitedBehindItsVictims() {
+        locks.hold(11, "a")
+                .hold(12, "b")
+                .hold(2, "c")
+                .queue(4, "c")
+                .after(10)
+                .queue(2, "a")
+                .after(5)
+                .queue(3, "b")
+                .after(5);
+        List<Blocker> worst = blockers().worst();
+        assertThat(worst).extracting(Blocker::causedNanos).containsExactly((10 + 5 + 10) * SECOND, 20 * SECOND);
+        Blocker first = worst.getFirst();
+        assertThat(first)
+                .returns(2, Blocker::direct)
+                .returns(1, Blocker::indirect)
+                .returns(3, Blocker::clients)
+                .returns(START + 10 * SECOND, Blocker::sinceNanos);
+        assertThat(first.keys()).extracting(key -> key.key().text()).containsExactly("a", "b");
+        assertThat(first.keys()
+                        .getFirst()
+                        .victims()
+                        .getFirst()
+                        .keys()
+                        .getFirst()
+                        .victims())
+                .extracting(victim -> victim.party().owner())
+                .containsExactly(4L);
+    }
+
+    @Test
+    void clientsThatTimeOutAndAskAgainDoNotMakeABlockageLookYoungOrGrowing() {
+        locks.hold(1, "k").after(3).queue(2, "k");
+        for (int i = 0; i < 10; i++) {
+            locks.after(10).timeOut("k").queue(2, "k");
+        }
+        locks.after(4);
+        assertThat(worst())
+                .returns(104 * SECOND, Blocker::causedNanos)
+                .returns(START + 3 * SECOND, Blocker::sinceNanos)
+                .returns(false, Blocker::isGrowing);
+        locks.queue(3, "k").after(1);
+        assertThat(worst().isGrowing()).isTrue();
+    }
+
+    @Test
+    void aNewHolderIsNotBlamedForTheOneBefore() {
+        locks.hold(1, "k")
+                .queue(2, "k")
+                .queue(3, "k")
+                .queue(4, "k")
+                .queue(5, "k")
+                .after(20)
+                .timeOut("k")
+                .release("k")
+                .after(2)
+                .timeOut("k")
+                .after(1);
+        assertThat(worst())
+                .returns((2 + 3) * SECOND, Blocker::causedNanos)
+                .returns(START + 20 * SECOND, Blocker::sinceNanos);
+    }
+
+    @Test
+    void aroundACycleNobodyIsItsOwnVictim() {
+        locks.hold(1, "a").hold(2, "b").queue(1, "b").queue(2, "a").after(5);
+        assertThat(blockers().worst()).extracting(Blocker::waiting).containsExactly(1, 1);
+    }
+
+    @Test
+    void aSetWaitsOnceAndBlocksTheFreeKeysThatItReserves() {
+        locks.hold(1, "a").hold(1, "b").queue(2, "a", "b", "c").queue(3, "c").after(5);
+        assertThat(worst())
+                .returns(1, Blocker::direct)
+                .returns(1, Blocker::indirect)
+                .returns(10 * SECOND, Blocker::causedNanos);
+    }
+
+    @Test
+    void waitersWhoseEventsWereNotSeenCountForWhatIsCertain() {
+        locks.hold(1, "k")
+                .queue(2, "k")
+                .after(50)
+                .queue(3, "k")
+                .after(50)
+                .script
+                .take();
+        assertThat(worst()).returns(START, Blocker::sinceNanos).returns(false, Blocker::isGrowing);
+        locks.after(10);
+        assertThat(worst().causedNanos()).isEqualTo((110 + 10) * SECOND);
+        assertThat(worst().keys().getFirst().unlisted()).isEqualTo(2);
+    }
+
+    @Test
+    void amongVeryManyHoldersTheHeadOfAChainIsFoundAndItsTreeIsBounded() {
+        locks.hold(1, "head").hold(2, "hot");
+        for (long i = 0; i < 300; i++) {
+            locks.hold(1_000 + 10 * i, "k" + i).queue(10_000 + 10 * i, "k" + i).queue(20_000 + 10 * i, "hot");
+        }
+        locks.after(1).queue(2, "head").after(400);
+        assertThat(worst().party().owner()).isOne();
+        assertThat(worst().indirect()).isEqualTo(300);
+        assertThat(worst().keys()
+                        .getFirst()
+                        .victims()
+                        .getFirst()
+                        .keys()
+                        .getFirst()
+                        .unlisted())
+                .isEqualTo(51);
+        assertThat(blockers().leftOut()).isEqualTo(201);
+    }
+
+    private Blocker worst() {
+        return blockers().worst().getFirst();
+    }
+
+    private Blockers blockers() {
+        return insight.of(locks, InsightQuery.FIRST).blockers();
+    }
+}
