@@ -37,6 +37,22 @@
   # Requests of one connection that wait for their reply.
   #pipelined-per-connection: 4096
 
+#history:
+  # Keep the history for consoles in this directory too, where it outlasts a restart; one for each node.
+  #dir: DIR
+
+  # The most MiB of history in that directory.
+  #size: 1024
+
+  # The most MiB of history in memory; 0 keeps no history.
+  #memory: 32
+
+  # History older than this is deleted.
+  #age: 24h
+
+  # The most events a second that go into the history; the others are counted as missed.
+  #rate: 12000
+
 #tls:
   # A certificate chain in PEM form: a server then speaks TLS, and nodes show it to each other.
   #certificate: FILE

@@ -1,5 +1,6 @@
 package io.ticketing.observer;
 
+import io.ticketing.observer.proto.HistoryPart;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.problem.Problem;
 
@@ -8,6 +9,9 @@ interface ConversationEvents {
     void welcomed(Welcome welcome);
 
     void signal(ObserverSignal signal);
+
+    /** Comes only to those who asked for it. */
+    default void history(HistoryPart part) {}
 
     /** The server refused for good, or is no observer port; another attempt would end alike. */
     void refused(Problem problem);

@@ -21,12 +21,13 @@ import org.jspecify.annotations.Nullable;
  * @param clock of the server, when it made the frame
  * @param arrivedNanos local monotonic instant
  */
-record FrameReader(Clock clock, long arrivedNanos) {
+public record FrameReader(Clock clock, long arrivedNanos) {
     private static final long NANOS_PER_MILLI = 1_000_000L;
     /** A century: whatever a server says, no instant overflows. */
     private static final long MAX_MILLIS = 100L * 365 * 24 * 3_600 * 1_000;
 
-    ObservedKey key(KeyState state) {
+    /** A key with its holder and its waiters. */
+    public ObservedKey key(KeyState state) {
         return new ObservedKey(
                 key(state.getKey()),
                 holding(state),
@@ -77,7 +78,7 @@ record FrameReader(Clock clock, long arrivedNanos) {
     }
 
     /** Of a kind that is known. */
-    ObservedEvent event(Event event) {
+    public ObservedEvent event(Event event) {
         long ageNanos = Math.max(0, clock.getMonotonicNanos() - event.getMonotonicNanos());
         return new ObservedEvent(
                 event.getSequence(),

@@ -13,12 +13,16 @@ import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.ticketing.client.Backoff;
 import io.ticketing.net.ConnectFailure;
+import io.ticketing.observer.proto.HistoryPart;
 import io.ticketing.observer.proto.ObserverReply;
+import io.ticketing.observer.proto.ObserverRequest;
+import io.ticketing.observer.proto.ReadHistory;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.problem.Problem;
 import io.ticketing.tls.TlsSetup;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +38,7 @@ public final class ObserverClient implements ObserverSession {
     private final Events events = new Events();
     private ObserverSubscription subscription;
     private Backoff backoff = Backoff.NONE;
+    private Consumer<HistoryPart> historyParts = _ -> {};
     private int attempt;
     private long welcomedNanos;
     private @Nullable Channel channel;
@@ -100,7 +105,7 @@ public final class ObserverClient implements ObserverSession {
                 })
                 .connect(options.address().host(), options.address().port());
         channel = connecting.channel();
-        var unused = connecting.addListener(done -> {
+        var _ = connecting.addListener(done -> {
             if (!done.isSuccess()) {
                 events.lost(reason(done.cause(), options.nanoTime().getAsLong() - startNanos), false);
             }
@@ -129,6 +134,15 @@ public final class ObserverClient implements ObserverSession {
         return latest != null && latest.hasAnswered();
     }
 
+    /** Asks the server that has welcomed this session; the parts come on the session's thread. */
+    void readHistory(ReadHistory wanted, Consumer<HistoryPart> parts) {
+        loop.execute(() -> {
+            historyParts = parts;
+            Objects.requireNonNull(conversation)
+                    .write(ObserverRequest.newBuilder().setReadHistory(wanted).build());
+        });
+    }
+
     private void lookAt(ObserverSubscription wanted) {
         subscription = wanted;
         if (conversation != null) {
@@ -149,13 +163,13 @@ public final class ObserverClient implements ObserverSession {
         if (!closed) {
             closed = true;
             loop.execute(this::closeChannel);
-            var unused = group.shutdownGracefully(0, 2, TimeUnit.SECONDS);
+            var _ = group.shutdownGracefully(0, 2, TimeUnit.SECONDS);
         }
     }
 
     private void closeChannel() {
         if (channel != null) {
-            var unused = channel.close();
+            var _ = channel.close();
         }
     }
 
@@ -175,6 +189,13 @@ public final class ObserverClient implements ObserverSession {
         }
 
         @Override
+        public void history(HistoryPart part) {
+            if (!closed) {
+                historyParts.accept(part);
+            }
+        }
+
+        @Override
         public void refused(Problem problem) {
             signal(new ObserverSignal.Refused(options.address(), problem));
         }
@@ -189,7 +210,7 @@ public final class ObserverClient implements ObserverSession {
             attempt = hadWelcome ? 0 : attempt;
             Duration delay = backoff.delay();
             signal(new ObserverSignal.Lost(options.address(), reason, now + delay.toNanos()));
-            var unused = loop.schedule(ObserverClient.this::connect, delay.toMillis(), TimeUnit.MILLISECONDS);
+            var _ = loop.schedule(ObserverClient.this::connect, delay.toMillis(), TimeUnit.MILLISECONDS);
         }
     }
 }

@@ -64,7 +64,7 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
     private void giveUpWithoutWelcome(ChannelHandlerContext active) {
         if (welcome == null && active.channel().isActive()) {
             end = silence(options.handshakeTimeout().toSeconds());
-            var unused = active.close();
+            var _ = active.close();
         }
     }
 
@@ -89,7 +89,11 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
                         .pong(reply.getPong().getId(), reply.getPong().getClock())
                         .ifPresent(trip -> measured(trip, reply.getPong().getClock()));
             // A newer server may say more; what is not known here is skipped.
-            case KIND_NOT_SET -> {}
+            case KIND_NOT_SET -> {
+                if (reply.hasHistory()) {
+                    events.history(reply.getHistory());
+                }
+            }
         }
     }
 
@@ -128,7 +132,7 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
     }
 
     private static void cancelAtEnd(ChannelHandlerContext active, Future<?> timer) {
-        var unused = active.channel().closeFuture().addListener(ignored -> timer.cancel(false));
+        var _ = active.channel().closeFuture().addListener(ignored -> timer.cancel(false));
     }
 
     private long heartbeatMillis() {
@@ -147,7 +151,7 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
         }
         if (quietNanos > giveUpNanos()) {
             end = Problem.of("silent.again", options.address(), TimeUnit.NANOSECONDS.toSeconds(quietNanos));
-            var unused = active.close();
+            var _ = active.close();
         }
     }
 
@@ -166,7 +170,7 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
             case REFUSAL_REASON_MALFORMED, REFUSAL_REASON_UNSPECIFIED, UNRECOGNIZED ->
                 refusal = Problem.verbatim(message.getText());
         }
-        var unused = active.close();
+        var _ = active.close();
     }
 
     /**
@@ -192,9 +196,9 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
         write(ObserverRequests.watchQueues(wanted));
     }
 
-    private void write(ObserverRequest request) {
+    void write(ObserverRequest request) {
         if (context != null) {
-            var unused = context.writeAndFlush(request);
+            var _ = context.writeAndFlush(request);
         }
     }
 
@@ -215,7 +219,7 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
                     .ifPresentOrElse(
                             this::refuse, () -> end = Problem.of("of", options.address(), Problem.from(cause)));
         }
-        var unused = active.close();
+        var _ = active.close();
     }
 
     /** A connection that once was secured broke for now: there is no other way to speak to this server. */

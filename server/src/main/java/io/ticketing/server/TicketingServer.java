@@ -11,6 +11,7 @@ import io.ticketing.server.expiry.CertificateDates;
 import io.ticketing.server.expiry.ExpiryWatch;
 import io.ticketing.server.frontend.FrontEnd;
 import io.ticketing.server.frontend.FrontEndContext;
+import io.ticketing.server.history.HistoryLimits;
 import io.ticketing.server.loop.Clocks;
 import io.ticketing.server.loop.ConnectionLog;
 import io.ticketing.server.loop.FrontEndFigures;
@@ -110,6 +111,8 @@ public final class TicketingServer implements AutoCloseable {
                 observerPort.open(config.observer().get(), () -> welcome(serverId));
             }
             openListeners(new RateLimitedLog(LOG, clocks.nanoTime()), random);
+            observerPort.keepHistory(
+                    HistoryLimits.of(config.settings()), welcome(serverId).build());
             mode.start();
         } catch (IOException failed) {
             close();

@@ -51,6 +51,13 @@ public final class ServerConfigReader {
         Optional<HostPort> observer = ports.observer(observerToken);
         Optional<HostPort> metrics = ports.metrics(observer);
         Optional<TlsFiles> tls = new TlsReader(check).own();
+        if (check.reports() == 0
+                && check.isNamed(ServerSettings.HISTORY)
+                && (observer.isEmpty() || check.values().get(ServerSettings.HISTORY_MEMORY) == 0)) {
+            check.report(
+                    ServerSettings.HISTORY,
+                    "No history is kept with --observer off or --history-memory 0; leave that out, or this directory.");
+        }
         if (check.reports() > 0) {
             return new ConfigOutcome.Invalid(check.problems());
         }

@@ -5,6 +5,7 @@ import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.IdentityFingerprint;
 import io.ticketing.secret.SecretName;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -82,6 +83,42 @@ public final class ServerSettings {
             "pipelined-per-connection",
             LockLimits.DEFAULT.pipelinedPerConnection(),
             "Requests of one connection that wait for their reply");
+
+    public static final Setting<Path> HISTORY = row(
+            "--history",
+            "TICKETING_HISTORY",
+            "history.dir",
+            SettingType.DIRECTORY,
+            "",
+            "Keep the history for consoles in this directory too, where it outlasts a restart; one for each node");
+    public static final Setting<Integer> HISTORY_SIZE = row(
+            "--history-size",
+            "",
+            "history.size",
+            SettingType.number("MIB", "The size of the history in MiB", 1, 1024),
+            "1024",
+            "The most MiB of history in that directory");
+    public static final Setting<Integer> HISTORY_MEMORY = row(
+            "--history-memory",
+            "",
+            "history.memory",
+            SettingType.number("MIB", "The memory of the history in MiB", 0, 32),
+            "32",
+            "The most MiB of history in memory; 0 keeps no history");
+    public static final Setting<Duration> HISTORY_AGE = row(
+            "--history-age",
+            "",
+            "history.age",
+            SettingType.age("The age of the history"),
+            "24h",
+            "History older than this is deleted");
+    public static final Setting<Integer> HISTORY_RATE = row(
+            "--history-rate",
+            "",
+            "history.rate",
+            SettingType.count("The rate of the history", 12000),
+            "12000",
+            "The most events a second that go into the history; the others are counted as missed");
 
     public static final Setting<Path> TLS_CERTIFICATE = row(
             "--tls-certificate",

@@ -1,10 +1,12 @@
 package io.ticketing.server.config;
 
 import io.ticketing.file.PathText;
+import io.ticketing.protocol.DurationText;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.TypedText;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -84,18 +86,30 @@ public record SettingType<T>(String label, String expected, Shape shape, Functio
 
     /** A whole number of at least 1. */
     static SettingType<Integer> count(String what, int byDefault) {
-        return new SettingType<>("COUNT", "a number", Shape.TEXT, text -> {
+        return number("COUNT", what, 1, byDefault);
+    }
+
+    static SettingType<Integer> number(String label, String what, int least, int byDefault) {
+        return new SettingType<>(label, "a number", Shape.TEXT, text -> {
             try {
                 int value = Integer.parseInt(text.replace("_", ""));
-                if (value >= 1) {
+                if (value >= least) {
                     return value;
                 }
             } catch (NumberFormatException notANumber) {
                 // said below, with the range
             }
-            throw new IllegalArgumentException(what + " is a whole number from 1 to " + Integer.MAX_VALUE + ", not \""
-                    + text + "\"; the default is " + byDefault + ".");
+            throw new IllegalArgumentException(what + " is a whole number from " + least + " to " + Integer.MAX_VALUE
+                    + ", not \"" + text + "\"; the default is " + byDefault + ".");
         });
+    }
+
+    /** A duration with its unit, from a minute to a year. */
+    static SettingType<Duration> age(String what) {
+        return text("DURATION", text -> DurationText.read(text)
+                .filter(age -> age.toMinutes() >= 1 && age.toDays() <= 366)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        what + " is from a minute to a year, such as 90min or 24h, not \"" + text + "\".")));
     }
 
     /** Where to listen, or empty for off. Without a usual port, one has to be named. */

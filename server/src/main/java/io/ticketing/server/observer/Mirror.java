@@ -30,6 +30,11 @@ final class Mirror {
         complete = false;
     }
 
+    /** It was not kept up closely, and is not to be shown before it has equalled the table again. */
+    void markBehind() {
+        complete = false;
+    }
+
     /** Whether it has been equal to the table once; since then it follows. */
     boolean isComplete() {
         return complete;

@@ -10,6 +10,7 @@ import io.ticketing.observer.proto.Hello;
 import io.ticketing.observer.proto.ObserverReply;
 import io.ticketing.observer.proto.ObserverRequest;
 import io.ticketing.observer.proto.Pong;
+import io.ticketing.observer.proto.ReadHistory;
 import io.ticketing.observer.proto.RefusalReason;
 import io.ticketing.observer.proto.Refused;
 import io.ticketing.observer.proto.Welcome;
@@ -36,6 +37,7 @@ final class ObserverConnection extends SimpleChannelInboundHandler<ObserverReque
     private @Nullable ScheduledFuture<?> helloLimit;
     private boolean welcomed;
     private boolean ended;
+    private boolean hasReadHistory;
 
     ObserverConnection(
             ObserverHub hub,
@@ -69,6 +71,8 @@ final class ObserverConnection extends SimpleChannelInboundHandler<ObserverReque
         }
         if (request.hasHello()) {
             hello(context, request.getHello());
+        } else if (welcomed && request.hasReadHistory()) {
+            readHistory(context, request.getReadHistory());
         } else if (welcomed) {
             serve(context, request);
         } else {
@@ -82,6 +86,15 @@ final class ObserverConnection extends SimpleChannelInboundHandler<ObserverReque
             case SUBSCRIBE -> hub.subscribe(context.channel(), request.getSubscribe());
             case WATCH_QUEUES -> hub.watchQueues(context.channel(), request.getWatchQueues());
             case HELLO, KIND_NOT_SET -> malformed(context, "This observer port does not know that request.");
+        }
+    }
+
+    private void readHistory(ChannelHandlerContext context, ReadHistory wanted) {
+        if (hasReadHistory || !hub.keepsHistory()) {
+            malformed(context, "The history is read once for each connection, and only where Welcome offers it.");
+        } else {
+            hasReadHistory = true;
+            hub.sendHistory(context.channel(), wanted);
         }
     }
 
@@ -116,7 +129,11 @@ final class ObserverConnection extends SimpleChannelInboundHandler<ObserverReque
         hub.welcome(context.channel());
         log.line("observer {}: welcomed: {}", Ports.remoteOf(context.channel()), printable(hello.getObserverName()));
         var _ = write(
-                context, ObserverReply.newBuilder().setWelcome(welcome.get().setClock(hub.clock())));
+                context,
+                ObserverReply.newBuilder()
+                        .setWelcome(welcome.get()
+                                .setKeepsHistory(hub.keepsHistory())
+                                .setClock(hub.clock())));
     }
 
     /** The name is whatever an unknown peer sent: one short line of it goes into the log. */

@@ -1,16 +1,20 @@
 package io.ticketing.server.observer;
 
 import io.netty.channel.Channel;
+import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.proto.Clock;
 import io.ticketing.observer.proto.NodeFigures;
+import io.ticketing.observer.proto.ReadHistory;
 import io.ticketing.observer.proto.Subscribe;
 import io.ticketing.observer.proto.WatchQueues;
 import io.ticketing.protocol.Key;
+import io.ticketing.server.history.ServerHistory;
 import io.ticketing.server.loop.Clocks;
 import io.ticketing.server.loop.LockService;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -46,6 +50,7 @@ final class ObserverHub {
     private long epoch;
     private long servedNanos;
     private @Nullable Runnable onFinalStateSent;
+    private @Nullable HistorySampler history;
 
     ObserverHub(Executor observersLoop, LockService lockLoop, Clocks clocks, FiguresSource figures, int ringEvents) {
         this.observersLoop = observersLoop;
@@ -65,6 +70,32 @@ final class ObserverHub {
         });
     }
 
+    /** From now on the mirror follows the table without observers too, at the history's pace. */
+    void keepHistory(ServerHistory kept, Executor thread, ObserverSignal.Connected welcome, int perSecond) {
+        if (isIdle()) {
+            activate();
+        }
+        history = new HistorySampler(mirror, ring, new HistoryWriter(kept, thread, welcome, names), perSecond);
+        tick();
+    }
+
+    boolean keepsHistory() {
+        return history != null;
+    }
+
+    void sendHistory(Channel channel, ReadHistory wanted) {
+        Objects.requireNonNull(history).writer().send(wanted, channel, lockLoop.nowNanos());
+    }
+
+    private boolean isIdle() {
+        return subscribers.isEmpty() && history == null;
+    }
+
+    private void activate() {
+        long newEpoch = ++epoch;
+        lockLoop.execute(() -> feed.activate(newEpoch));
+    }
+
     /** The table is frozen before the lock loop takes another task from here. {@code sent} runs once or more, when nobody lacks it. */
     void sendFinalState(Runnable sent) {
         onFinalStateSent = sent;
@@ -81,6 +112,9 @@ final class ObserverHub {
     /** Asks the lock loop for nothing any more. */
     void stop() {
         stopped = true;
+        if (history != null) {
+            history.finish(clock());
+        }
     }
 
     Clock clock() {
@@ -111,10 +145,12 @@ final class ObserverHub {
     }
 
     void welcome(Channel channel) {
+        if (isIdle()) {
+            activate();
+        }
         if (subscribers.isEmpty()) {
-            long newEpoch = ++epoch;
             servedNanos = lockLoop.nowNanos();
-            lockLoop.execute(() -> feed.activate(newEpoch));
+            mirror.markBehind();
         }
         subscribers.put(channel, new Subscriber(channel, mirror, ring, names, this::clock));
         observers = subscribers.size();
@@ -126,7 +162,7 @@ final class ObserverHub {
         }
         observers = subscribers.size();
         queuesChanged = true;
-        if (subscribers.isEmpty()) {
+        if (isIdle()) {
             lockLoop.execute(feed::deactivate);
             mirror.clear();
         }
@@ -149,7 +185,8 @@ final class ObserverHub {
 
     void tick() {
         reportFinalStateSent();
-        if (subscribers.isEmpty() || asked || stopped) {
+        boolean isSampleDue = history != null && history.isDue(lockLoop.nowNanos());
+        if ((subscribers.isEmpty() && !isSampleDue) || asked || stopped) {
             return;
         }
         asked = true;
@@ -159,7 +196,7 @@ final class ObserverHub {
             lockLoop.execute(() -> feed.watchQueues(limits));
         }
         boolean frozen = onFinalStateSent != null;
-        boolean withFigures = frozen || wantsFigures(lockLoop.nowNanos());
+        boolean withFigures = frozen || isSampleDue || wantsFigures(lockLoop.nowNanos());
         lockLoop.execute(() -> readOnLockLoop(withFigures, frozen));
     }
 
@@ -188,13 +225,20 @@ final class ObserverHub {
     private void serve(RowBatch batch, NodeFigures.@Nullable Builder read, boolean frozen) {
         asked = false;
         // Of an earlier epoch: read before the feed began anew, for a mirror that is no more.
-        if (subscribers.isEmpty() || batch.epoch() != epoch) {
+        if (isIdle() || batch.epoch() != epoch) {
             return;
         }
         servedNanos = lockLoop.nowNanos();
+        if (history != null) {
+            history.note(batch);
+        }
         mirror.apply(batch);
         noteChanges(batch);
-        if (read != null && mirror.isComplete() && !frozen) {
+        if (history != null && read != null && batch.complete() && history.isDue(servedNanos)) {
+            addCounts(read, servedNanos);
+            history.sample(read.setClock(clock()).build());
+        }
+        if (read != null && mirror.isComplete() && !frozen && wantsFigures(servedNanos)) {
             sendFigures(read, servedNanos);
         }
         subscribers.values().forEach(subscriber -> subscriber.tick(servedNanos, HEARTBEAT_NANOS * 3 / 4));
@@ -211,7 +255,12 @@ final class ObserverHub {
         batch.changed().forEach(row -> changed(row.key()));
         batch.gone().forEach(this::changed);
         // A holder whose connection closed or was found is shown so, though nothing changed in the table.
-        mirror.heldBy(batch.closed(), names.series().takeChanged()).forEach(this::changed);
+        for (Key key : mirror.heldBy(batch.closed(), names.series().takeChanged())) {
+            changed(key);
+            if (history != null) {
+                history.changed(key);
+            }
+        }
     }
 
     private void changed(Key key) {
@@ -223,6 +272,7 @@ final class ObserverHub {
         read.setHeld(counts.held())
                 .setExpired(counts.expired())
                 .setObservers(subscribers.size())
+                .setHistoryMillis(history == null ? 0 : history.writer().ageMillis(nowNanos))
                 .setChanges(mirror.changes());
     }
 

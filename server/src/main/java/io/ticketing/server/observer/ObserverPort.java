@@ -5,10 +5,13 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.util.concurrent.Promise;
 import io.ticketing.observer.ObserverFrames;
+import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.observer.proto.ObserverRequest;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.protocol.HostPort;
+import io.ticketing.server.history.HistoryLimits;
+import io.ticketing.server.history.ServerHistory;
 import io.ticketing.server.loop.Clocks;
 import io.ticketing.server.net.Ports;
 import io.ticketing.server.net.RateLimitedLog;
@@ -16,6 +19,9 @@ import io.ticketing.server.net.ServerTls;
 import io.ticketing.server.observer.ObserverConnection.ServerStops;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.LoggerFactory;
@@ -27,9 +33,22 @@ public final class ObserverPort implements AutoCloseable {
     private static final int MAX_CONNECTIONS = 2 * MAX_OBSERVERS;
 
     private static final long FINAL_STATE_SECONDS = 5;
+    private static final long LAST_WRITE_SECONDS = 3;
 
     private final Ports ports = new Ports("ticketing-observers");
     private final EventLoop thread = ports.thread();
+
+    /** Started by its first task. Tasks that come after its end are for observers that are gone. */
+    private final ExecutorService historyThread = new ThreadPoolExecutor(
+            1,
+            1,
+            0,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
+            Thread.ofPlatform().name("ticketing-history").daemon().factory(),
+            new ThreadPoolExecutor.DiscardPolicy());
+
+    private volatile Optional<ServerHistory> history = Optional.empty();
     private final ObserverHub hub;
     private final ObserverToken token;
     private final Optional<ServerTls> tls;
@@ -56,6 +75,16 @@ public final class ObserverPort implements AutoCloseable {
         hub.start();
         var _ = thread.scheduleAtFixedRate(
                 hub::tick, ObserverHub.TICK_MILLIS, ObserverHub.TICK_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Begins to keep a history, if the port is open and the limits leave room for one. */
+    public void keepHistory(HistoryLimits limits, Welcome welcome) {
+        address.filter(_ -> limits.memoryBytes() > 0).ifPresent(own -> {
+            ServerHistory kept = new ServerHistory(limits);
+            history = Optional.of(kept);
+            thread.execute(() -> hub.keepHistory(
+                    kept, historyThread, new ObserverSignal.Connected(own, welcome), limits.perSecond()));
+        });
     }
 
     /** Where it is open, with the port that was taken where 0 was asked for; empty while it is not. */
@@ -108,5 +137,12 @@ public final class ObserverPort implements AutoCloseable {
     public void close() {
         thread.submit(this::announceStop).awaitUninterruptibly();
         ports.close();
+        history.ifPresent(kept -> historyThread.execute(kept::close));
+        historyThread.shutdown();
+        try {
+            var _ = historyThread.awaitTermination(LAST_WRITE_SECONDS, TimeUnit.SECONDS);
+        } catch (InterruptedException ending) {
+            Thread.currentThread().interrupt();
+        }
     }
 }

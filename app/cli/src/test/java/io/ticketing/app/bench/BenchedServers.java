@@ -8,30 +8,24 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
-/** Our server and {@link BareResponder} with and without queues, each in a process of its own that ends with this. */
+/** Our servers and {@link BareResponder}s, each in a process of its own that ends with this. */
 final class BenchedServers implements AutoCloseable {
-    final HostPort ours;
-    final HostPort queueing;
-    final HostPort bare;
+
     private final List<Process> processes = new ArrayList<>();
 
-    /**
-     * Starts them.
-     *
-     * @param wire 0.3 or 0.4
-     */
-    BenchedServers(String wire) throws IOException {
-        ours = start(
+    /** @param wire 0.3 or 0.4 */
+    HostPort ours(String wire, String... flags) throws IOException {
+        Stream<String> serve = Stream.of("serve", "--listen", wire + "=127.0.0.1:0");
+        return start(
                 "serving " + wire + " on 127.0.0.1:",
                 Main.class,
-                "serve",
-                "--listen",
-                wire + "=127.0.0.1:0",
-                "--observer",
-                "off");
-        queueing = start("port ", BareResponder.class, wire, "queueing");
-        bare = start("port ", BareResponder.class, wire);
+                Stream.concat(serve, Stream.of(flags)).toArray(String[]::new));
+    }
+
+    HostPort responder(String... arguments) throws IOException {
+        return start("port ", BareResponder.class, arguments);
     }
 
     private HostPort start(String beforePort, Class<?> main, String... arguments) throws IOException {
@@ -64,5 +58,6 @@ final class BenchedServers implements AutoCloseable {
     @Override
     public void close() {
         processes.forEach(Process::destroy);
+        processes.forEach(process -> process.onExit().join());
     }
 }

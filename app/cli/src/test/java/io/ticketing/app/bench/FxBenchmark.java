@@ -111,12 +111,14 @@ public final class FxBenchmark extends Application {
                         System::nanoTime,
                         InstantSource.system(),
                         System.err::println),
-                new RecordingsPart.OfPresent(new RecordingsViewModel(
-                        new BackgroundRecorder(System::nanoTime, InstantSource.system()),
-                        System::nanoTime,
-                        Replay::close,
-                        worker,
-                        FxBridge::later))));
+                new RecordingsPart.OfPresent(
+                        new RecordingsViewModel(
+                                new BackgroundRecorder(System::nanoTime, InstantSource.system()),
+                                System::nanoTime,
+                                Replay::close,
+                                worker,
+                                FxBridge::later),
+                        Optional.empty())));
         Scene scene = new Scene(window, 1280, 800);
         FxBridge bridge = new FxBridge(store);
         bridge.show(window::accept);

@@ -1,5 +1,7 @@
 package io.ticketing.app.bench;
 
+import io.ticketing.protocol.HostPort;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -16,11 +18,15 @@ final class LockBenchmark {
     private static final int CONTENDED_KEYS = 32;
     private static final int FREE_KEYS = 8_000;
 
-    private final BenchedServers servers;
+    private final HostPort ours;
+    private final HostPort queueing;
+    private final HostPort bare;
     private final LockLoad load;
 
-    private LockBenchmark(BenchedServers servers, LockLoad load) {
-        this.servers = servers;
+    private LockBenchmark(BenchedServers servers, String wire, LockLoad load) throws IOException {
+        this.ours = servers.ours(wire, "--observer", "off");
+        this.queueing = servers.responder(wire, "queueing");
+        this.bare = servers.responder(wire);
         this.load = load;
     }
 
@@ -36,8 +42,8 @@ final class LockBenchmark {
 
     private static void run(String wire, String client, LockLoad load) throws Exception {
         System.out.println("wire " + wire + ", " + client);
-        try (BenchedServers servers = new BenchedServers(wire)) {
-            LockBenchmark benchmark = new LockBenchmark(servers, load);
+        try (BenchedServers servers = new BenchedServers()) {
+            LockBenchmark benchmark = new LockBenchmark(servers, wire, load);
             benchmark.warmUp();
             benchmark.compare("32 contended keys", CONTENDED_KEYS);
             benchmark.compare("8,000 keys, hardly any contention", FREE_KEYS);
@@ -47,9 +53,9 @@ final class LockBenchmark {
     private void warmUp() throws Exception {
         for (int i = 0; i < WARM_UP_ROUNDS; i++) {
             for (int keyCount : new int[] {CONTENDED_KEYS, FREE_KEYS}) {
-                load.run(servers.ours, keyCount, true);
-                load.run(servers.queueing, keyCount, true);
-                load.run(servers.bare, keyCount, false);
+                load.run(ours, keyCount, true);
+                load.run(queueing, keyCount, true);
+                load.run(bare, keyCount, false);
             }
         }
     }
@@ -59,14 +65,11 @@ final class LockBenchmark {
         Ratios toQueueing = new Ratios();
         Ratios toBare = new Ratios();
         for (int i = 0; i < ROUNDS; i++) {
-            LockLoad.Result locked = load.run(servers.ours, keyCount, true);
+            LockLoad.Result locked = load.run(ours, keyCount, true);
             results.add(locked);
             toQueueing.add(
-                    locked.opsPerSecond(),
-                    load.run(servers.queueing, keyCount, true).opsPerSecond());
-            toBare.add(
-                    locked.opsPerSecond(),
-                    load.run(servers.bare, keyCount, false).opsPerSecond());
+                    locked.opsPerSecond(), load.run(queueing, keyCount, true).opsPerSecond());
+            toBare.add(locked.opsPerSecond(), load.run(bare, keyCount, false).opsPerSecond());
         }
         results.sort(Comparator.comparingDouble(LockLoad.Result::opsPerSecond));
         System.out.printf(

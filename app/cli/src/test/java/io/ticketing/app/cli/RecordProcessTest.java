@@ -2,9 +2,9 @@ package io.ticketing.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.recording.RecordedSignal;
 import io.ticketing.app.recording.Recording;
 import io.ticketing.observer.ObserverSignal;
+import io.ticketing.recording.RecordedSignal;
 import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.server.config.ServerConfig;

@@ -16,6 +16,7 @@ import io.ticketing.app.intent.TcpNetwork;
 import io.ticketing.app.keyring.TokenSafe;
 import io.ticketing.app.names.ReverseNames;
 import io.ticketing.app.names.ServerNames;
+import io.ticketing.app.past.Backfill;
 import io.ticketing.app.recording.BackgroundRecorder;
 import io.ticketing.app.sandbox.EmbeddedSandbox;
 import io.ticketing.app.settings.ProfileLink;
@@ -27,6 +28,7 @@ import io.ticketing.app.ui.connect.ConnectViewModel;
 import io.ticketing.app.ui.drill.DrillViewModel;
 import io.ticketing.app.ui.kit.Languages;
 import io.ticketing.app.ui.kit.WindowClocks;
+import io.ticketing.app.ui.recordings.PastViewModel;
 import io.ticketing.app.ui.recordings.RecordingsViewModel;
 import io.ticketing.app.ui.shell.ConsoleServices;
 import io.ticketing.app.ui.shell.ConsoleWindow;
@@ -83,6 +85,7 @@ public final class ConsoleApp extends Application {
             InstantSource.system(),
             problem -> FxBridge.later(() -> complain(problem)));
     private final AlarmFeed alarms = new AlarmFeed(store, nanoTime, InstantSource.system());
+    private final Backfill backfill = new Backfill(store, insights, alarms, this::complainLater);
     private final Drills drills = new DrillRunner();
     private final BackgroundRecorder recorder = new BackgroundRecorder(nanoTime, InstantSource.system());
     private final OwnerSource owners = new OwnerSource(new SecureRandom());
@@ -154,6 +157,7 @@ public final class ConsoleApp extends Application {
                 Objects.requireNonNull(audit),
                 archive,
                 Objects.requireNonNull(servers));
+        PastViewModel past = new PastScene(stage, replays).model();
         RecordingsViewModel recordings =
                 new RecordingsViewModel(recorder, nanoTime, replays::open, ConsoleApp::openAside, FxBridge::later);
         ConsoleWindow window = new ConsoleWindow(new ConsoleServices(
@@ -170,7 +174,7 @@ public final class ConsoleApp extends Application {
                 alarms,
                 Objects.requireNonNull(audit),
                 archive,
-                new RecordingsPart.OfPresent(recordings)));
+                new RecordingsPart.OfPresent(recordings, Optional.of(past))));
         bridge = new FxBridge(store);
         bridge.show(window::accept);
         ConsoleStage.furnish(stage, "Ticketing Console", window, nanoTime);
@@ -185,7 +189,7 @@ public final class ConsoleApp extends Application {
             openRecording(Path.of(named().get("recording")), recordings, stage);
         } else {
             show(stage);
-            connectAsAsked();
+            connectAsAsked(past);
         }
     }
 
@@ -230,13 +234,14 @@ public final class ConsoleApp extends Application {
         }
     }
 
-    private void connectAsAsked() {
+    private void connectAsAsked(PastViewModel past) {
         new FirstServer(
                         Objects.requireNonNull(settings).now().profiles(),
                         Objects.requireNonNull(servers),
                         this::run,
                         secrets.tokens(),
-                        this::complain)
+                        this::complain,
+                        past::follow)
                 .connect(named());
     }
 
@@ -250,6 +255,7 @@ public final class ConsoleApp extends Application {
             runner.close();
         }
         recorder.close();
+        backfill.close();
         insights.close();
         archive.close();
         alarms.close();

@@ -12,6 +12,7 @@ import io.ticketing.app.ui.connect.ConnectViewModel;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.problem.Problem;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -20,13 +21,15 @@ import java.util.function.Consumer;
  * @param profiles the saved servers
  * @param tokens for a server that is named by its address
  * @param complain told, in a sentence, of what cannot be found
+ * @param linked told of a link that is followed, for its key and moment
  */
 record FirstServer(
         Profiles profiles,
         ConnectViewModel servers,
         Consumer<Intent> intents,
         Tokens tokens,
-        Consumer<Problem> complain) {
+        Consumer<Problem> complain,
+        BiConsumer<Target, ProfileLink> linked) {
     /** Connects, if these named parameters of {@link ConsoleApp} name something to connect to. */
     void connect(Map<String, String> asked) {
         if (asked.containsKey("profile")) {
@@ -63,7 +66,10 @@ record FirstServer(
             case ProfileLink.Parsed.Link(ProfileLink link) ->
                 LinkTarget.of(link, profiles)
                         .ifPresentOrElse(
-                                target -> servers.connect(target, Tokens.NONE),
+                                target -> {
+                                    linked.accept(target, link);
+                                    servers.connect(target, Tokens.NONE);
+                                },
                                 () -> complain.accept(AppProblem.of("link.nowhere", link.address())));
         }
     }

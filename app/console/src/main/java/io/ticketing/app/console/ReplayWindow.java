@@ -15,6 +15,7 @@ import io.ticketing.app.ui.connect.ConnectViewModel;
 import io.ticketing.app.ui.drill.DrillViewModel;
 import io.ticketing.app.ui.kit.WindowClocks;
 import io.ticketing.app.ui.recordings.ComparisonViewModel;
+import io.ticketing.app.ui.recordings.PastViewModel;
 import io.ticketing.app.ui.recordings.ReplayViewModel;
 import io.ticketing.app.ui.shell.ConsoleServices;
 import io.ticketing.app.ui.shell.ConsoleWindow;
@@ -42,9 +43,25 @@ public record ReplayWindow(
         ConnectViewModel servers) {
     /** Shows this one until its window is closed. On the JavaFX thread. */
     public void open(Replay replay) {
-        ComparisonViewModel comparison =
-                new ComparisonViewModel(replay.recorded().file(), reader, FxBridge::later);
-        ConsoleWindow window = new ConsoleWindow(new ConsoleServices(
+        ComparisonViewModel comparison = comparisonOf(replay);
+        ConsoleWindow window = window(replay, comparison, Optional.empty());
+        Stage stage = new Stage();
+        ConsoleStage.furnish(stage, String.valueOf(replay.recorded().file().getFileName()), window, replay::nowNanos);
+        stage.setOnHidden(_ -> {
+            comparison.close();
+            replay.close();
+        });
+        stage.show();
+        window.shownIn(stage);
+        replay.start(new SteppedBridge(replay.store(), window::accept)::show);
+    }
+
+    ComparisonViewModel comparisonOf(Replay replay) {
+        return new ComparisonViewModel(replay.recorded().file(), reader, FxBridge::later);
+    }
+
+    ConsoleWindow window(Replay replay, ComparisonViewModel comparison, Optional<PastViewModel> past) {
+        return new ConsoleWindow(new ConsoleServices(
                 settings,
                 servers,
                 new ServerNames(ReverseNames.ofSystem()),
@@ -58,16 +75,7 @@ public record ReplayWindow(
                 replay.alarms(),
                 audit,
                 archive,
-                new RecordingsPart.OfPast(new ReplayViewModel(replay, replay.recorded(), comparison))));
-        Stage stage = new Stage();
-        ConsoleStage.furnish(stage, String.valueOf(replay.recorded().file().getFileName()), window, replay::nowNanos);
-        stage.setOnHidden(_ -> {
-            comparison.close();
-            replay.close();
-        });
-        stage.show();
-        window.shownIn(stage);
-        replay.start(new SteppedBridge(replay.store(), window::accept)::show);
+                new RecordingsPart.OfPast(new ReplayViewModel(replay, replay.recorded(), comparison), past)));
     }
 
     /** Only how one looks can be changed; there is nobody to send anything to. */

@@ -1,6 +1,7 @@
 package io.ticketing.app.fx;
 
 import io.ticketing.app.state.ConsoleState;
+import io.ticketing.app.state.Target;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.protocol.Key;
@@ -36,6 +37,12 @@ public record Frame(
     /** Nothing has happened; this state is to be shown again, in other words. */
     public static Frame again(ConsoleState state) {
         return new Frame(state, false, false, Map.of(), List.of(), 0);
+    }
+
+    /** The same as one of this target, for its past. */
+    public Frame of(Target target) {
+        return new Frame(
+                state.withTarget(Optional.of(target)), replaceAll, newServer, keys, events, missedEvents, newSource);
     }
 
     /** Of a source that stays. */

@@ -6,6 +6,7 @@ import io.ticketing.app.intent.Intent;
 import io.ticketing.app.keyring.FakeKeyRing;
 import io.ticketing.app.settings.Marks;
 import io.ticketing.app.settings.Profile;
+import io.ticketing.app.settings.ProfileLink;
 import io.ticketing.app.settings.Settings;
 import io.ticketing.app.settings.SettingsFile;
 import io.ticketing.app.settings.SettingsKeeper;
@@ -16,6 +17,7 @@ import io.ticketing.app.state.Target;
 import io.ticketing.app.state.Tokens;
 import io.ticketing.app.ui.connect.ConnectViewModel;
 import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.Key;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.tls.ClientTls;
 import java.nio.file.Path;
@@ -48,6 +50,7 @@ class FirstServerTest {
 
     private final List<Intent> intents = new ArrayList<>();
     private final List<String> complaints = new ArrayList<>();
+    private final List<ProfileLink> links = new ArrayList<>();
     private SettingsKeeper settings;
     private ConnectViewModel servers;
 
@@ -81,7 +84,8 @@ class FirstServerTest {
                         servers,
                         intents::add,
                         OF_ENVIRONMENT,
-                        problem -> complaints.add(problem.toString()))
+                        problem -> complaints.add(problem.toString()),
+                        (_, link) -> links.add(link))
                 .connect(asked);
         assertThat(complaints).isEmpty();
         return ((Intent.Connect) intents.getLast()).target();
@@ -131,5 +135,17 @@ class FirstServerTest {
         assertThat(opened(Map.of("client", "d:5225")))
                 .isEqualTo(Target.at(client).with(OF_ENVIRONMENT));
         assertThat(opened(Map.of("link", "ticketing://d:5225"))).isEqualTo(Target.at(client));
+    }
+
+    @Test
+    void aCopiedLinkLeadsToTheSavedClusterWithItsKeyAndMoment() {
+        Key key = Key.of("pay:a&b=c+ü/%?#");
+        Instant moment = Instant.parse("2026-03-02T14:02:00.250Z");
+        String link = ProfileLink.write(CLUSTER.with(KEPT), Optional.of(key), moment);
+
+        assertThat(link).doesNotContain("secret", " ", "#");
+        assertThat(opened(Map.of("link", link))).isEqualTo(CLUSTER.with(KEPT).with(new Safeguards(true, true)));
+        assertThat(links.getFirst().key()).contains(key);
+        assertThat(links.getFirst().at()).contains(moment);
     }
 }

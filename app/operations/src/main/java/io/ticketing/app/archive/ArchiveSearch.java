@@ -1,11 +1,11 @@
 package io.ticketing.app.archive;
 
-import io.ticketing.app.recording.RecordedSignal;
 import io.ticketing.app.recording.Recording;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.problem.Problem;
+import io.ticketing.recording.RecordedSignal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;

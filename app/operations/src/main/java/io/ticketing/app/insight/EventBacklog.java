@@ -17,7 +17,6 @@ final class EventBacklog {
     private final int maxEvents;
     private final ArrayDeque<BacklogPart> parts = new ArrayDeque<>();
     private int events;
-    private boolean closed;
 
     EventBacklog(int maxEvents) {
         this.maxEvents = maxEvents;
@@ -56,7 +55,7 @@ final class EventBacklog {
     synchronized List<Changes> take(long millis) throws InterruptedException {
         long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
         long leftNanos = endNanos - System.nanoTime();
-        while (parts.isEmpty() && !closed && leftNanos > 0) {
+        while (parts.isEmpty() && leftNanos > 0) {
             TimeUnit.NANOSECONDS.timedWait(this, leftNanos);
             leftNanos = endNanos - System.nanoTime();
         }
@@ -65,14 +64,5 @@ final class EventBacklog {
         parts.clear();
         events = 0;
         return taken;
-    }
-
-    synchronized boolean isClosed() {
-        return closed;
-    }
-
-    synchronized void close() {
-        closed = true;
-        notifyAll();
     }
 }

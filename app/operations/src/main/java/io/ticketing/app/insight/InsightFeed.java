@@ -17,8 +17,7 @@ public final class InsightFeed implements Insights, AutoCloseable {
     private static final long EVERY_MILLIS = 250;
     private static final long NANOS_PER_MILLI = 1_000_000L;
 
-    private final EventBacklog backlog = new EventBacklog(MAX_EVENTS);
-    private final Insight insight = new Insight();
+    private volatile Fed fed = new Fed(new Insight(), new EventBacklog(MAX_EVENTS));
     private final LongSupplier nanoTime;
     private final Store.Subscription subscription;
     private final Thread thread;
@@ -26,6 +25,9 @@ public final class InsightFeed implements Insights, AutoCloseable {
     private volatile InsightQuery query = InsightQuery.FIRST;
     private volatile boolean isHeard;
     private volatile List<RequestEntry> requests = List.of();
+
+    /** An insight, and what it has not been told yet. */
+    private record Fed(Insight insight, EventBacklog backlog) {}
 
     /**
      * Begins to follow this store.
@@ -42,17 +44,24 @@ public final class InsightFeed implements Insights, AutoCloseable {
         isHeard = state.link().isLive();
         requests = state.requests();
         if (!changes.equals(Changes.NONE)) {
-            backlog.add(changes);
+            fed.backlog().add(changes);
         }
+    }
+
+    /** Goes on with an insight that has seen every step so far, and a longer past. On the store's thread. */
+    public void continueWith(Insight next) {
+        fed = new Fed(next, new EventBacklog(MAX_EVENTS));
     }
 
     private void run() {
         long nextNanos = nanoTime.getAsLong();
         try {
-            while (!backlog.isClosed()) {
+            while (!Thread.currentThread().isInterrupted()) {
+                Fed current = fed;
+                Insight insight = current.insight();
                 long leftMillis = (nextNanos - nanoTime.getAsLong()) / NANOS_PER_MILLI;
                 if (leftMillis > 0) {
-                    List<Changes> taken = backlog.take(leftMillis);
+                    List<Changes> taken = current.backlog().take(leftMillis);
                     insight.ownRequests(requests);
                     taken.forEach(changes -> insight.accept(changes, nanoTime.getAsLong()));
                 } else {
@@ -79,7 +88,7 @@ public final class InsightFeed implements Insights, AutoCloseable {
     @Override
     public void close() {
         subscription.close();
-        backlog.close();
+
         thread.interrupt();
     }
 }

@@ -3,6 +3,7 @@ package io.ticketing.app.recording;
 import io.ticketing.app.recording.RecordingStatus.Reason;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.problem.Problem;
+import io.ticketing.recording.RecordedSignal;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;

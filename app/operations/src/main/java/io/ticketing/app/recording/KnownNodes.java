@@ -2,6 +2,7 @@ package io.ticketing.app.recording;
 
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.protocol.HostPort;
+import io.ticketing.recording.RecordedSignal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -2,6 +2,9 @@ package io.ticketing.app.recording;
 
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.protocol.HostPort;
+import io.ticketing.recording.Block;
+import io.ticketing.recording.RecordedSignal;
+import io.ticketing.recording.RecordingHeader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,6 +4,8 @@ import io.ticketing.app.words.AppProblem;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.problem.ProblemException;
 import io.ticketing.protocol.HostPort;
+import io.ticketing.recording.Block;
+import io.ticketing.recording.RecordedSignal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -221,6 +223,11 @@ public final class Recording implements AutoCloseable {
     }
 
     List<RecordedSignal> read(int block) {
+        return read(block, 0);
+    }
+
+    /** On a clock that is ahead of its own by {@code shiftNanos}. */
+    List<RecordedSignal> read(int block, long shiftNanos) {
         Scan.Place place = scan.blocks().get(block);
         try {
             ByteBuffer body = ByteBuffer.allocate(place.bodyBytes());
@@ -228,7 +235,7 @@ public final class Recording implements AutoCloseable {
             if (Block.checksum(body.duplicate()) != place.checksum()) {
                 throw new ProblemException(AppProblem.of("recording.changed"));
             }
-            return Block.read(body.array()).entries();
+            return Block.read(body.array(), shiftNanos).entries();
         } catch (IOException changed) {
             throw new UncheckedIOException(changed);
         }

@@ -1,5 +1,6 @@
 package io.ticketing.app.recording;
 
+import io.ticketing.recording.RecordedSignal;
 import java.util.List;
 import java.util.Optional;
 

@@ -2,6 +2,8 @@ package io.ticketing.app.recording;
 
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.problem.ProblemException;
+import io.ticketing.recording.Block;
+import io.ticketing.recording.RecordingHeader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -4,6 +4,7 @@ import io.ticketing.app.state.Changes;
 import io.ticketing.app.state.Target;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.protocol.HostPort;
+import io.ticketing.recording.RecordedSignal;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;

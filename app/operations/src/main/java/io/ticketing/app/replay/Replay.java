@@ -13,6 +13,7 @@ import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -90,6 +91,19 @@ public final class Replay implements Player, AutoCloseable {
         seeker.store().listen((state, changes) -> insights.accept(state, changes, seeker.nowNanos()));
         this.queues = new QueueFiller(seeker, key -> insights.queueOf(key));
         this.status = status(recording.startNanos(), true);
+    }
+
+    /** Opens and checks a file, and stands where its keys are first known. Blocks. */
+    public static Replay open(Path file, LongSupplier real) throws IOException {
+        Recording recording = Recording.open(file);
+        try {
+            Replay replay = new Replay(recording, real);
+            replay.moveTo(recording.firstKeysNanos());
+            return replay;
+        } catch (UncheckedIOException changed) {
+            recording.close();
+            throw changed.getCause();
+        }
     }
 
     private ReplayInsights fresh() {

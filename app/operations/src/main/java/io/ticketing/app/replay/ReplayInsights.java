@@ -1,14 +1,19 @@
 package io.ticketing.app.replay;
 
 import io.ticketing.app.insight.Insight;
+import io.ticketing.app.insight.InsightFeed;
+import io.ticketing.app.insight.InsightQuery;
 import io.ticketing.app.insight.InsightSnapshot;
 import io.ticketing.app.state.Changes;
 import io.ticketing.app.state.ConsoleState;
+import io.ticketing.app.threshold.AlarmFeed;
 import io.ticketing.app.threshold.AlarmsSnapshot;
 import io.ticketing.app.threshold.Moment;
+import io.ticketing.app.threshold.Threshold;
 import io.ticketing.app.threshold.ThresholdMonitor;
 import io.ticketing.observer.ObservedWaiter;
 import io.ticketing.protocol.Key;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.LongUnaryOperator;
 
@@ -16,7 +21,7 @@ import java.util.function.LongUnaryOperator;
  * What follows from a recording from a moment on: figures, time lines, who waits for whom, alarms. Worked out by the thread that
  * replays and by the recording's clock, so that nothing is left out however fast it plays. The snapshots are safe for any thread.
  */
-final class ReplayInsights {
+public final class ReplayInsights {
     private static final long JUDGE_EVERY_NANOS = 1_000_000_000L;
 
     private final Insight insight = new Insight();
@@ -34,8 +39,23 @@ final class ReplayInsights {
         this.wallMillis = wallMillis;
     }
 
+    /** For a past that leads up to now, on this machine's clocks. */
+    public static ReplayInsights ofPresent(InsightQuery query, List<Threshold> thresholds) {
+        ReplayQueries queries = new ReplayQueries();
+        queries.query(_ -> query);
+        queries.watch(thresholds);
+        Instant origin = Instant.now().minusNanos(System.nanoTime());
+        return new ReplayInsights(queries, nanos -> origin.plusNanos(nanos).toEpochMilli());
+    }
+
+    /** Has the feeds go on from here, in place of what they knew. On their store's thread; this is not used afterwards. */
+    public void handOver(InsightFeed insightFeed, AlarmFeed alarmFeed) {
+        insightFeed.continueWith(insight);
+        alarmFeed.continueWith(monitor);
+    }
+
     /** Takes what a step changed, at this instant. Where everything is gone, another time begins. */
-    void accept(ConsoleState state, Changes changes, long nowNanos) {
+    public void accept(ConsoleState state, Changes changes, long nowNanos) {
         if (changes.newServer() && changes.replaceAll()) {
             begunNanos = nowNanos;
             judgedNanos = nowNanos;

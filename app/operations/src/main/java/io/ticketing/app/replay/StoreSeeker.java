@@ -1,6 +1,5 @@
 package io.ticketing.app.replay;
 
-import io.ticketing.app.recording.RecordedSignal;
 import io.ticketing.app.recording.Recording;
 import io.ticketing.app.recording.RecordingCursor;
 import io.ticketing.app.state.Action;
@@ -12,6 +11,7 @@ import io.ticketing.client.ConnectionState;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.protocol.Key;
+import io.ticketing.recording.RecordedSignal;
 import java.util.Map;
 import java.util.Optional;
 

@@ -1,15 +1,25 @@
 package io.ticketing.app.settings;
 
+import io.ticketing.app.state.Target;
 import io.ticketing.app.words.AppProblem;
+import io.ticketing.problem.InvalidValue;
 import io.ticketing.problem.Problem;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.Key;
+import io.ticketing.tls.ClientTls;
 import java.net.URLDecoder;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * A link that opens a server in the console: {@code ticketing://HOST:PORT,...?observer=HOST:PORT,...&name=TEXT&tls=system&readonly=yes}, or
+ * A link that opens a server in the console: {@code ticketing://HOST:PORT,...?observer=HOST:PORT,...&name=TEXT&tls=system&readonly=yes&key=KEY&at=INSTANT}, or
  * {@code ticketing://NAME} for a saved profile. A link comes from anywhere, so it carries no secret, and cannot have anybody
  * trusted or a safeguard taken away.
  *
@@ -18,12 +28,21 @@ import java.util.TreeMap;
  * @param name empty for the addresses
  * @param tls as {@link TlsText} has it: off or system
  * @param readOnly whether the console may only look
+ * @param key to be selected
+ * @param at the moment to go back to; empty for now
  */
-public record ProfileLink(String address, String observer, String name, String tls, boolean readOnly) {
+public record ProfileLink(
+        String address,
+        String observer,
+        String name,
+        String tls,
+        boolean readOnly,
+        Optional<Key> key,
+        Optional<Instant> at) {
     /** What such a link begins with. */
     public static final String SCHEME = "ticketing://";
 
-    private static final Set<String> KNOWN = Set.of("observer", "name", "tls", "readonly");
+    private static final Set<String> KNOWN = Set.of("observer", "name", "tls", "readonly", "key", "at");
     private static final int MAX_LENGTH = 2_000;
 
     /** What became of reading one. */
@@ -33,6 +52,33 @@ public record ProfileLink(String address, String observer, String name, String t
 
         /** None; the sentence says why. */
         record Bad(Problem problem) implements Parsed {}
+    }
+
+    /** The link to a key of this server at a moment. It names addresses, since a colleague's profile may have another name. */
+    public static String write(Target target, Optional<Key> key, Instant at) {
+        boolean isUsual = target.endpoints().stream()
+                .allMatch(node -> node.observer().host().equals(node.client().host())
+                        && node.observer().port() == node.client().port() + HostPort.OBSERVER_PORT_OFFSET);
+        return SCHEME + encoded(target.clientText().replace(" ", "")) + "?"
+                + (isUsual ? "" : "observer=" + encoded(target.observerText().replace(" ", "")) + "&")
+                + (target.tls() instanceof ClientTls.Off ? "" : "tls=system&")
+                + key.map(named -> "key=" + encoded(named.text()) + "&").orElse("")
+                + "at=" + at.truncatedTo(ChronoUnit.MILLIS);
+    }
+
+    private static String encoded(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8)
+                .replace("+", "%20")
+                .replace("%3A", ":")
+                .replace("%2C", ",");
+    }
+
+    private static Instant instant(String text) {
+        try {
+            return Instant.ofEpochMilli(Instant.parse(text).toEpochMilli());
+        } catch (DateTimeParseException | ArithmeticException unreadable) {
+            throw new InvalidValue(AppProblem.of("link.at", text));
+        }
     }
 
     /** Reads a link. */
@@ -86,6 +132,8 @@ public record ProfileLink(String address, String observer, String name, String t
                 parameters.getOrDefault("observer", ""),
                 parameters.getOrDefault("name", ""),
                 tls,
-                "yes".equals(parameters.get("readonly"))));
+                "yes".equals(parameters.get("readonly")),
+                Optional.ofNullable(parameters.get("key")).map(Key::of),
+                Optional.ofNullable(parameters.get("at")).map(ProfileLink::instant)));
     }
 }

@@ -4,7 +4,9 @@ import io.ticketing.client.ConnectionState;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** Everything that can change the state. */
 public sealed interface Action {
@@ -31,6 +33,15 @@ public sealed interface Action {
             this(target, target.observer(), signal);
         }
     }
+
+    /**
+     * The history of the target was read.
+     *
+     * @param isWanted asked on the state thread: false once another server is looked at
+     * @param leaderChanges that it tells of, newest first
+     */
+    record HistoryRead(BooleanSupplier isWanted, EarlierEvents events, List<LeaderChange> leaderChanges)
+            implements Action {}
 
     /** The client connection changed. */
     record ClientChanged(Target target, ConnectionState connection) implements Action {}

@@ -25,7 +25,8 @@ public record Changes(
     /** Nothing. */
     public static final Changes NONE = new Changes(false, false, List.of(), List.of(), List.of(), 0, "");
 
-    static Changes allGone() {
+    /** All that was known is gone: another server, or none, is looked at. */
+    public static Changes allGone() {
         return new Changes(true, true, List.of(), List.of(), List.of(), 0, "");
     }
 
@@ -49,6 +50,11 @@ public record Changes(
 
     static Changes ofServer(boolean isNew) {
         return new Changes(false, isNew, List.of(), List.of(), List.of(), 0, "");
+    }
+
+    /** The same with other events. */
+    public Changes withEvents(List<ObservedEvent> others, long missed) {
+        return new Changes(replaceAll, newServer, keys, gone, others, missed, newSource);
     }
 
     Changes from(String source) {

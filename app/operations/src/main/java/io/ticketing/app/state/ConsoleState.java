@@ -19,6 +19,7 @@ import java.util.Set;
  * @param client how the client connection stands
  * @param clientAddresses where requests go
  * @param requests the operator's requests, newest first, a bounded number
+ * @param earlier what the history of the target told, once it is read
  */
 public record ConsoleState(
         Optional<Target> target,
@@ -28,7 +29,8 @@ public record ConsoleState(
         Optional<ReplicaState> replica,
         ConnectionState client,
         List<HostPort> clientAddresses,
-        List<RequestEntry> requests) {
+        List<RequestEntry> requests,
+        EarlierEvents earlier) {
     /** At the start. */
     public static final ConsoleState EMPTY = new ConsoleState(
             Optional.empty(),
@@ -38,7 +40,8 @@ public record ConsoleState(
             Optional.empty(),
             new ConnectionState.Closed(),
             List.of(),
-            List.of());
+            List.of(),
+            EarlierEvents.NONE);
 
     /** How the keys and events that are shown stand. */
     public Link link() {
@@ -54,7 +57,8 @@ public record ConsoleState(
     }
 
     ConsoleState starting() {
-        return new ConsoleState(target, true, Optional.empty(), nodes, replica, client, clientAddresses, requests);
+        return new ConsoleState(
+                target, true, Optional.empty(), nodes, replica, client, clientAddresses, requests, earlier);
     }
 
     /** What the server that they come from said of itself. */
@@ -74,23 +78,33 @@ public record ConsoleState(
     }
 
     ConsoleState withProblem(Problem next) {
-        return new ConsoleState(target, sandbox, Optional.of(next), nodes, replica, client, clientAddresses, requests);
+        return new ConsoleState(
+                target, sandbox, Optional.of(next), nodes, replica, client, clientAddresses, requests, earlier);
+    }
+
+    /** The same as a state of this target, for its past. */
+    public ConsoleState withTarget(Optional<Target> next) {
+        return new ConsoleState(next, sandbox, problem, nodes, replica, client, clientAddresses, requests, earlier);
     }
 
     ConsoleState withNodes(Nodes next) {
-        return new ConsoleState(target, sandbox, problem, next, replica, client, clientAddresses, requests);
+        return new ConsoleState(target, sandbox, problem, next, replica, client, clientAddresses, requests, earlier);
+    }
+
+    ConsoleState withEarlier(EarlierEvents next) {
+        return new ConsoleState(target, sandbox, problem, nodes, replica, client, clientAddresses, requests, next);
     }
 
     ConsoleState withReplica(Optional<ReplicaState> next) {
-        return new ConsoleState(target, sandbox, problem, nodes, next, client, clientAddresses, requests);
+        return new ConsoleState(target, sandbox, problem, nodes, next, client, clientAddresses, requests, earlier);
     }
 
     ConsoleState withClient(ConnectionState next) {
-        return new ConsoleState(target, sandbox, problem, nodes, replica, next, clientAddresses, requests);
+        return new ConsoleState(target, sandbox, problem, nodes, replica, next, clientAddresses, requests, earlier);
     }
 
     ConsoleState withRequests(List<RequestEntry> next) {
-        return new ConsoleState(target, sandbox, problem, nodes, replica, client, clientAddresses, next);
+        return new ConsoleState(target, sandbox, problem, nodes, replica, client, clientAddresses, next, earlier);
     }
 
     /** With the client addresses that follow from what the nodes tell. */
@@ -99,6 +113,6 @@ public record ConsoleState(
                 target.map(chosen -> ClientAddresses.of(chosen, nodes, client)).orElse(List.of());
         return next.equals(clientAddresses)
                 ? this
-                : new ConsoleState(target, sandbox, problem, nodes, replica, client, next, requests);
+                : new ConsoleState(target, sandbox, problem, nodes, replica, client, next, requests, earlier);
     }
 }

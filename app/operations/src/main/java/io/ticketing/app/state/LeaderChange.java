@@ -12,6 +12,11 @@ package io.ticketing.app.state;
  *     0 if none was seen before
  */
 public record LeaderChange(long atNanos, long wallMillis, int from, int to, long term, long withoutNanos) {
+    /** Whether both tell of the same leader in the same term, as seen live and by a history. */
+    public boolean isSameAs(LeaderChange other) {
+        return to == other.to && term == other.term;
+    }
+
     /** Whether this is only the first leader that was seen. */
     public boolean isFirst() {
         return from == NodeState.NO_SLOT;

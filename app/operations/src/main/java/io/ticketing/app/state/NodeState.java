@@ -52,6 +52,11 @@ public record NodeState(Endpoint endpoint, int slot, boolean told, Link link, Se
         return facts.isWelcomed() && facts.welcome().getMode() == Mode.MODE_CLUSTER;
     }
 
+    /** Whether its history can be read now. */
+    public boolean offersHistory() {
+        return isLive() && facts.welcome().getKeepsHistory();
+    }
+
     /** Whether its session was ended for good. */
     public boolean isRefused() {
         return link instanceof Link.Refused;

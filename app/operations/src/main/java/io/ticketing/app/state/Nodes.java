@@ -100,6 +100,10 @@ public record Nodes(
         return withAll(NodeDiscovery.replaced(all, next));
     }
 
+    Nodes withEarlier(List<LeaderChange> earlier) {
+        return new Nodes(all, source, isRead, reading, leadership.withEarlier(earlier), divergences);
+    }
+
     Nodes withDivergences(Divergences next) {
         return new Nodes(all, source, isRead, reading, leadership, next);
     }

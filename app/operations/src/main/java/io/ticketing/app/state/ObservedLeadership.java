@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Who was seen to lead, and since when nobody is. Immutable. Instants are of the local monotonic clock.
@@ -35,6 +36,19 @@ public record ObservedLeadership(
     ObservedLeadership after(List<NodeState> nodes, long nowNanos) {
         Optional<NodeState> leader = leaderOf(nodes);
         return leader.isPresent() ? ledBy(leader.get()) : without(nowNanos);
+    }
+
+    /** With the changes of a history, which knows better who led before the first leader that was seen live. */
+    ObservedLeadership withEarlier(List<LeaderChange> earlier) {
+        Stream<LeaderChange> later =
+                changes.stream().filter(change -> earlier.stream().noneMatch(change::isSameAs));
+        return new ObservedLeadership(
+                slot,
+                term,
+                seenNanos,
+                withoutSinceNanos,
+                hasLeader,
+                Stream.concat(later, earlier.stream()).limit(KEPT).toList());
     }
 
     private ObservedLeadership without(long nowNanos) {

@@ -37,6 +37,12 @@ final class Reducer {
                     case Action.SandboxStarting _ -> unchanged(state.starting());
                     case Action.SandboxFailed failed -> unchanged(state.withProblem(failed.problem()));
                     case Action.Observed observed -> observed(state, observed);
+                    case Action.HistoryRead read ->
+                        unchanged(
+                                read.isWanted().getAsBoolean()
+                                        ? state.withEarlier(read.events())
+                                                .withNodes(state.nodes().withEarlier(read.leaderChanges()))
+                                        : state);
                     case Action.ClientChanged changed -> clientChanged(state, changed);
                     case Action.RequestStarted started ->
                         requests(state, RequestReducer.started(state.requests(), started.entry()));
@@ -94,7 +100,8 @@ final class Reducer {
                         replica.choose(Optional.empty()),
                         new ConnectionState.Connecting(chosen.target().client(), 1),
                         chosen.target().clients(),
-                        RequestReducer.left(ended)),
+                        RequestReducer.left(ended),
+                        EarlierEvents.NONE),
                 Changes.allGone());
     }
 
@@ -135,7 +142,9 @@ final class Reducer {
     private Step signal(ConsoleState state, NodeState node, ObserverSignal signal) {
         Nodes nodes = nodeReducer.after(state.nodes(), node, signal, nanoTime.getAsLong());
         Nodes settled = nodes.settled(nanoTime.getAsLong());
-        Changes changes = nodes.isSource(node.id()) ? changes(settled, signal) : Changes.NONE;
+        Changes changes = nodes.isSource(node.id())
+                ? state.earlier().newIn(changes(settled, signal), node.facts())
+                : Changes.NONE;
         ConsoleState after = state.withNodes(settled);
         return new Step(
                 signal instanceof ObserverSignal.Connected ? after.addressed() : after,

@@ -31,6 +31,10 @@ public record Alarm(
         };
     }
 
+    Alarm numberedAfter(long taken) {
+        return new Alarm(number + taken, threshold, about, start, end, worst);
+    }
+
     Alarm worsened(double figure) {
         return new Alarm(number, threshold, about, start, end, Math.max(worst, figure));
     }

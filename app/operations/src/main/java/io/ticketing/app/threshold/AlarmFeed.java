@@ -9,13 +9,14 @@ import java.util.function.LongSupplier;
 public final class AlarmFeed implements Alarms, AutoCloseable {
     private static final long EVERY_MILLIS = 250;
 
-    private final ThresholdMonitor monitor = new ThresholdMonitor(_ -> true);
+    private volatile ThresholdMonitor monitor = new ThresholdMonitor(_ -> true);
     private final SleepDetector sleepDetector = new SleepDetector();
     private final LongSupplier nanoTime;
     private final InstantSource clock;
     private final Store.Subscription subscription;
     private final Thread thread;
     private volatile AlarmsSnapshot newest = AlarmsSnapshot.NONE;
+    private volatile List<Threshold> thresholds = List.of();
 
     /**
      * Begins to follow this store; watches nothing yet.
@@ -41,7 +42,7 @@ public final class AlarmFeed implements Alarms, AutoCloseable {
         }
     }
 
-    private void evaluate() {
+    private synchronized void evaluate() {
         Moment now = now();
         if (sleepDetector.isAwake(now.nanos())) {
             monitor.evaluate(now);
@@ -59,8 +60,21 @@ public final class AlarmFeed implements Alarms, AutoCloseable {
     }
 
     @Override
-    public void watch(List<Threshold> thresholds) {
-        monitor.watch(thresholds, now());
+    public synchronized void watch(List<Threshold> next) {
+        thresholds = List.copyOf(next);
+        monitor.watch(next, now());
+    }
+
+    /** Those that are watched. */
+    public List<Threshold> thresholds() {
+        return thresholds;
+    }
+
+    /** Goes on with a monitor that has seen every step so far, and a longer past. On the store's thread. */
+    public synchronized void continueWith(ThresholdMonitor next) {
+        next.watch(thresholds, now());
+        next.numberAfter(monitor.lastNumber());
+        monitor = next;
     }
 
     @Override

@@ -7,11 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When alarms start and end. One starts at the first evaluation at which its threshold is passed. It ends when the threshold was
+ * When alarms start and end. One is raised by the first evaluation at which its threshold is passed. It ends when the threshold was
  * not passed at any evaluation for ten seconds, and then it ended when those began: what comes and goes is one alarm. Bounded.
  */
 final class AlarmTracker {
@@ -42,8 +43,10 @@ final class AlarmTracker {
      *
      * @param passed the thresholds that are passed, with their figures
      * @param judged which thresholds could be judged; the alarms of others stand as they are
+     * @param startOf since when a threshold is passed that is found so for the first time
      */
-    List<Alarm> evaluate(Map<Cause, Double> passed, Predicate<Threshold> judged, Moment now) {
+    List<Alarm> evaluate(
+            Map<Cause, Double> passed, Predicate<Threshold> judged, Function<Cause, Moment> startOf, Moment now) {
         List<Alarm> news = new ArrayList<>();
         current.forEach((cause, standing) -> note(standing, Optional.ofNullable(passed.get(cause)), judged, now));
         List<Cause> over = current.entrySet().stream()
@@ -52,7 +55,7 @@ final class AlarmTracker {
                 .toList();
         over.forEach(cause -> news.add(end(cause, now)));
         more = 0;
-        passed.forEach((cause, figure) -> start(cause, figure, now).ifPresent(news::add));
+        passed.forEach((cause, figure) -> start(cause, figure, startOf).ifPresent(news::add));
         return news;
     }
 
@@ -72,7 +75,7 @@ final class AlarmTracker {
         return since != null && now.nanos() - since.nanos() >= QUIET_NANOS;
     }
 
-    private Optional<Alarm> start(Cause cause, double figure, Moment now) {
+    private Optional<Alarm> start(Cause cause, double figure, Function<Cause, Moment> startOf) {
         if (current.containsKey(cause)) {
             return Optional.empty();
         }
@@ -80,7 +83,8 @@ final class AlarmTracker {
             more++;
             return Optional.empty();
         }
-        Alarm alarm = new Alarm(++lastNumber, cause.threshold(), cause.about(), now, Optional.empty(), figure);
+        Alarm alarm = new Alarm(
+                ++lastNumber, cause.threshold(), cause.about(), startOf.apply(cause), Optional.empty(), figure);
         current.put(cause, new Standing(alarm));
         return Optional.of(alarm);
     }
@@ -102,6 +106,19 @@ final class AlarmTracker {
                 .filter(cause -> !wanted.test(cause.threshold()))
                 .toList();
         unwanted.forEach(cause -> end(cause, now));
+    }
+
+    long lastNumber() {
+        return lastNumber;
+    }
+
+    /** Moves all numbers beyond those that another tracker gave out: who tells of new alarms knows them by rising numbers. */
+    void numberAfter(long taken) {
+        lastNumber += taken;
+        current.values().forEach(standing -> standing.alarm = standing.alarm.numberedAfter(taken));
+        for (int left = ended.size(); left > 0; left--) {
+            ended.addLast(ended.removeFirst().numberedAfter(taken));
+        }
     }
 
     void clear() {

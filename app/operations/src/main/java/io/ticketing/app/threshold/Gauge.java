@@ -3,12 +3,15 @@ package io.ticketing.app.threshold;
 import io.ticketing.app.insight.SlidingWindow;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedKey;
+import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Measures what one threshold is about. One thread at a time. */
 final class Gauge {
@@ -21,6 +24,8 @@ final class Gauge {
 
     /** The highest figures since the last measurement, of those that were too high: what comes and goes is seen too. */
     private Map<AlarmSubject, Double> peaks = new HashMap<>();
+
+    private long measurements;
 
     Gauge(Threshold threshold) {
         this.threshold = threshold;
@@ -49,6 +54,7 @@ final class Gauge {
 
     /** What passes the threshold now, or has passed it since the last time, with its figure. */
     Map<AlarmSubject, Double> measure(Watched watched, long nowNanos) {
+        measurements++;
         double count = sum(hits, nowNanos);
         switch (threshold) {
             case Threshold.Waiters(int limit) -> watched.forEachContended(key -> note(key.key(), key.waiters(), limit));
@@ -68,6 +74,25 @@ final class Gauge {
         Map<AlarmSubject, Double> passed = peaks;
         peaks = new HashMap<>();
         return passed;
+    }
+
+    /** Since when the state itself shows the threshold to be passed, for what was so before anybody measured. */
+    OptionalLong passedSince(AlarmSubject about, Watched watched) {
+        Stream<ObservedKey> found = measurements == 1 && about instanceof AlarmSubject.OfKey(Key key)
+                ? watched.contended(key).stream()
+                : Stream.empty();
+        return switch (threshold) {
+            case Threshold.Waiters _ ->
+                found.mapToLong(ObservedKey::changedNanos).findAny();
+            case Threshold.WaitTime(long limit) ->
+                found.mapToLong(key -> key.oldestWaiterSinceNanos() + limit).findAny();
+            case Threshold.NodeDown _ ->
+                about instanceof AlarmSubject.OfNode(HostPort client)
+                        ? OptionalLong.of(watched.unseenSince(client) + Threshold.NodeDown.GRACE_NANOS)
+                        : OptionalLong.empty();
+            case Threshold.Share _, Threshold.Rate _, Threshold.Expiries _, Threshold.LeaderChanges _ ->
+                OptionalLong.empty();
+        };
     }
 
     private void note(Key key, long figure, long limit) {

@@ -10,7 +10,10 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
@@ -91,7 +94,22 @@ public final class ThresholdMonitor {
                         .forEach((about, figure) -> passed.put(new AlarmTracker.Cause(threshold, about), figure));
             }
         });
-        return alarms.evaluate(passed, this::canJudge, now);
+        return alarms.evaluate(passed, this::canJudge, cause -> startOf(cause, now), now);
+    }
+
+    private Moment startOf(AlarmTracker.Cause cause, Moment now) {
+        OptionalLong since =
+                Objects.requireNonNull(gauges.get(cause.threshold())).passedSince(cause.about(), watched);
+        long agoNanos = Math.max(0, now.nanos() - since.orElse(now.nanos()));
+        return new Moment(now.nanos() - agoNanos, now.wallMillis() - TimeUnit.NANOSECONDS.toMillis(agoNanos));
+    }
+
+    synchronized long lastNumber() {
+        return alarms.lastNumber();
+    }
+
+    synchronized void numberAfter(long taken) {
+        alarms.numberAfter(taken);
     }
 
     private boolean canJudge(Threshold threshold) {

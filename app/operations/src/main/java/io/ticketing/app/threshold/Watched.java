@@ -3,6 +3,7 @@ package io.ticketing.app.threshold;
 import io.ticketing.app.state.Changes;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.LeaderChange;
+import io.ticketing.app.state.Link;
 import io.ticketing.app.state.NodeState;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.protocol.HostPort;
@@ -10,6 +11,9 @@ import io.ticketing.protocol.Key;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -46,14 +50,38 @@ final class Watched {
         isLive = state.link().isLive();
         List<NodeState> nodes = state.nodes().all();
         nodes.forEach(node -> {
+            HostPort client = node.endpoint().client();
             if (node.isLive()) {
-                unseenSince.remove(node.endpoint().client());
+                unseenSince.remove(client);
+            } else if (node.link() instanceof Link.Lost lost && lost.reason().equals(Link.NO_HISTORY)) {
+                unseenSince.put(client, lastContact(state, node).orElse(nowNanos));
             } else {
-                unseenSince.putIfAbsent(node.endpoint().client(), nowNanos);
+                unseenSince.merge(client, lastContact(state, node).orElse(nowNanos), Math::min);
             }
         });
         unseenSince.keySet().removeIf(client -> nodes.stream()
                 .noneMatch(node -> node.endpoint().client().equals(client)));
+    }
+
+    /** When the leader last heard of this node, which may be long before anybody looked. */
+    private static Optional<Long> lastContact(ConsoleState state, NodeState node) {
+        return state.nodes()
+                .leader()
+                .map(NodeState::facts)
+                .flatMap(leader -> leader.figures().getFollowersList().stream()
+                        .filter(follower -> follower.getSlot() == node.slot())
+                        .findAny()
+                        .map(follower -> leader.figuresNanos()
+                                - TimeUnit.MILLISECONDS.toNanos(follower.getSinceContactMillis())));
+    }
+
+    /** Of a node that is not seen. */
+    long unseenSince(HostPort client) {
+        return Objects.requireNonNull(unseenSince.get(client));
+    }
+
+    Optional<ObservedKey> contended(Key key) {
+        return Optional.ofNullable(contended.get(key));
     }
 
     /** When another node took over, each time since the last call. */
@@ -65,7 +93,7 @@ final class Watched {
         List<LeaderChange> before = leaderChanges;
         leaderChanges = now;
         return now.stream()
-                .takeWhile(change -> before.isEmpty() || !change.equals(before.getFirst()))
+                .takeWhile(change -> before.isEmpty() || !change.isSameAs(before.getFirst()))
                 .filter(change -> !change.isFirst())
                 .map(LeaderChange::atNanos)
                 .toList();

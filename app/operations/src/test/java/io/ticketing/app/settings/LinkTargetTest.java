@@ -20,7 +20,8 @@ class LinkTargetTest {
             null)));
 
     private static Optional<Target> of(String address, String tls, boolean readOnly) {
-        return LinkTarget.of(new ProfileLink(address, "", "", tls, readOnly), SAVED);
+        return LinkTarget.of(
+                new ProfileLink(address, "", "", tls, readOnly, Optional.empty(), Optional.empty()), SAVED);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.ticketing.app.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.settings.ProfileLink.Parsed;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -14,17 +15,26 @@ class ProfileLinkTest {
 
     @Test
     void aLinkNamesAServerOrAProfile() {
-        reads("ticketing://db7:5225", new ProfileLink("db7:5225", "", "", "off", false));
-        reads("ticketing://prod-eu/", new ProfileLink("prod-eu", "", "", "off", false));
-        reads("ticketing://[::1]:5225", new ProfileLink("[::1]:5225", "", "", "off", false));
-        reads("ticketing://a:1,b:2", new ProfileLink("a:1,b:2", "", "", "off", false));
+        reads(
+                "ticketing://db7:5225",
+                new ProfileLink("db7:5225", "", "", "off", false, Optional.empty(), Optional.empty()));
+        reads(
+                "ticketing://prod-eu/",
+                new ProfileLink("prod-eu", "", "", "off", false, Optional.empty(), Optional.empty()));
+        reads(
+                "ticketing://[::1]:5225",
+                new ProfileLink("[::1]:5225", "", "", "off", false, Optional.empty(), Optional.empty()));
+        reads(
+                "ticketing://a:1,b:2",
+                new ProfileLink("a:1,b:2", "", "", "off", false, Optional.empty(), Optional.empty()));
     }
 
     @Test
     void aLinkMaySayMore() {
         reads(
                 "ticketing://db7:5225?observer=db7:5325&name=orders%20%26%20stock&tls=system&readonly=yes",
-                new ProfileLink("db7:5225", "db7:5325", "orders & stock", "system", true));
+                new ProfileLink(
+                        "db7:5225", "db7:5325", "orders & stock", "system", true, Optional.empty(), Optional.empty()));
     }
 
     @ParameterizedTest
@@ -55,5 +65,11 @@ class ProfileLinkTest {
     @Test
     void anEndlessLinkIsRefused() {
         assertThat(ProfileLink.parse("ticketing://" + "a".repeat(5_000))).isInstanceOf(Parsed.Bad.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"at=yesterday", "at=+999999999-01-01T00:00:00Z", "key="})
+    void aMomentOrAKeyThatIsNoneIsRefused(String part) {
+        assertThat(ProfileLink.parse("ticketing://db7?" + part)).isInstanceOf(ProfileLink.Parsed.Bad.class);
     }
 }

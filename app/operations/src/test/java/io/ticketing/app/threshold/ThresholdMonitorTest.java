@@ -3,7 +3,10 @@ package io.ticketing.app.threshold;
 import static io.ticketing.app.Observed.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.app.state.ClusterObservations;
+import io.ticketing.app.state.Link;
 import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ObserverSignal;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
@@ -304,6 +307,46 @@ class ThresholdMonitorTest {
 
         assertThat(current()).extracting(alarm -> alarm.threshold().text()).containsExactly("waiters>1");
         assertThat(ended()).extracting(alarm -> alarm.threshold().text()).containsExactly("waiters>0");
+        assertThat(server.evaluate()).isEmpty();
+    }
+
+    @Test
+    void aWaitThatWasTooLongBeforeAnybodyLookedIsAnAlarmSinceThen() {
+        server.watch("wait>5s");
+        ObservedKey key = server.waitedFor("k", 1);
+        Moment tooLong = server.pass(5).moment();
+        server.pass(95).single(key);
+
+        assertThat(server.evaluate()).extracting(Alarm::start).containsExactly(tooLong);
+    }
+
+    @Test
+    void aQueueThatWasTooLongBeforeAnybodyLookedIsAnAlarmSinceItsLastChange() {
+        server.watch("waiters>1");
+        ObservedKey key = server.waitedFor("k", 2);
+        server.pass(100).single(key);
+
+        assertThat(server.evaluate().getFirst().start().nanos()).isEqualTo(key.changedNanos());
+    }
+
+    @Test
+    void aNodeIsDownSinceTheLeaderLastHeardOfIt() {
+        server.watch("node-down");
+        Moment down = server.pass(3).moment();
+        server.pass(57).cluster().loseNode(2);
+        var leader = ClusterObservations.leads(0, 5, 10);
+        leader.getFollowersBuilder(1).setSinceContactMillis(60_000);
+        server.figures(0, leader);
+
+        assertThat(server.evaluate()).extracting(Alarm::start).containsExactly(down);
+    }
+
+    @Test
+    void aNodeThatOnlyLacksHistoryIsNotDown() {
+        server.watch("node-down");
+        server.cluster().node(2, new ObserverSignal.Lost(ClusterObservations.observer(2), Link.NO_HISTORY, 0));
+        server.pass(60).leads(0, 5);
+
         assertThat(server.evaluate()).isEmpty();
     }
 }

@@ -125,7 +125,7 @@ public final class WatchedServer {
         figures(slot, ClusterObservations.follows(leader, term, 10));
     }
 
-    private void figures(int slot, NodeFigures.Builder figures) {
+    void figures(int slot, NodeFigures.Builder figures) {
         node(slot, ClusterObservations.says(figures, now));
     }
 
@@ -133,7 +133,7 @@ public final class WatchedServer {
         node(slot, ClusterObservations.lost(slot, now));
     }
 
-    private void node(int slot, ObserverSignal signal) {
+    void node(int slot, ObserverSignal signal) {
         reduce(new Action.Observed(ClusterObservations.cluster(), ClusterObservations.observer(slot), signal));
     }
 

@@ -5,6 +5,8 @@ import io.ticketing.app.export.Rows;
 import io.ticketing.app.export.TableSnapshot;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.settings.Settings.EventLimits;
+import io.ticketing.app.state.ConsoleState;
+import io.ticketing.app.state.EarlierEvents;
 import io.ticketing.app.table.EventColumns;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.protocol.Key;
@@ -42,6 +44,7 @@ public final class EventsViewModel {
     private final BooleanProperty paused = new SimpleBooleanProperty();
     private final ReadOnlyLongWrapper heldBack = new ReadOnlyLongWrapper();
     private boolean isSearching;
+    private EarlierEvents earlier = EarlierEvents.NONE;
 
     /**
      * An empty list.
@@ -118,6 +121,20 @@ public final class EventsViewModel {
         last.add(fresh);
         if (!fresh.isEmpty() && !isSearching) {
             take(fresh);
+        }
+        if (!earlier.equals(frame.state().earlier())) {
+            earlier = frame.state().earlier();
+            if (!earlier.batches().isEmpty()) {
+                addEarlier(frame.state());
+            }
+        }
+    }
+
+    private void addEarlier(ConsoleState state) {
+        recent.addEarlier(state);
+        last.clear();
+        if (!paused.get()) {
+            search();
         }
     }
 

@@ -32,6 +32,7 @@ final class LastOfKey {
     }
 
     void clear() {
+        key = null;
         newestFirst = List.of();
     }
 

@@ -8,8 +8,10 @@ import io.ticketing.observer.ObservedEvent;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 
 /** The newest lines, as many as its limit allows. On one thread. */
@@ -55,6 +57,40 @@ final class RecentEvents {
         added += fresh.size();
         shed();
         return fresh;
+    }
+
+    /** Puts the events of the servers' history before those seen live, and in place of those that are among both. */
+    void addEarlier(ConsoleState state) {
+        Map<String, Long> lastSequences = new HashMap<>();
+        state.nodes()
+                .all()
+                .forEach(one -> lastSequences.put(one.name(), state.earlier().lastSequence(one.facts())));
+        List<EventLine> live = lines.stream()
+                .filter(line -> !(line instanceof EventLine.Happened one
+                        && one.event().sequence() <= lastSequences.getOrDefault(one.node(), 0L)))
+                .dropWhile(line -> !(line instanceof EventLine.Happened))
+                .toList();
+        clear();
+        state.earlier().batches().forEach(batch -> batch.events()
+                .forEach(event -> join(new EventLine.Happened(event, batch.node()))));
+        if (!live.isEmpty() && live.getFirst() instanceof EventLine.Happened first) {
+            join(first);
+            lines.addAll(live.subList(1, live.size()));
+        }
+        shed();
+    }
+
+    /** Adds an event, and says so where it does not follow the one before. */
+    private void join(EventLine.Happened next) {
+        if (lines.peekLast() instanceof EventLine.Happened before) {
+            long missed = next.event().sequence() - before.event().sequence() - 1;
+            if (missed < 0 || !before.node().equals(next.node())) {
+                lines.add(new EventLine.Source(next.node(), next.wallMillis()));
+            } else if (missed > 0) {
+                lines.add(new EventLine.Gap(missed, next.wallMillis()));
+            }
+        }
+        lines.add(next);
     }
 
     private void shed() {

@@ -2,11 +2,9 @@ package io.ticketing.app.ui.recordings;
 
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.recording.Recorders;
-import io.ticketing.app.recording.Recording;
 import io.ticketing.app.recording.RecordingStatus;
 import io.ticketing.app.replay.Replay;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -88,24 +86,12 @@ public final class RecordingsViewModel {
         opening.set(new Opening.Reading(file));
         worker.execute(() -> {
             try {
-                Replay replay = read(file);
+                Replay replay = Replay.open(file, nanoTime);
                 fx.execute(() -> shown(replay));
             } catch (IOException unreadable) {
                 fx.execute(() -> opening.set(Opening.failed(file, unreadable)));
             }
         });
-    }
-
-    private Replay read(Path file) throws IOException {
-        Recording recording = Recording.open(file);
-        try {
-            Replay replay = new Replay(recording, nanoTime);
-            replay.moveTo(recording.firstKeysNanos());
-            return replay;
-        } catch (UncheckedIOException changed) {
-            recording.close();
-            throw changed.getCause();
-        }
     }
 
     private void shown(Replay replay) {

@@ -10,6 +10,7 @@ import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
@@ -43,17 +44,25 @@ public final class ReplayBar extends VBox {
 
     private final Button play = button("play", MaterialDesignP.PLAY, this::playOrPause);
     private final Slider slider;
+    private final boolean isHistory;
     private int ticksReading;
     private int ticksPartly;
 
-    /** A bar that moves this. */
-    public ReplayBar(ReplayViewModel model) {
+    /** A bar that moves this; with a way back to now where the window went back from there. */
+    public ReplayBar(ReplayViewModel model, Optional<PastViewModel> past) {
+        this.isHistory = past.isPresent();
         this.model = model;
         this.slider = slider();
         getStyleClass().add("replay-bar");
         banner.setId("replay-banner");
         banner.setWrapText(true);
-        getChildren().addAll(banner, problem, controls());
+        HBox head = Panes.row(6, banner, Panes.spacer());
+        past.ifPresent(way -> {
+            Button now = Buttons.of("back-to-now", texts.text("past.now"), way::returnToNow);
+            now.getStyleClass().add("accent");
+            head.getChildren().add(now);
+        });
+        getChildren().addAll(head, problem, controls());
         tick();
     }
 
@@ -122,8 +131,12 @@ public final class ReplayBar extends VBox {
         RecordingFacts recorded = model.recorded();
         banner.setText(texts.text(
                 whatIsThere(now),
-                recorded.file().getFileName(),
-                recorded.nodes().stream().map(Object::toString).collect(Collectors.joining(", ")),
+                isHistory
+                        ? texts.text("past.source")
+                        : texts.text(
+                                "source",
+                                recorded.file().getFileName(),
+                                recorded.nodes().stream().map(Object::toString).collect(Collectors.joining(", "))),
                 Formats.dayAndTime(model.shownInstant().toEpochMilli()),
                 Formats.timeOfDay(recorded.wallMillis(now.partlySinceNanos().orElse(now.shownNanos())))));
         longest.setText(placeText(recorded.lengthNanos()));

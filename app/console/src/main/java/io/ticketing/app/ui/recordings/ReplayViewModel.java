@@ -46,7 +46,8 @@ public final class ReplayViewModel {
         speed.addListener((_, _, wanted) -> player.setSpeed(wanted));
     }
 
-    RecordingFacts recorded() {
+    /** What is replayed. */
+    public RecordingFacts recorded() {
         return recorded;
     }
 

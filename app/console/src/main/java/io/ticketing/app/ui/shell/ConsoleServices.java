@@ -6,14 +6,15 @@ import io.ticketing.app.export.Instants;
 import io.ticketing.app.insight.Insights;
 import io.ticketing.app.intent.Intent;
 import io.ticketing.app.names.ServerNames;
+import io.ticketing.app.past.HistoryRecordings;
 import io.ticketing.app.settings.SettingsKeeper;
+import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.threshold.Alarms;
 import io.ticketing.app.ui.connect.ConnectViewModel;
 import io.ticketing.app.ui.drill.DrillViewModel;
 import io.ticketing.app.ui.kit.WindowClocks;
-import io.ticketing.app.words.AppProblem;
-import io.ticketing.problem.ProblemException;
+import io.ticketing.app.ui.recordings.PastViewModel;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -73,11 +74,17 @@ public record ConsoleServices(
     }
 
     /**
-     * Writes the last hour as a recording, in the background and in place of a file that is there. From any thread. Where it fails, as
+     * Writes the last hour, or the recording that is shown, in the background and in place of a file that is there. From any thread. Where it fails, as
      * with a server that keeps no history, {@code Problem.from} says why.
      */
     CompletableFuture<Void> saveLastHour(Path file) {
-        return CompletableFuture.failedFuture(new ProblemException(AppProblem.of("past.none")));
+        return switch (recordings) {
+            case RecordingsPart.OfPresent present ->
+                HistoryRecordings.saveLastHour(
+                        present.past().map(PastViewModel::live).orElse(ConsoleState.EMPTY), file);
+            case RecordingsPart.OfPast past ->
+                HistoryRecordings.copy(past.model().recorded().file(), file);
+        };
     }
 
     /** Turns to a sandbox or to no server; a connection that was on its way is given up. */

@@ -2,6 +2,7 @@ package io.ticketing.app.ui.shell;
 
 import io.ticketing.app.desktop.DesktopNotices;
 import io.ticketing.app.fx.Frame;
+import io.ticketing.app.insight.Subject;
 import io.ticketing.app.settings.Settings.Language;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Target;
@@ -15,7 +16,9 @@ import io.ticketing.app.ui.names.NamesViewModel;
 import io.ticketing.app.ui.palette.Palette;
 import io.ticketing.app.ui.tour.TourPane;
 import io.ticketing.app.words.Texts;
+import io.ticketing.protocol.Key;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import javafx.scene.Scene;
 import javafx.scene.layout.BorderPane;
@@ -54,7 +57,11 @@ public final class ConsoleWindow extends BorderPane {
         this.layouts = new LayoutPerServer(services.settings());
         this.notices = new Notices(services.clocks().pace(), services.names(), appearance::isStill);
         this.bell = new AlarmBell(services.alarms(), this::isQuiet, notices::sayWhereSeen, () -> open("alarms"));
-        this.topBar = new TopBar(services, views, bell.badge());
+        this.topBar = new TopBar(
+                services,
+                views,
+                bell.badge(),
+                () -> Optional.ofNullable(keys().selectedKeyProperty().get()));
         this.server = new CurrentServer(layouts, topBar, views, notices);
         this.actions = new KeyActions(
                 navigation.keys(),
@@ -169,6 +176,9 @@ public final class ConsoleWindow extends BorderPane {
         if (isChosenNow) {
             server.enter();
         }
+        if (!services.isPast()) {
+            services.recordings().past().ifPresent(past -> past.accept(state));
+        }
     }
 
     /** Lets times move. */
@@ -239,6 +249,23 @@ public final class ConsoleWindow extends BorderPane {
     /** Opens the view of this id, as {@link FeatureMaker} or {@link FormerViews} has it. */
     public void open(String featureId) {
         views.open(featureId);
+    }
+
+    /** Selects this key, among the keys. */
+    public void show(Key key) {
+        navigation.lead(new Subject.OfKey(key));
+    }
+
+    /** Opens the view that is open in the other window, if there is one here, and selects the same key. */
+    public void lookLike(ConsoleWindow other) {
+        keys().selectedKeyProperty().set(other.keys().selectedKeyProperty().get());
+        open(other.views.openId());
+    }
+
+    /** Takes on the look and language that were chosen while it was off the screen. */
+    public void shownAgain() {
+        dressAgain();
+        sayAgain();
     }
 
     /** The model of the keys table. */

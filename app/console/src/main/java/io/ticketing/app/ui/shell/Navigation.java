@@ -12,6 +12,7 @@ import io.ticketing.app.ui.timeline.TimeLineView;
 import io.ticketing.app.ui.timeline.TimeLineViewModel;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
+import java.time.Instant;
 import java.util.Optional;
 
 /** Leads from what one view shows to the view that has more of it. On the JavaFX thread. */
@@ -51,8 +52,11 @@ record Navigation(
     void showAt(Optional<Key> key, long atNanos) {
         if (services.recordings() instanceof RecordingsPart.OfPast past) {
             past.model().moveTo(atNanos);
+            key.map(Subject.OfKey::new).ifPresent(this::lead);
+        } else {
+            Instant moment = Instant.now().minusNanos(services.clocks().shownNanos() - atNanos);
+            services.recordings().past().ifPresent(past -> past.goTo(moment, key));
         }
-        key.map(Subject.OfKey::new).ifPresent(this::lead);
     }
 
     void lead(Alarm alarm) {

@@ -1,16 +1,21 @@
 package io.ticketing.app.ui.shell;
 
+import io.ticketing.app.ui.recordings.PastViewModel;
 import io.ticketing.app.ui.recordings.RecordingsViewModel;
 import io.ticketing.app.ui.recordings.ReplayViewModel;
 import java.time.InstantSource;
+import java.util.Optional;
 
 /** What recordings are to a window. */
 public sealed interface RecordingsPart {
     /** It shows the present, which can be recorded, and opens what was. */
-    record OfPresent(RecordingsViewModel model) implements RecordingsPart {}
+    record OfPresent(RecordingsViewModel model, Optional<PastViewModel> past) implements RecordingsPart {}
 
-    /** It shows a moment of a recording. */
-    record OfPast(ReplayViewModel model) implements RecordingsPart {}
+    /** It shows a moment of a recording, which with {@code past} is the history of the server that is connected. */
+    record OfPast(ReplayViewModel model, Optional<PastViewModel> past) implements RecordingsPart {}
+
+    /** The way through the history of the server; empty for a recording from a file. */
+    Optional<PastViewModel> past();
 
     /** The wall clock of the time that is shown. */
     default InstantSource wall() {

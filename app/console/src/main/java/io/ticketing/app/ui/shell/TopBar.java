@@ -7,12 +7,15 @@ import io.ticketing.app.ui.connect.ProfileColours;
 import io.ticketing.app.ui.help.HelpDialog;
 import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.nodes.DivergenceBanner;
+import io.ticketing.app.ui.recordings.PastControls;
 import io.ticketing.app.ui.recordings.ReplayBar;
 import io.ticketing.app.ui.status.ConnectionBar;
 import io.ticketing.app.ui.waitgraph.WaitBadge;
 import io.ticketing.app.words.Texts;
+import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
@@ -24,17 +27,22 @@ final class TopBar extends VBox {
     private final Optional<ReplayBar> replay;
     private final WaitBadge waits;
     private final ConnectionBar bar;
+    private final Optional<PastControls> goingBack;
     private final SafeguardsBanner safeguards = new SafeguardsBanner();
     private final DivergenceBanner banner;
 
     /** @param bell the way to the alarms */
-    TopBar(ConsoleServices services, Views views, Node bell) {
+    TopBar(ConsoleServices services, Views views, Node bell, Supplier<Optional<Key>> selected) {
         this.replay = services.recordings() instanceof RecordingsPart.OfPast past
-                ? Optional.of(new ReplayBar(past.model()))
+                ? Optional.of(new ReplayBar(past.model(), past.past()))
                 : Optional.empty();
         this.waits = new WaitBadge(services.insights(), () -> views.open("waitgraph"));
         this.bar = new ConnectionBar(
                 services.isPast() ? new Label() : new ServerMenu(services, views), List.of(bell, waits.button()));
+        this.goingBack = services.recordings()
+                .past()
+                .map(model -> new PastControls(model, services.recordings().wall(), selected));
+        goingBack.ifPresent(bar.getChildren()::add);
         this.banner = new DivergenceBanner(
                 () -> views.open("nodes"), () -> services.intents().accept(new Intent.AcknowledgeDivergences()));
         bar.getChildren()
@@ -71,6 +79,7 @@ final class TopBar extends VBox {
 
     void tick(ConsoleState state, long nowNanos) {
         replay.ifPresent(ReplayBar::tick);
+        goingBack.ifPresent(PastControls::tick);
         bar.show(state, nowNanos);
         waits.tick();
     }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.ticketing.app.archive.DiskArchive;
 import io.ticketing.app.audit.AuditFile;
 import io.ticketing.app.audit.AuditTrail;
+import io.ticketing.app.console.PastScene;
 import io.ticketing.app.console.ReplayWindow;
 import io.ticketing.app.drill.FakeDrills;
 import io.ticketing.app.fx.FxBridge;
@@ -16,9 +17,11 @@ import io.ticketing.app.intent.IntentRunner;
 import io.ticketing.app.intent.Network;
 import io.ticketing.app.intent.Sandbox;
 import io.ticketing.app.intent.TappedNetwork;
+import io.ticketing.app.intent.TcpNetwork;
 import io.ticketing.app.keyring.FakeKeyRing;
 import io.ticketing.app.names.ReverseNames;
 import io.ticketing.app.names.ServerNames;
+import io.ticketing.app.past.Backfill;
 import io.ticketing.app.recording.BackgroundRecorder;
 import io.ticketing.app.settings.Settings;
 import io.ticketing.app.settings.SettingsFile;
@@ -32,6 +35,7 @@ import io.ticketing.app.threshold.AlarmFeed;
 import io.ticketing.app.ui.connect.ConnectViewModel;
 import io.ticketing.app.ui.drill.DrillViewModel;
 import io.ticketing.app.ui.kit.WindowClocks;
+import io.ticketing.app.ui.recordings.PastViewModel;
 import io.ticketing.app.ui.recordings.RecordingsViewModel;
 import io.ticketing.protocol.HostPort;
 import java.nio.file.Path;
@@ -59,6 +63,7 @@ final class ConsoleFixture {
     final ServerNames names = new ServerNames(new ReverseNames(_ -> "host.example", Runnable::run, System::nanoTime));
     final BackgroundRecorder recorder = new BackgroundRecorder(System::nanoTime, InstantSource.system());
     final ReplayWindow recordings;
+    final PastViewModel past;
     final ConsoleWindow window;
     final Scene scene;
     private final SettingsKeeper keeper;
@@ -67,6 +72,7 @@ final class ConsoleFixture {
     private final InsightFeed insights = new InsightFeed(store, System::nanoTime);
     private final DiskArchive archive;
     private final AlarmFeed alarms = new AlarmFeed(store, System::nanoTime, InstantSource.system());
+    private final Backfill backfill = new Backfill(store, insights, alarms, _ -> {});
     private final IntentRunner runner;
     private final FxBridge bridge;
     private final Ticker ticker = new Ticker(System::nanoTime);
@@ -103,6 +109,7 @@ final class ConsoleFixture {
                 FxBridge::later,
                 InstantSource.system());
         recordings = new ReplayWindow(keeper, worker, worker, System::nanoTime, drills, audit, archive, servers);
+        past = new PastScene(stage, recordings).model();
         window = new ConsoleWindow(new ConsoleServices(
                 keeper,
                 servers,
@@ -117,8 +124,9 @@ final class ConsoleFixture {
                 alarms,
                 audit,
                 archive,
-                new RecordingsPart.OfPresent(new RecordingsViewModel(
-                        recorder, System::nanoTime, recordings::open, worker, FxBridge::later))));
+                new RecordingsPart.OfPresent(
+                        new RecordingsViewModel(recorder, System::nanoTime, recordings::open, worker, FxBridge::later),
+                        Optional.of(past))));
         scene = new Scene(window, width, height);
         bridge = new FxBridge(store);
         bridge.show(window::accept);
@@ -161,6 +169,12 @@ final class ConsoleFixture {
         connectAtKeys(TARGET.with(safeguards));
     }
 
+    /** To a server that runs. */
+    void connect(Target real) {
+        network.real = new TcpNetwork(Optional.empty());
+        runner.run(new Intent.Connect(real));
+    }
+
     void connectCluster() {
         network.welcomes = node -> ClusterObservations.welcome(ClusterObservations.slotOf(node));
         connectAtKeys(ClusterObservations.cluster());
@@ -188,6 +202,7 @@ final class ConsoleFixture {
         bridge.close();
         runner.close();
         recorder.close();
+        backfill.close();
         insights.close();
         archive.close();
         alarms.close();

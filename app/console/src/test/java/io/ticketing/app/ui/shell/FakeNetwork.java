@@ -28,6 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** A server, or the nodes of a cluster, that say what a test lets them say, and keep what they were asked. */
 final class FakeNetwork implements Network {
@@ -41,6 +42,10 @@ final class FakeNetwork implements Network {
     volatile List<HostPort> clientAddresses = List.of();
     volatile Function<HostPort, Welcome> welcomes = _ ->
             Welcome.newBuilder().setServerId("fake").setServerVersion("0.1.0").build();
+
+    /** Is observed in place of the fake, once set. */
+    volatile @Nullable Network real;
+
     private final Map<HostPort, Consumer<ObserverSignal>> sessions = new ConcurrentHashMap<>();
 
     @Override
@@ -54,6 +59,9 @@ final class FakeNetwork implements Network {
     @Override
     public ObserverSession observe(
             Target target, HostPort node, ObserverSubscription subscription, Consumer<ObserverSignal> listener) {
+        if (real != null) {
+            return real.observe(target, node, subscription, listener);
+        }
         sessions.put(node, listener);
         listener.accept(new ObserverSignal.Connected(node, welcomes.apply(node)));
         // Last, since tests wait for these and then speak at once.

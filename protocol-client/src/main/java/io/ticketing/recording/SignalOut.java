@@ -1,4 +1,4 @@
-package io.ticketing.app.recording;
+package io.ticketing.recording;
 
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedHolder;

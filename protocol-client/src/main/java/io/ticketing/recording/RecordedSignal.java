@@ -1,4 +1,4 @@
-package io.ticketing.app.recording;
+package io.ticketing.recording;
 
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.protocol.HostPort;
@@ -11,7 +11,7 @@ import io.ticketing.protocol.HostPort;
  */
 public record RecordedSignal(long atNanos, HostPort node, ObserverSignal signal) {
     /** Whether something happened that an event tells of, or that was missed. */
-    boolean tellsEvents() {
+    public boolean tellsEvents() {
         return signal instanceof ObserverSignal.Events batch && (!batch.events().isEmpty() || batch.missed() > 0);
     }
 }

@@ -1,4 +1,4 @@
-package io.ticketing.app.recording;
+package io.ticketing.recording;
 
 import java.nio.ByteBuffer;
 
@@ -8,15 +8,16 @@ import java.nio.ByteBuffer;
  * @param startNanos by the recorder's monotonic clock
  * @param startWallMillis the same instant by its wall clock
  */
-record RecordingHeader(long startNanos, long startWallMillis) {
+public record RecordingHeader(long startNanos, long startWallMillis) {
     /** Of the format; another one is not read. */
-    static final int VERSION = 1;
+    public static final int VERSION = 1;
     /** "TCKTREC" and a line end. */
-    static final long MAGIC = 0x5443_4B54_5245_430AL;
+    public static final long MAGIC = 0x5443_4B54_5245_430AL;
 
-    static final int BYTES = 3 * Long.BYTES + 2 * Integer.BYTES;
+    public static final int BYTES = 3 * Long.BYTES + 2 * Integer.BYTES;
 
-    byte[] bytes() {
+    /** As it stands in the file. */
+    public byte[] bytes() {
         ByteBuffer bytes = ByteBuffer.allocate(BYTES)
                 .putLong(MAGIC)
                 .putInt(VERSION)

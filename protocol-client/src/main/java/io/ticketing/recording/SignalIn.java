@@ -1,4 +1,4 @@
-package io.ticketing.app.recording;
+package io.ticketing.recording;
 
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedHolder;
@@ -18,8 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what {@link SignalOut} wrote. */
-record SignalIn(DataInputStream in) {
+/** Reads what {@link SignalOut} wrote, with all monotonic instants later by {@code shiftNanos}. */
+record SignalIn(DataInputStream in, long shiftNanos) {
     private static final SignalKind[] KINDS = SignalKind.values();
     private static final MatrixRow[] ROWS = MatrixRow.values();
     private static final WireVersion[] WIRES = WireVersion.values();
@@ -33,7 +33,7 @@ record SignalIn(DataInputStream in) {
     }
 
     RecordedSignal entry() throws IOException {
-        return new RecordedSignal(in.readLong(), address(), signal());
+        return new RecordedSignal(instant(), address(), signal());
     }
 
     private ObserverSignal signal() throws IOException {
@@ -41,14 +41,14 @@ record SignalIn(DataInputStream in) {
             case CONNECTING -> new ObserverSignal.Connecting(address(), in.readInt());
             case CONNECTED -> new ObserverSignal.Connected(address(), Welcome.parseFrom(bytes()));
             case REFUSED -> new ObserverSignal.Refused(address(), text());
-            case SILENT -> new ObserverSignal.Silent(in.readLong());
+            case SILENT -> new ObserverSignal.Silent(instant());
             case HEARD -> new ObserverSignal.Heard();
-            case LOST -> new ObserverSignal.Lost(address(), text(), in.readLong());
-            case SNAPSHOT -> new ObserverSignal.Snapshot(list(this::observedKey), in.readInt(), in.readLong());
+            case LOST -> new ObserverSignal.Lost(address(), text(), instant());
+            case SNAPSHOT -> new ObserverSignal.Snapshot(list(this::observedKey), in.readInt(), instant());
             case DELTA ->
-                new ObserverSignal.Delta(list(this::observedKey), keys(), in.readInt(), in.readLong(), in.readLong());
+                new ObserverSignal.Delta(list(this::observedKey), keys(), in.readInt(), in.readLong(), instant());
             case EVENTS -> new ObserverSignal.Events(list(this::event), in.readLong());
-            case FIGURES -> new ObserverSignal.Figures(NodeFigures.parseFrom(bytes()), in.readLong());
+            case FIGURES -> new ObserverSignal.Figures(NodeFigures.parseFrom(bytes()), instant());
             case ROUND_TRIP -> new ObserverSignal.RoundTrip(in.readLong(), in.readLong());
         };
     }
@@ -59,8 +59,8 @@ record SignalIn(DataInputStream in) {
                 HOLDINGS[in.readByte()],
                 in.readBoolean() ? holder() : null,
                 in.readInt(),
-                in.readLong(),
-                in.readLong(),
+                instant(),
+                instant(),
                 ROWS[in.readByte()],
                 list(this::waiter),
                 keys());
@@ -73,8 +73,8 @@ record SignalIn(DataInputStream in) {
                 in.readLong(),
                 text(),
                 in.readLong(),
-                in.readLong(),
-                in.readLong(),
+                instant(),
+                instant(),
                 WIRES[in.readByte()]);
     }
 
@@ -83,8 +83,8 @@ record SignalIn(DataInputStream in) {
                 in.readLong(),
                 in.readLong(),
                 text(),
-                in.readLong(),
-                in.readLong(),
+                instant(),
+                instant(),
                 in.readLong(),
                 keys(),
                 WIRES[in.readByte()]);
@@ -96,7 +96,7 @@ record SignalIn(DataInputStream in) {
                 EVENTS[in.readByte()],
                 rowOrNull(),
                 rowOrNull(),
-                in.readLong(),
+                instant(),
                 in.readLong(),
                 keys(),
                 in.readLong(),
@@ -112,6 +112,10 @@ record SignalIn(DataInputStream in) {
                 in.readLong(),
                 in.readLong(),
                 WIRES[in.readByte()]);
+    }
+
+    private long instant() throws IOException {
+        return in.readLong() + shiftNanos;
     }
 
     private @Nullable MatrixRow rowOrNull() throws IOException {

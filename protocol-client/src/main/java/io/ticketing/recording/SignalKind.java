@@ -1,4 +1,4 @@
-package io.ticketing.app.recording;
+package io.ticketing.recording;
 
 /** The kinds of signals, by the byte that stands for them in a file: only add at the end. */
 enum SignalKind {

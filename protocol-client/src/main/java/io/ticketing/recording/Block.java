@@ -1,4 +1,4 @@
-package io.ticketing.app.recording;
+package io.ticketing.recording;
 
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -20,26 +20,26 @@ import java.util.zip.InflaterInputStream;
  * @param isWhole whether it begins with all that was known, so that reading may begin here
  * @param wallMillis by the recorder's wall clock, at {@code lastNanos}
  */
-record Block(boolean isWhole, long firstNanos, long lastNanos, long wallMillis, List<RecordedSignal> entries) {
+public record Block(boolean isWhole, long firstNanos, long lastNanos, long wallMillis, List<RecordedSignal> entries) {
     /** The first bytes of each; improbable anywhere else. */
-    static final long MARK = 0x8E54_4B42_4C4F_434BL;
+    public static final long MARK = 0x8E54_4B42_4C4F_434BL;
     /** Mark, length of the body, checksum. */
-    static final int HEAD_BYTES = Long.BYTES + 2 * Integer.BYTES;
+    public static final int HEAD_BYTES = Long.BYTES + 2 * Integer.BYTES;
     /** Whole, first, last and wall instant, number of entries. */
-    static final int BODY_HEAD_BYTES = 1 + 3 * Long.BYTES + Integer.BYTES;
+    public static final int BODY_HEAD_BYTES = 1 + 3 * Long.BYTES + Integer.BYTES;
     /** Each call of the compression costs as much as many bytes. */
     private static final int BUFFER_BYTES = 16 * 1024;
     /** No body is longer. */
-    static final int MAX_BODY_BYTES = 256 * 1024 * 1024;
+    public static final int MAX_BODY_BYTES = 256 * 1024 * 1024;
 
     /** Of these entries, at least one. */
-    static Block of(boolean isWhole, long wallMillis, List<RecordedSignal> entries) {
+    public static Block of(boolean isWhole, long wallMillis, List<RecordedSignal> entries) {
         return new Block(
                 isWhole, entries.getFirst().atNanos(), entries.getLast().atNanos(), wallMillis, List.copyOf(entries));
     }
 
     /** As it stands in the file. */
-    byte[] bytes() throws IOException {
+    public byte[] bytes() throws IOException {
         byte[] body = body();
         return ByteBuffer.allocate(HEAD_BYTES + body.length)
                 .putLong(MARK)
@@ -67,16 +67,16 @@ record Block(boolean isWhole, long firstNanos, long lastNanos, long wallMillis, 
         return body.toByteArray();
     }
 
-    /** Of a body that has been checked. */
-    static Block read(byte[] body) throws IOException {
+    /** Of a body that has been checked, with all its monotonic instants later by {@code shiftNanos}. */
+    public static Block read(byte[] body, long shiftNanos) throws IOException {
         DataInputStream head = new DataInputStream(new ByteArrayInputStream(body));
         boolean isWhole = head.readBoolean();
-        long first = head.readLong();
-        long last = head.readLong();
+        long first = head.readLong() + shiftNanos;
+        long last = head.readLong() + shiftNanos;
         long wall = head.readLong();
         int count = head.readInt();
-        SignalIn in =
-                new SignalIn(new DataInputStream(new BufferedInputStream(new InflaterInputStream(head), BUFFER_BYTES)));
+        SignalIn in = new SignalIn(
+                new DataInputStream(new BufferedInputStream(new InflaterInputStream(head), BUFFER_BYTES)), shiftNanos);
         List<RecordedSignal> entries = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             entries.add(in.entry());
@@ -84,7 +84,8 @@ record Block(boolean isWhole, long firstNanos, long lastNanos, long wallMillis, 
         return new Block(isWhole, first, last, wall, entries);
     }
 
-    static int checksum(ByteBuffer body) {
+    /** CRC32C of what remains in the buffer. */
+    public static int checksum(ByteBuffer body) {
         CRC32C sum = new CRC32C();
         sum.update(body);
         return (int) sum.getValue();

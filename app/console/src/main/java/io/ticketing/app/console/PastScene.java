@@ -1,0 +1,99 @@
+package io.ticketing.app.console;
+
+import io.ticketing.app.fx.Frame;
+import io.ticketing.app.fx.FxBridge;
+import io.ticketing.app.fx.SteppedBridge;
+import io.ticketing.app.fx.Ticker;
+import io.ticketing.app.past.PastReplay;
+import io.ticketing.app.replay.Replay;
+import io.ticketing.app.state.ConsoleState;
+import io.ticketing.app.state.Target;
+import io.ticketing.app.ui.recordings.ComparisonViewModel;
+import io.ticketing.app.ui.recordings.PastViewModel;
+import io.ticketing.app.ui.shell.ConsoleWindow;
+import io.ticketing.protocol.Key;
+import java.util.Objects;
+import java.util.Optional;
+import javafx.scene.Scene;
+import javafx.stage.Stage;
+import javafx.stage.WindowEvent;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Shows a moment of the server's history on the stage of the present. The present goes on out of sight, so that its alarms are still
+ * told and it is up to date when it returns. On the JavaFX thread.
+ */
+public final class PastScene implements PastViewModel.Display {
+    private final Stage stage;
+    private final ReplayWindow windows;
+    private final PastViewModel model = new PastViewModel(this, FxBridge::later);
+    private @Nullable Scene present;
+    private Runnable closePast = () -> {};
+
+    /** For the console that this stage will show. */
+    public PastScene(Stage stage, ReplayWindow windows) {
+        this.stage = stage;
+        this.windows = windows;
+        stage.addEventHandler(WindowEvent.WINDOW_HIDING, _ -> model.returnToNow());
+    }
+
+    /** What moves it. */
+    public PastViewModel model() {
+        return model;
+    }
+
+    @Override
+    public void showPast(PastReplay past, Target target, Optional<Key> key) {
+        Replay replay = past.replay();
+        ComparisonViewModel comparison = windows.comparisonOf(replay);
+        ConsoleWindow window = windows.window(replay, comparison, Optional.of(model));
+        window.accept(Frame.again(ConsoleState.EMPTY).of(target));
+        window.lookLike(shown());
+        key.ifPresent(window::show);
+        Ticker ticker = new Ticker(replay::nowNanos);
+        ticker.onTick(window::tick);
+        ticker.start();
+        closePast.run();
+        closePast = () -> {
+            ticker.stop();
+            comparison.close();
+            past.close();
+        };
+        present = Objects.requireNonNullElse(present, stage.getScene());
+        shown().closeDialogs();
+        put(new Scene(window, stage.getScene().getWidth(), stage.getScene().getHeight()));
+        window.shownIn(stage);
+        replay.start(new SteppedBridge(replay.store(), frame -> window.accept(frame.of(target)))::show);
+    }
+
+    @Override
+    public void showPresent(Optional<Key> key) {
+        if (present != null) {
+            closePast.run();
+            closePast = () -> {};
+            put(present);
+            present = null;
+            shown().shownAgain();
+        }
+        key.ifPresent(wanted -> shown().show(wanted));
+    }
+
+    @Override
+    public void say(String notice) {
+        shown().say(notice);
+    }
+
+    private ConsoleWindow shown() {
+        return (ConsoleWindow) stage.getScene().getRoot();
+    }
+
+    /** A stage whose size was never set would take the one that the scene had last. */
+    private void put(Scene scene) {
+        if (scene.getWidth() != stage.getScene().getWidth()
+                || scene.getHeight() != stage.getScene().getHeight()) {
+            stage.setWidth(stage.getWidth());
+            stage.setHeight(stage.getHeight());
+        }
+        stage.setScene(scene);
+    }
+}

@@ -1,0 +1,184 @@
+package io.ticketing.app.ui.shell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ticketing.app.archive.EventLine;
+import io.ticketing.app.past.HistoryRecordings;
+import io.ticketing.app.recording.Recording;
+import io.ticketing.app.replay.StoreSeeker;
+import io.ticketing.app.settings.ProfileLink;
+import io.ticketing.app.settings.Settings;
+import io.ticketing.app.state.Target;
+import io.ticketing.client.AcquireRequest;
+import io.ticketing.client.ClientOptions;
+import io.ticketing.client.NettyTicketingClient;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeySet;
+import io.ticketing.server.StartOutcome;
+import io.ticketing.server.TicketingServer;
+import io.ticketing.server.config.ConfigOutcome;
+import io.ticketing.server.config.ServerConfig;
+import io.ticketing.server.config.ServerConfigReader;
+import io.ticketing.server.config.ServerFlags;
+import io.ticketing.server.config.ServerSettings;
+import io.ticketing.server.loop.Clocks;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import javafx.scene.control.Slider;
+import javafx.scene.control.TableView;
+import javafx.scene.input.Clipboard;
+import javafx.stage.Stage;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.testfx.api.FxRobot;
+import org.testfx.framework.junit5.Start;
+
+/** Against a real server that was restarted, so that all of its first life can only come from its history. */
+@ExtendWith(UiRobot.class)
+class GoingBackUiTest {
+    private static final Key KEY = Key.of("payment:settle");
+
+    @TempDir
+    private Path folder;
+
+    private Stage stage;
+    private ConsoleFixture console;
+    private TicketingServer server;
+    private Target target;
+    private Instant whileHeld;
+
+    @Start
+    void start(Stage given) {
+        stage = given;
+        console = new ConsoleFixture(stage, folder.resolve("s.json"), Settings.Theme.LIGHT, 1_024, 700);
+    }
+
+    /** The first life begins 100 s ago, and its clock jumps where it would have to be waited for. */
+    @BeforeEach
+    void liveAndRestart() {
+        AtomicLong skipped = new AtomicLong();
+        Clocks real = Clocks.system();
+        Clocks earlier = new Clocks(
+                () -> real.nanoTime().getAsLong() + skipped.get(),
+                () -> Instant.now().minusSeconds(100).plusNanos(skipped.get()));
+        try (TicketingServer first = serve(earlier);
+                NettyTicketingClient client = clientOf(first)) {
+            client.acquire(new AcquireRequest(KeySet.of(KEY), 0, 200, 1)).join();
+            for (int sample = 0; sample < 12; sample++) {
+                long before = bytesOnDisk();
+                skipped.addAndGet(1_000_000_000L);
+                await().pollInterval(Duration.ofMillis(10)).until(() -> bytesOnDisk() > before);
+            }
+            whileHeld = earlier.wall().instant().minusSeconds(2);
+        }
+        server = serve(Clocks.system());
+        try (NettyTicketingClient client = clientOf(server)) {
+            client.acquire(new AcquireRequest(KeySet.of(Key.of("today")), 0, 200, 2))
+                    .join();
+        }
+        target = new Target(
+                "prod-eu",
+                server.addresses().getFirst().address(),
+                server.observerAddress().orElseThrow());
+    }
+
+    private long bytesOnDisk() {
+        return Stream.ofNullable(folder.resolve("history").toFile().listFiles())
+                .flatMap(Stream::of)
+                .mapToLong(file -> file.length())
+                .sum();
+    }
+
+    private TicketingServer serve(Clocks clocks) {
+        ServerFlags flags = ServerFlags.NONE
+                .with(ServerSettings.LISTEN, "0.3=127.0.0.1:0")
+                .with(ServerSettings.OBSERVER, "127.0.0.1:0")
+                .with(ServerSettings.HISTORY, folder.resolve("history").toString());
+        ServerConfig config =
+                ((ConfigOutcome.Valid) ServerConfigReader.read(Optional.empty(), Map.of(), flags)).config();
+        return ((StartOutcome.Started) TicketingServer.start(config, clocks, new SecureRandom())).server();
+    }
+
+    private static NettyTicketingClient clientOf(TicketingServer running) {
+        return NettyTicketingClient.open(
+                ClientOptions.to(running.addresses().getFirst().address()));
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        console.close();
+        server.close();
+    }
+
+    private ConsoleWindow shown() {
+        return (ConsoleWindow) stage.getScene().getRoot();
+    }
+
+    private void awaitKey(Key key) {
+        await().until(() -> UiRobot.onFx(() -> shown().keys().row(key).isPresent()));
+    }
+
+    @Test
+    void twoClicksAndATimeTakeTheWindowBackAndOneClickToNow(FxRobot robot) throws Exception {
+        console.connect(target);
+        awaitKey(Key.of("today"));
+
+        robot.clickOn("#go-back").clickOn("#go-back-time").write(whileHeld + "\n");
+
+        awaitKey(KEY);
+        assertThat(UiRobot.onFx(() -> shown().keys().row(Key.of("today")))).isEmpty();
+        robot.clickOn("#back-to-now");
+        assertThat(UiRobot.onFx(this::shown)).isSameAs(console.window);
+    }
+
+    @Test
+    void aLinkOpensItsKeyAtItsMomentAndIsCopiedFromThere(FxRobot robot) throws Exception {
+        String link = ProfileLink.write(target, Optional.of(KEY), whileHeld);
+        robot.interact(() -> console.past.follow(target, ((ProfileLink.Parsed.Link) ProfileLink.parse(link)).link()));
+        console.connect(target);
+
+        awaitKey(KEY);
+        await().until(() -> UiRobot.onFx(() -> ((Slider) shown().lookup("#replay-slider")).getValue() > 0));
+        Screenshots.take("going-back-light", shown());
+        robot.clickOn("#copy-link");
+
+        assertThat(UiRobot.onFx(() -> Clipboard.getSystemClipboard().getString()))
+                .isEqualTo(link);
+    }
+
+    @Test
+    void theEventsOfBothLivesAreListedOnceAndSavedAsARecording() throws Exception {
+        console.connect(target);
+        await().untilAsserted(() -> assertThat(UiRobot.onFx(this::listed))
+                .containsExactly("payment:settle 1", "payment:settle 2", "today 1", "today 2"));
+
+        Path file = folder.resolve("hour.rec");
+        HistoryRecordings.saveLastHour(console.past.live(), file).join();
+
+        try (Recording recording = Recording.open(file)) {
+            assertThat(recording.flaws()).isEmpty();
+            assertThat(new StoreSeeker(recording, 0).keysAt(recording.nanos(whileHeld.toEpochMilli())))
+                    .containsOnlyKeys(KEY);
+        }
+    }
+
+    private List<String> listed() {
+        console.window.open("events");
+        return console.window.lookupAll(".table-view").stream()
+                .flatMap(table -> ((TableView<?>) table).getItems().stream())
+                .flatMap(line -> line instanceof EventLine.Happened one ? Stream.of(one.event()) : Stream.empty())
+                .map(event -> event.keys().getFirst().text() + " " + event.sequence())
+                .toList();
+    }
+}

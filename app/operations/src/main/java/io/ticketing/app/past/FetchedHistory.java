@@ -1,0 +1,136 @@
+package io.ticketing.app.past;
+
+import io.ticketing.app.recording.NodeHistory;
+import io.ticketing.app.recording.Recorder;
+import io.ticketing.app.state.ConsoleState;
+import io.ticketing.app.state.NodeState;
+import io.ticketing.app.state.Target;
+import io.ticketing.app.words.AppProblem;
+import io.ticketing.observer.HistoryDownload;
+import io.ticketing.observer.proto.ReadHistory;
+import io.ticketing.problem.ProblemException;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.recording.RecordedSignal;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The history of all nodes around a moment, in temporary files until it is closed. It can be read once, by one thread. */
+final class FetchedHistory implements AutoCloseable {
+    private static final Duration REACH = Duration.ofHours(1);
+
+    private final Path folder;
+    private final List<NodeHistory> nodes = new ArrayList<>();
+    private long nowNanos;
+
+    private FetchedHistory(Path folder) {
+        this.folder = folder;
+    }
+
+    /**
+     * Asks the nodes that are live and keep a history, for an hour before and after the moment. Blocks.
+     *
+     * @param age of the moment
+     * @param maxBytes from each node
+     * @throws IOException if one of them fails: the rest would pass for all there was
+     */
+    static FetchedHistory of(ConsoleState state, Duration age, long maxBytes) throws IOException, InterruptedException {
+        Target target = state.target()
+                .filter(_ -> state.nodes().all().stream().anyMatch(NodeState::isLive))
+                .orElseThrow(() -> new ProblemException(AppProblem.of("past.unconnected")));
+        ReadHistory wanted = ReadHistory.newBuilder()
+                .setAgeMillis(Math.max(0, age.toMillis()))
+                .setReachMillis(REACH.toMillis())
+                .setMaxBytes(maxBytes)
+                .build();
+        FetchedHistory history = new FetchedHistory(Files.createTempDirectory("ticketing-history-"));
+        try {
+            history.download(target, state.nodes().all(), wanted);
+            return history;
+        } catch (IOException | InterruptedException | RuntimeException failed) {
+            history.close();
+            throw failed;
+        }
+    }
+
+    private void download(Target target, List<NodeState> all, ReadHistory wanted)
+            throws IOException, InterruptedException {
+        Map<HostPort, List<HistoryDownload.Segment>> segments = new LinkedHashMap<>();
+        for (NodeState node : all) {
+            segments.put(
+                    node.id(),
+                    node.offersHistory()
+                            ? HistoryDownload.read(
+                                    target.observerOptions(node.id(), "ticketing console, history"), wanted, folder)
+                            : List.of());
+        }
+        segments.values().stream()
+                .flatMap(List::stream)
+                .mapToLong(HistoryDownload.Segment::startNanos)
+                .min()
+                .ifPresent(start -> {
+                    nowNanos = start;
+                    segments.forEach((node, its) -> nodes.add(new NodeHistory(node, its, start)));
+                });
+    }
+
+    /** The local monotonic instant up to which it was read; at first its beginning. */
+    long nowNanos() {
+        return nowNanos;
+    }
+
+    boolean isEmpty() {
+        return nodes.isEmpty();
+    }
+
+    /** The next signal of any node; empty at the end. */
+    Optional<RecordedSignal> next() throws IOException {
+        NodeHistory first = null;
+        long firstNanos = Long.MAX_VALUE;
+        for (NodeHistory node : nodes) {
+            if (node.nextNanos() < firstNanos) {
+                first = node;
+                firstNanos = node.nextNanos();
+            }
+        }
+        nowNanos = first == null ? nowNanos : firstNanos;
+        return Optional.ofNullable(first).map(NodeHistory::take);
+    }
+
+    /** Writes all of it as one recording, dated by this machine's clocks; the file goes with the others. */
+    Path record() throws IOException {
+        if (isEmpty()) {
+            throw new ProblemException(AppProblem.of("past.none"));
+        }
+        Instant origin = Instant.now().minusNanos(System.nanoTime());
+        Path file = folder.resolve("history.rec");
+        try (Recorder recorder =
+                Recorder.create(file, Long.MAX_VALUE, this::nowNanos, () -> origin.plusNanos(nowNanos))) {
+            for (var entry = next(); entry.isPresent(); entry = next()) {
+                recorder.accept(entry.get().node(), entry.get().signal());
+            }
+        }
+        return file;
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (NodeHistory node : nodes) {
+            node.close();
+        }
+        try (Stream<Path> files = Files.list(folder)) {
+            for (Path file : files.toList()) {
+                Files.delete(file);
+            }
+        }
+        Files.delete(folder);
+    }
+}

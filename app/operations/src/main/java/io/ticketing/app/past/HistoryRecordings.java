@@ -1,0 +1,72 @@
+package io.ticketing.app.past;
+
+import io.ticketing.app.state.ConsoleState;
+import io.ticketing.file.WholeFile;
+import io.ticketing.problem.Problem;
+import io.ticketing.problem.ProblemException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+/** Makes recordings of the history of the server that a state shows. Any thread; each call works on a thread of its own. */
+public final class HistoryRecordings {
+    /** From each node: about a million events, which are read in some seconds. */
+    static final long BYTES_TO_SHOW = 32L * 1024 * 1024;
+
+    private static final long BYTES_TO_SAVE = 8 * BYTES_TO_SHOW;
+
+    private HistoryRecordings() {}
+
+    /** Writes the last hour to this file, in place of one that is there. Of a failure {@link Problem#from} says why. */
+    public static CompletableFuture<Void> saveLastHour(ConsoleState state, Path file) {
+        return inBackground(() -> {
+                    try (FetchedHistory history = FetchedHistory.of(state, Duration.ZERO, BYTES_TO_SAVE)) {
+                        return write(history.record(), file);
+                    }
+                })
+                .thenAccept(_ -> {});
+    }
+
+    /** The same of a recording that is there already, whole. */
+    public static CompletableFuture<Void> copy(Path recording, Path file) {
+        return inBackground(() -> write(recording, file)).thenAccept(_ -> {});
+    }
+
+    /** Opens the time around a moment of this machine's wall clock. */
+    public static CompletableFuture<PastReplay> replayAt(ConsoleState state, Instant moment) {
+        return inBackground(() -> {
+            FetchedHistory history = FetchedHistory.of(state, Duration.between(moment, Instant.now()), BYTES_TO_SHOW);
+            try {
+                return new PastReplay(history, moment);
+            } catch (IOException | RuntimeException failed) {
+                history.close();
+                throw failed;
+            }
+        });
+    }
+
+    private static Path write(Path recording, Path file) throws IOException {
+        WholeFile.writeDocument(file, out -> Files.copy(recording, out));
+        return file;
+    }
+
+    private interface Work<T> {
+        T run() throws IOException, InterruptedException;
+    }
+
+    private static <T> CompletableFuture<T> inBackground(Work<T> work) {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        return work.run();
+                    } catch (IOException | InterruptedException failed) {
+                        throw new CompletionException(new ProblemException(Problem.from(failed), failed));
+                    }
+                },
+                Thread.ofPlatform().name("console-history").daemon()::start);
+    }
+}

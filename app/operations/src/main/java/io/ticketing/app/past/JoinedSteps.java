@@ -1,0 +1,81 @@
+package io.ticketing.app.past;
+
+import io.ticketing.app.state.Changes;
+import io.ticketing.app.state.ConsoleState;
+import io.ticketing.app.state.EarlierEvents;
+import io.ticketing.app.state.NodeState;
+import io.ticketing.observer.ObservedEvent;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * Makes one run of steps of a history and of what was seen live after it. The two overlap, since a server begins a subscription with
+ * the events that it still has: the numbers of the events say which are new and how many are missing. One thread at a time.
+ */
+final class JoinedSteps {
+    /** For the list of events; older ones are found by going back. */
+    private static final int MOST_LISTED = 100_000;
+
+    private final Consumer<Step> joined;
+    private final Map<String, Long> lastSequences = new HashMap<>();
+    private final ArrayDeque<EarlierEvents.Batch> listed = new ArrayDeque<>();
+    private int listedEvents;
+    private String serverId = "";
+
+    /** A step of a store, at a local monotonic instant. */
+    record Step(ConsoleState state, Changes changes, long atNanos) {}
+
+    JoinedSteps(Consumer<Step> joined) {
+        this.joined = joined;
+    }
+
+    void addEarlier(Step step) {
+        Changes changes = add(step);
+        if (!changes.events().isEmpty()) {
+            listed.add(new EarlierEvents.Batch(sourceOf(step.state()), changes.events()));
+            listedEvents += changes.events().size();
+            while (listedEvents > MOST_LISTED) {
+                listedEvents -= listed.removeFirst().events().size();
+            }
+        }
+    }
+
+    /** To be asked before the first live step. */
+    EarlierEvents earlier() {
+        return new EarlierEvents(listed, lastSequences);
+    }
+
+    void addLive(Step step) {
+        var _ = add(step);
+    }
+
+    /** A restart is no new server here: the figures of before it stay, and the gap ends what was open. */
+    private Changes add(Step step) {
+        String id = step.state().facts().welcome().getServerId();
+        String newSource = id.equals(serverId) || !step.state().nodes().isCluster() ? "" : sourceOf(step.state());
+        serverId = id;
+        Changes told = step.changes();
+        long last = lastSequences.getOrDefault(id, 0L);
+        List<ObservedEvent> events = told.events().stream()
+                .dropWhile(event -> event.sequence() <= last)
+                .toList();
+        long missed = last == 0 || events.isEmpty() ? 0 : events.getFirst().sequence() - last - 1;
+        if (!events.isEmpty()) {
+            lastSequences.put(id, events.getLast().sequence());
+        }
+        Changes changes = new Changes(told.replaceAll(), false, told.keys(), told.gone(), events, missed, newSource);
+        joined.accept(new Step(step.state(), changes, step.atNanos()));
+        return changes;
+    }
+
+    private static String sourceOf(ConsoleState state) {
+        return state.nodes()
+                .source()
+                .flatMap(state.nodes()::node)
+                .map(NodeState::name)
+                .orElse("");
+    }
+}

@@ -1,0 +1,45 @@
+package io.ticketing.app.past;
+
+import io.ticketing.app.replay.RecordingFacts;
+import io.ticketing.app.replay.Replay;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A replay of a server's history, whose temporary file goes when it is closed. */
+public final class PastReplay implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(PastReplay.class);
+
+    private final FetchedHistory history;
+    private final Replay replay;
+
+    /** Stands at this moment, or as near to it as the history goes. */
+    PastReplay(FetchedHistory history, Instant moment) throws IOException {
+        this.history = history;
+        this.replay = Replay.open(history.record(), System::nanoTime);
+        RecordingFacts facts = replay.recorded();
+        if (moment.toEpochMilli() > facts.startWallMillis()) {
+            replay.moveTo(facts.startNanos()
+                    + Math.min(
+                            facts.lengthNanos(),
+                            TimeUnit.MILLISECONDS.toNanos(moment.toEpochMilli() - facts.startWallMillis())));
+        }
+    }
+
+    /** Not started yet. */
+    public Replay replay() {
+        return replay;
+    }
+
+    @Override
+    public void close() {
+        replay.close();
+        try {
+            history.close();
+        } catch (IOException left) {
+            LOG.warn("{} could not be deleted.", replay.recorded().file(), left);
+        }
+    }
+}

@@ -1,0 +1,123 @@
+package io.ticketing.observer;
+
+import io.ticketing.observer.proto.HistoryPart;
+import io.ticketing.observer.proto.ReadHistory;
+import io.ticketing.observer.proto.Welcome;
+import io.ticketing.problem.Problem;
+import io.ticketing.problem.ProblemException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Copies the history of one server into files, over a connection of its own. Source: {@code docs/observer.md}, history. */
+public final class HistoryDownload {
+    /** The segment of the moment comes whatever its size; no server has a larger one. */
+    private static final long MAX_SEGMENT_BYTES = 512L * 1024 * 1024;
+
+    private static final int MAX_SEGMENTS = 1_000;
+
+    private final ObserverOptions options;
+    private final ReadHistory wanted;
+    private final Path folder;
+    private final CompletableFuture<Welcome> welcome = new CompletableFuture<>();
+    private final CompletableFuture<List<Segment>> result = new CompletableFuture<>();
+    private final List<Segment> segments = new ArrayList<>();
+    private final AtomicLong bytes = new AtomicLong();
+    private long clockOffsetNanos;
+
+    /**
+     * A recording that the server made.
+     *
+     * @param startNanos when it begins, by the local monotonic clock
+     */
+    public record Segment(Path file, long startNanos) {}
+
+    private HistoryDownload(ObserverOptions options, ReadHistory wanted, Path folder) {
+        this.options = options;
+        this.wanted = wanted;
+        this.folder = folder;
+    }
+
+    /**
+     * Blocks until all has come.
+     *
+     * @param folder gets a new file for each segment, which the caller deletes
+     * @return oldest first; none from a server that keeps no history
+     * @throws IOException if the server refuses, is lost, or sends nothing for the handshake's time-out, or a file cannot be written
+     */
+    public static List<Segment> read(ObserverOptions options, ReadHistory wanted, Path folder)
+            throws IOException, InterruptedException {
+        HistoryDownload download = new HistoryDownload(options, wanted, folder);
+        try (ObserverClient client =
+                ObserverClient.open(options, ObserverSubscription.figuresOnly(0), download::onSignal)) {
+            if (!download.await(download.welcome).getKeepsHistory()) {
+                return List.of();
+            }
+            client.readHistory(wanted, download::onPart);
+            return download.await(download.result);
+        }
+    }
+
+    private <T> T await(CompletableFuture<T> answer) throws IOException, InterruptedException {
+        while (true) {
+            long before = bytes.get();
+            try {
+                return answer.get(options.handshakeTimeout().toMillis(), TimeUnit.MILLISECONDS);
+            } catch (ExecutionException failed) {
+                throw new ProblemException(Problem.from(failed), failed);
+            } catch (TimeoutException slow) {
+                if (bytes.get() == before) {
+                    throw new ProblemException(Problem.of("history.stalled", options.address()), slow);
+                }
+            }
+        }
+    }
+
+    private void onSignal(ObserverSignal signal) {
+        if (signal instanceof ObserverSignal.Connected connected) {
+            clockOffsetNanos = options.nanoTime().getAsLong()
+                    - connected.welcome().getClock().getMonotonicNanos();
+            welcome.complete(connected.welcome());
+        } else if (signal instanceof ObserverSignal.Lost lost) {
+            fail(lost.problem());
+        } else if (signal instanceof ObserverSignal.Refused refused) {
+            fail(refused.problem());
+        }
+    }
+
+    private void onPart(HistoryPart part) {
+        if (part.getLast()) {
+            result.complete(List.copyOf(segments));
+        } else if (bytes.addAndGet(part.getData().size()) - MAX_SEGMENT_BYTES > wanted.getMaxBytes()
+                || segments.size() > MAX_SEGMENTS) {
+            fail(Problem.of("history.excess", options.address()));
+        } else {
+            append(part);
+        }
+    }
+
+    private void append(HistoryPart part) {
+        long startNanos = part.getStartNanos() + clockOffsetNanos;
+        try {
+            if (segments.isEmpty() || segments.getLast().startNanos() != startNanos) {
+                segments.add(new Segment(Files.createTempFile(folder, "segment-", ".rec"), startNanos));
+            }
+            Files.write(segments.getLast().file(), part.getData().toByteArray(), StandardOpenOption.APPEND);
+        } catch (IOException unwritable) {
+            fail(Problem.from(unwritable));
+        }
+    }
+
+    private void fail(Problem problem) {
+        welcome.completeExceptionally(new ProblemException(problem));
+        result.completeExceptionally(new ProblemException(problem));
+    }
+}

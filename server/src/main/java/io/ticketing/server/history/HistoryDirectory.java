@@ -1,0 +1,218 @@
+package io.ticketing.server.history;
+
+import com.google.protobuf.ByteString;
+import io.ticketing.problem.Problem;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.util.Locale;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A file for each segment, named by when it begins. Nothing here throws: what could not be written is written later, as far as it is
+ * still in memory then. Other files in the directory are left alone.
+ */
+final class HistoryDirectory {
+    /** Left free for the log of a cluster, which may be on the same disk and cannot do without. */
+    static final long RESERVE_BYTES = 512L * 1024 * 1024;
+
+    private static final Logger LOG = LoggerFactory.getLogger(HistoryDirectory.class);
+    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern(
+                    "'history-'uuuuMMdd'T'HHmmss.SSS'Z.rec'", Locale.ROOT)
+            .withZone(ZoneOffset.UTC);
+
+    private final Path path;
+    private final HistoryLimits limits;
+    private final ToLongFunction<Path> freeBytes;
+    private final NavigableMap<Long, SegmentFile> files = new TreeMap<>();
+    private @Nullable FileChannel lock;
+    private long writingStartNanos = Long.MIN_VALUE;
+    private int writtenBytes;
+    private boolean isFailing;
+    private long retryNanos;
+
+    /** @param isOffered false for one that is dated after this server's start, by a clock that was set back since */
+    private record SegmentFile(Path path, long bytes, boolean isOffered) {}
+
+    HistoryDirectory(Path path, HistoryLimits limits, ToLongFunction<Path> freeBytes) {
+        this.path = path;
+        this.limits = limits;
+        this.freeBytes = freeBytes;
+    }
+
+    /** Writes what these segments have that the files lack, and deletes what is beyond the limits. */
+    void update(NavigableMap<Long, Segment> memory, long nowNanos, long wallMillis) {
+        if (isFailing && nowNanos < retryNanos) {
+            return;
+        }
+        try {
+            if (lock == null || !Files.isDirectory(path)) {
+                open(memory, nowNanos, wallMillis);
+            }
+            trim(nowNanos);
+            for (Segment segment : memory.tailMap(writingStartNanos).values()) {
+                write(segment);
+                trim(nowNanos);
+            }
+            if (isFailing) {
+                LOG.info("The history is written to {} again.", path);
+            }
+            isFailing = false;
+        } catch (IOException | UncheckedIOException failed) {
+            if (!isFailing) {
+                LOG.warn(
+                        "The history cannot be written to {}: {}. It is kept in memory and tried again; locks are not affected.",
+                        path,
+                        Problem.from(failed));
+            }
+            isFailing = true;
+            retryNanos = nowNanos + RETRY_NANOS;
+            writtenBytes = 0;
+        }
+    }
+
+    private void open(NavigableMap<Long, Segment> memory, long nowNanos, long wallMillis) throws IOException {
+        close();
+        files.clear();
+        writingStartNanos = Long.MIN_VALUE;
+        if (!Files.isDirectory(path)) {
+            create();
+        }
+        FileChannel channel =
+                FileChannel.open(path.resolve("history.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        lock = channel;
+        try (Stream<Path> all = Files.list(path)) {
+            if (!tryLock(channel)) {
+                throw new IOException("another server uses it; give each its own --history");
+            }
+            long ownStartNanos = memory.isEmpty() ? nowNanos : memory.firstKey();
+            all.forEach(file -> startMillis(file).ifPresent(millis -> {
+                long startNanos = nowNanos - TimeUnit.MILLISECONDS.toNanos(wallMillis - millis);
+                files.put(startNanos, new SegmentFile(file, file.toFile().length(), startNanos < ownStartNanos));
+            }));
+        } catch (IOException | UncheckedIOException failed) {
+            close();
+            throw failed;
+        }
+    }
+
+    /** For its owner alone: the files hold what the observer token protects. */
+    private void create() throws IOException {
+        Files.createDirectories(path);
+        if (path.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwx------"));
+        }
+    }
+
+    private static boolean tryLock(FileChannel channel) throws IOException {
+        try {
+            return channel.tryLock() != null;
+        } catch (OverlappingFileLockException inThisProcess) {
+            return false;
+        }
+    }
+
+    private static OptionalLong startMillis(Path file) {
+        try {
+            return OptionalLong.of(
+                    NAME.parse(file.getFileName().toString(), Instant::from).toEpochMilli());
+        } catch (DateTimeParseException notOurs) {
+            return OptionalLong.empty();
+        }
+    }
+
+    private void write(Segment segment) throws IOException {
+        if (segment.startNanos() != writingStartNanos) {
+            writingStartNanos = segment.startNanos();
+            writtenBytes = 0;
+        }
+        ByteString rest = segment.bytes().substring(writtenBytes);
+        if (freeBytes.applyAsLong(path) - rest.size() < RESERVE_BYTES) {
+            throw new IOException("less than 512 MiB are free there; make room");
+        }
+        if (segment.bytes().size() > limits.diskBytes()) {
+            writingStartNanos++;
+            throw new IOException("one file would exceed --history-size; raise it");
+        }
+        Path file =
+                path.resolve(NAME.format(Instant.ofEpochMilli(segment.header().startWallMillis())));
+        files.put(segment.startNanos(), new SegmentFile(file, segment.bytes().size(), true));
+        try (OutputStream out = writtenBytes == 0
+                ? Files.newOutputStream(file)
+                : Files.newOutputStream(file, StandardOpenOption.APPEND)) {
+            rest.writeTo(out);
+        }
+        writtenBytes = segment.bytes().size();
+    }
+
+    private void trim(long nowNanos) throws IOException {
+        long bytes = files.values().stream().mapToLong(SegmentFile::bytes).sum();
+        for (var oldestFirst = files.entrySet().iterator(); oldestFirst.hasNext(); ) {
+            var file = oldestFirst.next();
+            boolean isTooOld = file.getKey() < nowNanos - limits.age().toNanos();
+            if (isTooOld || (bytes > limits.diskBytes() && file.getKey() != writingStartNanos)) {
+                Files.deleteIfExists(file.getValue().path());
+                bytes -= file.getValue().bytes();
+                oldestFirst.remove();
+            }
+        }
+    }
+
+    Optional<Long> startNanos() {
+        return offered().map(Map.Entry::getKey).findFirst();
+    }
+
+    Map<Long, Long> sizes() {
+        return offered().collect(Collectors.toMap(Map.Entry::getKey, file -> file.getValue()
+                .bytes()));
+    }
+
+    private Stream<Map.Entry<Long, SegmentFile>> offered() {
+        return files.entrySet().stream().filter(file -> file.getValue().isOffered());
+    }
+
+    ByteString read(long startNanos, int offset, int length) {
+        SegmentFile file = files.get(startNanos);
+        if (file == null) {
+            return ByteString.EMPTY;
+        }
+        try (InputStream in = Files.newInputStream(file.path())) {
+            in.skipNBytes(offset);
+            return ByteString.copyFrom(in.readNBytes(length));
+        } catch (IOException unreadable) {
+            LOG.debug("{} is left out of the history.", file.path(), unreadable);
+            return ByteString.EMPTY;
+        }
+    }
+
+    void close() {
+        try (FileChannel _ = lock) {
+            lock = null;
+        } catch (IOException failed) {
+            LOG.debug("The lock of {} ends with the process.", path, failed);
+        }
+    }
+}

@@ -1,0 +1,21 @@
+package io.ticketing.server.history;
+
+import com.google.protobuf.ByteString;
+import io.ticketing.recording.Block;
+import io.ticketing.recording.RecordingHeader;
+import java.io.IOException;
+
+/**
+ * A stretch of the history that is a recording by itself: it begins with all keys.
+ *
+ * @param bytes as in its file, the header too
+ */
+record Segment(RecordingHeader header, ByteString bytes) {
+    long startNanos() {
+        return header.startNanos();
+    }
+
+    Segment with(Block block) throws IOException {
+        return new Segment(header, bytes.concat(ByteString.copyFrom(block.bytes())));
+    }
+}

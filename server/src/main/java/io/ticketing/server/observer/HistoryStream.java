@@ -1,0 +1,56 @@
+package io.ticketing.server.observer;
+
+import com.google.protobuf.ByteString;
+import io.netty.channel.Channel;
+import io.ticketing.observer.proto.HistoryPart;
+import io.ticketing.observer.proto.ObserverReply;
+import io.ticketing.server.history.ServerHistory;
+import java.util.NavigableMap;
+import java.util.concurrent.Executor;
+
+/** Sends segments to one observer, each part when the one before has left: a slow reader costs one part. On the history's thread. */
+final class HistoryStream {
+    private static final int PART_BYTES = 64 * 1024;
+
+    private final ServerHistory history;
+    private final NavigableMap<Long, Long> unsent;
+    private final Channel channel;
+    private final Executor thread;
+    private int offset;
+
+    /** @param unsent the bytes of each segment by its start */
+    HistoryStream(ServerHistory history, NavigableMap<Long, Long> unsent, Channel channel, Executor thread) {
+        this.history = history;
+        this.unsent = unsent;
+        this.channel = channel;
+        this.thread = thread;
+    }
+
+    void sendNext() {
+        HistoryPart part = nextPart();
+        var _ = channel.writeAndFlush(
+                        ObserverReply.newBuilder().setHistory(part).build())
+                .addListener(sent -> {
+                    if (sent.isSuccess() && !part.getLast()) {
+                        thread.execute(this::sendNext);
+                    }
+                });
+    }
+
+    private HistoryPart nextPart() {
+        while (!unsent.isEmpty()) {
+            int length = (int) Math.min(PART_BYTES, unsent.firstEntry().getValue() - offset);
+            ByteString data = history.read(unsent.firstKey(), offset, length);
+            if (!data.isEmpty()) {
+                offset += data.size();
+                return HistoryPart.newBuilder()
+                        .setStartNanos(unsent.firstKey())
+                        .setData(data)
+                        .build();
+            }
+            unsent.pollFirstEntry();
+            offset = 0;
+        }
+        return HistoryPart.newBuilder().setLast(true).build();
+    }
+}

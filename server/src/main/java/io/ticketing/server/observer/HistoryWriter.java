@@ -1,0 +1,176 @@
+package io.ticketing.server.observer;
+
+import io.netty.channel.Channel;
+import io.ticketing.observer.FrameReader;
+import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.proto.Clock;
+import io.ticketing.observer.proto.NodeFigures;
+import io.ticketing.observer.proto.ReadHistory;
+import io.ticketing.recording.Block;
+import io.ticketing.recording.RecordedSignal;
+import io.ticketing.server.history.ServerHistory;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Turns samples into the signals that an observer would have recorded, on the history's thread. Called on the observers' loop. */
+final class HistoryWriter {
+    private static final Logger LOG = LoggerFactory.getLogger(HistoryWriter.class);
+    private static final int MOST_WAITING = 4;
+
+    private final ServerHistory history;
+    private final Executor thread;
+    private final ObserverSignal.Connected welcome;
+    private final StateTranslator states;
+    private final EventTranslator events;
+    private final AtomicInteger waiting = new AtomicInteger();
+    private final AtomicBoolean wantsWhole = new AtomicBoolean(true);
+    private volatile OptionalLong startNanos = OptionalLong.empty();
+    private @Nullable NodeFigures last;
+
+    HistoryWriter(ServerHistory history, Executor thread, ObserverSignal.Connected welcome, ConnectionNames names) {
+        this.history = history;
+        this.thread = thread;
+        this.welcome = welcome;
+        this.states = new StateTranslator(names);
+        this.events = new EventTranslator(names);
+    }
+
+    /** Whether its thread does not keep up, as with a disk that hangs. */
+    boolean isBehind() {
+        return waiting.get() >= MOST_WAITING;
+    }
+
+    /** Whether the next sample is to have all keys; true once for each segment. */
+    boolean takeWishForWhole() {
+        return wantsWhole.getAndSet(false);
+    }
+
+    /** How far the history goes back; 0 while there is none. */
+    long ageMillis(long nowNanos) {
+        return TimeUnit.NANOSECONDS.toMillis(nowNanos - startNanos.orElse(nowNanos));
+    }
+
+    void send(ReadHistory wanted, Channel channel, long nowNanos) {
+        thread.execute(() -> new HistoryStream(history, history.select(wanted, nowNanos), channel, thread).sendNext());
+    }
+
+    void write(HistorySample sample) {
+        waiting.incrementAndGet();
+        thread.execute(() -> {
+            try {
+                store(sample);
+            } catch (IOException failed) {
+                LOG.warn("Half a second is missing in the history.", failed);
+            } finally {
+                waiting.decrementAndGet();
+            }
+        });
+    }
+
+    private void store(HistorySample sample) throws IOException {
+        Clock clock = sample.figures().getClock();
+        long nowNanos = clock.getMonotonicNanos();
+        if (last == null) {
+            beginSegment(sample);
+        }
+        history.add(Block.of(false, clock.getWallMillis(), news(sample)));
+        if (history.wantsWhole(nowNanos)) {
+            beginSegment(sample);
+        }
+        last = sample.figures();
+        wantsWhole.set(history.wantsWhole(nowNanos));
+        startNanos = history.startNanos();
+    }
+
+    private void beginSegment(HistorySample sample) throws IOException {
+        if (sample.all() != null) {
+            Clock clock = sample.figures().getClock();
+            List<ObserverSignal> signals = List.of(
+                    welcome,
+                    new ObserverSignal.Figures(sample.figures(), clock.getMonotonicNanos()),
+                    snapshot(sample.all(), sample.figures()));
+            history.add(Block.of(
+                    true,
+                    clock.getWallMillis(),
+                    signals.stream()
+                            .map(signal -> entry(clock.getMonotonicNanos(), signal))
+                            .toList()));
+        }
+    }
+
+    /** A reader takes events only from the node that leads: they follow the figures of a new leader, and precede those of a former. */
+    private List<RecordedSignal> news(HistorySample sample) {
+        NodeFigures figures = sample.figures();
+        long nowNanos = figures.getClock().getMonotonicNanos();
+        List<RecordedSignal> news = new ArrayList<>();
+        news.add(entry(nowNanos, new ObserverSignal.Figures(figures, nowNanos)));
+        if (last != null && HistorySample.decides(last)) {
+            long newestNanos = sample.events().isEmpty()
+                    ? nowNanos
+                    : sample.events().getLast().atNanos();
+            long atNanos = Math.clamp(newestNanos, last.getClock().getMonotonicNanos(), nowNanos);
+            eventsOf(sample).ifPresent(signal -> news.addFirst(entry(atNanos, signal)));
+            if (sample.changed() != null) {
+                news.add(entry(
+                        nowNanos,
+                        new ObserverSignal.Delta(
+                                keys(sample.changed(), figures.getClock()),
+                                sample.gone(),
+                                figures.getKeys(),
+                                figures.getChanges(),
+                                nowNanos)));
+            }
+        } else {
+            if (sample.all() != null) {
+                news.add(entry(nowNanos, snapshot(sample.all(), figures)));
+            }
+            eventsOf(sample).ifPresent(signal -> news.add(entry(nowNanos, signal)));
+        }
+        return news;
+    }
+
+    private Optional<ObserverSignal> eventsOf(HistorySample sample) {
+        FrameReader reader = reader(sample.figures().getClock());
+        return sample.events().isEmpty() && sample.missed() == 0
+                ? Optional.empty()
+                : Optional.of(new ObserverSignal.Events(
+                        sample.events().stream()
+                                .map(events::translate)
+                                .map(reader::event)
+                                .toList(),
+                        sample.missed()));
+    }
+
+    private ObserverSignal snapshot(List<KeySnapshot> all, NodeFigures figures) {
+        return new ObserverSignal.Snapshot(
+                keys(all, figures.getClock()),
+                figures.getKeys(),
+                figures.getClock().getMonotonicNanos());
+    }
+
+    private List<ObservedKey> keys(List<KeySnapshot> rows, Clock clock) {
+        FrameReader reader = reader(clock);
+        return rows.stream()
+                .map(row -> reader.key(states.translate(row, 0, clock.getMonotonicNanos())))
+                .toList();
+    }
+
+    private static FrameReader reader(Clock clock) {
+        return new FrameReader(clock, clock.getMonotonicNanos());
+    }
+
+    private RecordedSignal entry(long atNanos, ObserverSignal signal) {
+        return new RecordedSignal(atNanos, welcome.address(), signal);
+    }
+}

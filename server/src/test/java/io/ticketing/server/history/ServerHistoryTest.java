@@ -1,0 +1,147 @@
+package io.ticketing.server.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.proto.ReadHistory;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.recording.Block;
+import io.ticketing.recording.RecordedSignal;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ServerHistoryTest {
+    private static final long SECOND = 1_000_000_000L;
+    private static final HostPort NODE = new HostPort("db7", 5325);
+    private static final ReadHistory ALL =
+            ReadHistory.newBuilder().setReachMillis(-1).setMaxBytes(-1).build();
+
+    @TempDir
+    private Path folder;
+
+    private final List<ServerHistory> opened = new ArrayList<>();
+    private long now;
+    private long wallMillis = 1_764_590_400_000L;
+    private long freeBytes = Long.MAX_VALUE;
+
+    @AfterEach
+    void close() {
+        opened.forEach(ServerHistory::close);
+    }
+
+    private ServerHistory history(long memoryBytes, long diskBytes, int minutes) {
+        opened.add(new ServerHistory(
+                new HistoryLimits(memoryBytes, Optional.of(folder), diskBytes, Duration.ofMinutes(minutes), 1),
+                _ -> freeBytes));
+        return opened.getLast();
+    }
+
+    /** Some 70 bytes a second. */
+    private ServerHistory run(ServerHistory history, int seconds) throws IOException {
+        for (int i = 0; i < seconds; i++) {
+            now += SECOND;
+            wallMillis += 1_000;
+            history.add(Block.of(
+                    history.wantsWhole(now),
+                    wallMillis,
+                    List.of(new RecordedSignal(now, NODE, new ObserverSignal.Heard()))));
+        }
+        return history;
+    }
+
+    private List<ByteString> segments(ServerHistory history) {
+        return history.select(ALL, now).entrySet().stream()
+                .map(segment ->
+                        history.read(segment.getKey(), 0, segment.getValue().intValue()))
+                .toList();
+    }
+
+    private long bytes(ServerHistory history) {
+        return ByteString.copyFrom(segments(history)).size();
+    }
+
+    private long bytesOnDisk() throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.mapToLong(file -> file.toFile().length()).sum();
+        }
+    }
+
+    @Test
+    void withAFullDiskMemoryKeepsTheNewestUpToItsLimit() throws IOException {
+        freeBytes = HistoryDirectory.RESERVE_BYTES;
+        ServerHistory history = run(history(8_000, 80_000, 60), 500);
+
+        assertThat(bytes(history)).isBetween(6_500L, 8_000L);
+        assertThat(history.startNanos().orElseThrow()).isGreaterThan(350 * SECOND);
+        assertThat(bytesOnDisk()).isZero();
+    }
+
+    @Test
+    void theDiskKeepsMoreUpToItsLimitAndOtherFilesStay() throws IOException {
+        Path other = Files.createFile(folder.resolve("history-monday.rec"));
+        ServerHistory history = run(history(8_000, 16_000, 60), 500);
+
+        assertThat(bytes(history)).isBetween(14_500L, 16_000L).isEqualTo(bytesOnDisk());
+        assertThat(other).exists();
+    }
+
+    @Test
+    void nothingOlderThanTheAgeIsKept() throws IOException {
+        ServerHistory history = run(history(80_000, 80_000, 1), 200);
+
+        assertThat(now - history.startNanos().orElseThrow()).isBetween(50 * SECOND, 60 * SECOND);
+        assertThat(bytesOnDisk()).isEqualTo(bytes(history));
+    }
+
+    @Test
+    void whatAFullDiskMissedIsWrittenLaterAndOutlastsARestart() throws IOException {
+        ServerHistory first = run(history(8_000, 80_000, 60), 20);
+        freeBytes = 0;
+        run(first, 40);
+        freeBytes = Long.MAX_VALUE;
+        List<ByteString> before = segments(run(first, 20));
+        first.close();
+        now = 0;
+
+        ServerHistory second = run(history(8_000, 80_000, 60), 1);
+
+        assertThat(segments(second).subList(0, before.size())).isEqualTo(before);
+        assertThat(second.startNanos()).hasValue(-79 * SECOND);
+    }
+
+    @Test
+    void aSecondServerLeavesTheDirectoryToTheFirst() throws IOException {
+        ServerHistory first = run(history(8_000, 80_000, 60), 20);
+        ServerHistory second = run(history(8_000, 80_000, 60), 20);
+
+        assertThat(bytesOnDisk()).isEqualTo(bytes(first));
+        assertThat(second.startNanos()).hasValue(21 * SECOND);
+    }
+
+    @Test
+    void aRequestGetsTheSegmentOfItsMomentAndTheNeighboursThatReachAndRoomAllow() throws IOException {
+        ServerHistory history = run(history(80_000, 80_000, 8), 400);
+        ReadHistory.Builder at150 = ALL.toBuilder().setAgeMillis(250_000).setReachMillis(60_000);
+
+        assertThat(history.select(at150.build(), now)).containsOnlyKeys(61 * SECOND, 121 * SECOND, 181 * SECOND);
+        assertThat(history.select(at150.setMaxBytes(1).build(), now)).containsOnlyKeys(121 * SECOND);
+    }
+
+    @Test
+    void keysThatDoNotFitAreNotTriedAgainAndAgain() throws IOException {
+        ServerHistory history = run(history(100, 80_000, 60), 5);
+
+        assertThat(history.startNanos()).isEmpty();
+        assertThat(history.wantsWhole(now)).isFalse();
+    }
+}

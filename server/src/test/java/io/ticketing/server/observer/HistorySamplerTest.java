@@ -1,0 +1,154 @@
+package io.ticketing.server.observer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.ObserverToken;
+import io.ticketing.observer.proto.ObserverReply;
+import io.ticketing.observer.proto.ObserverRequest;
+import io.ticketing.observer.proto.ReadHistory;
+import io.ticketing.observer.proto.StateFilter;
+import io.ticketing.observer.proto.Welcome;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.Key;
+import io.ticketing.recording.Block;
+import io.ticketing.recording.RecordedSignal;
+import io.ticketing.recording.RecordingHeader;
+import io.ticketing.server.history.HistoryLimits;
+import io.ticketing.server.history.ServerHistory;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class HistorySamplerTest {
+    private static final ObserverRequest READ = ObserverRequest.newBuilder()
+            .setReadHistory(ReadHistory.newBuilder().setReachMillis(-1).setMaxBytes(-1))
+            .build();
+
+    private final Bench bench = new Bench(256, ObserverToken.NONE);
+
+    @AfterEach
+    void close() {
+        bench.close();
+    }
+
+    private void keep(Executor thread) {
+        bench.hub.keepHistory(
+                new ServerHistory(new HistoryLimits(1 << 20, Optional.empty(), 1 << 20, Duration.ofHours(1), 100)),
+                thread,
+                new ObserverSignal.Connected(new HostPort("db7", 5325), Welcome.getDefaultInstance()),
+                100);
+        bench.pass(1);
+    }
+
+    private <S> List<S> kept(Class<S> kind) throws IOException {
+        Observer observer = bench.observer();
+        observer.send(READ);
+        ByteBuffer bytes = ByteString.copyFrom(observer.read().stream()
+                        .map(reply -> reply.getHistory().getData())
+                        .toList())
+                .substring(RecordingHeader.BYTES)
+                .asReadOnlyByteBuffer();
+        List<RecordedSignal> entries = new ArrayList<>();
+        while (bytes.hasRemaining()) {
+            byte[] body = new byte[bytes.getInt(bytes.position() + Long.BYTES)];
+            bytes.position(bytes.position() + Block.HEAD_BYTES).get(body);
+            entries.addAll(Block.read(body, 0).entries());
+        }
+        return entries.stream()
+                .map(RecordedSignal::signal)
+                .filter(kind::isInstance)
+                .map(kind::cast)
+                .toList();
+    }
+
+    private void hold(int keys) {
+        IntStream.range(0, keys).forEach(i -> bench.hold(i, 60, "k" + i));
+    }
+
+    @Test
+    void aBurstIsKeptWholeAtTheRate() throws IOException {
+        keep(Runnable::run);
+        hold(100);
+        bench.pass(3);
+
+        assertThat(kept(ObserverSignal.Events.class))
+                .extracting(batch -> batch.events().size())
+                .containsExactly(50, 50, 50, 50);
+    }
+
+    @Test
+    void whatOverrunsTheRingIsCountedAndTheKeysAreStillRight() throws IOException {
+        keep(Runnable::run);
+        hold(1_000);
+        bench.pass(1);
+
+        assertThat(kept(ObserverSignal.Events.class)).singleElement().satisfies(batch -> assertThat(batch.missed())
+                .isPositive()
+                .isEqualTo(2_000 - batch.events().size()));
+        assertThat(kept(ObserverSignal.Delta.class))
+                .flatMap(ObserverSignal.Delta::changed)
+                .hasSize(1_000);
+    }
+
+    @Test
+    void aHolderThatGoesAndItsReleaseAreKeptAfterAnObserverHasLeft() throws IOException {
+        keep(Runnable::run);
+        var _ = bench.observer().channel.close();
+        long token = bench.hold(1, 60, "k");
+        bench.release(bench.hold(1, 60, "brief"), "brief");
+        bench.pass(1);
+        bench.reconnect(1);
+        bench.pass(1);
+        bench.release(token, "k");
+        bench.pass(1);
+
+        List<ObserverSignal.Delta> deltas = kept(ObserverSignal.Delta.class);
+        assertThat(deltas)
+                .flatMap(ObserverSignal.Delta::changed)
+                .extracting(key -> Objects.requireNonNull(key.holder()).connection())
+                .containsExactly(1L, 0L);
+        assertThat(deltas).flatMap(ObserverSignal.Delta::gone).containsExactly(Key.of("k"));
+    }
+
+    @Test
+    void aDiskThatHangsPilesNothingUp() {
+        List<Runnable> stuck = new ArrayList<>();
+        keep(stuck::add);
+        bench.pass(60);
+
+        assertThat(stuck).hasSize(4);
+    }
+
+    @Test
+    void theFirstObserverGetsTheKeysOfNowAndNotThoseOfTheLastSample() {
+        keep(Runnable::run);
+        hold(3 * StateFeed.SLICE_KEYS);
+        Observer observer = bench.observer();
+        observer.subscribe(StateFilter.newBuilder());
+        bench.pass(0.2);
+
+        assertThat(observer.read())
+                .flatMap(reply -> reply.getSnapshot().getKeysList())
+                .hasSize(3 * StateFeed.SLICE_KEYS);
+    }
+
+    @Test
+    void aServerWithoutHistorySaysSoAndRefusesToReadOne() {
+        Observer observer = bench.observer();
+        observer.send(READ);
+
+        List<ObserverReply> replies = observer.read();
+        assertThat(replies.getFirst().getWelcome().getKeepsHistory()).isFalse();
+        assertThat(replies.getLast().hasRefused()).isTrue();
+    }
+}
