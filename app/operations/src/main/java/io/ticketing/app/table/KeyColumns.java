@@ -22,7 +22,7 @@ public final class KeyColumns extends Columns<ObservedKey> {
                 .printed("KEY", -32)
                 .sorted(Comparator.comparing(ObservedKey::key));
         field("state", (key, now) -> new Cell.Text(state(key, now.nowNanos())))
-                .shown("STATE", 100)
+                .shown("STATE", 96)
                 .printed("STATE", -9)
                 .sorted(Comparator.comparing(ObservedKey::holding));
         held("fencingToken", (holder, _) -> new Cell.Unsigned(holder.fencingToken()))
@@ -54,13 +54,13 @@ public final class KeyColumns extends Columns<ObservedKey> {
                 .figure()
                 .sorted(by(ObservedHolder::leaseMillis));
         held("leaseRemainingMillis", (holder, now) -> now.millisUntil(holder.leaseEndsNanos()))
-                .shown("REMAINING", 130)
+                .shown("REMAINING", 144)
                 .printed("LEFT", 9)
                 .sorted(by(ObservedHolder::leaseEndsNanos));
         held("leaseEnds", (holder, now) -> now.time(holder.leaseEndsNanos()));
         held("wire", (holder, _) -> new Cell.Text(holder.wire().label()));
         field("waiters", key -> new Cell.Whole(key.waiters()))
-                .shown("WAITERS", 76)
+                .shown("WAITERS", 72)
                 .figure()
                 .printed("WAITERS", 8);
         field("longestWaitMillis", KeyColumns::longestWait)

@@ -66,7 +66,7 @@ final class KeyCells {
 
     private void markHolder(LiveCell<KeyRow> cell, KeyRow row) {
         ObservedHolder holder = row.holder();
-        boolean isGone = holder != null && holder.connection() == 0;
+        boolean isGone = holder != null && holder.presence() == ObservedHolder.Presence.GONE;
         cell.icon(isGone ? MaterialDesignL.LINK_VARIANT_OFF : null, "mark-alarm");
         cell.hint(isGone, () -> isGone ? texts.text("gone.hint") : "");
     }
@@ -111,7 +111,7 @@ final class KeyCells {
         HBox.setHgrow(bar, Priority.ALWAYS);
         bar.setMaxWidth(Double.MAX_VALUE);
         Label left = Labels.of("", "lease-left");
-        Ems.minWidth(left, 64);
+        Ems.minWidth(left, 76);
         left.setAlignment(Pos.CENTER_RIGHT);
         HBox counting = Panes.row(6, bar, left);
         Label expired = Labels.of(texts.text("expired.waiting"), "expired-text");

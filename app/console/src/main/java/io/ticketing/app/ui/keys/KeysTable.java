@@ -11,6 +11,7 @@ import javafx.collections.ListChangeListener;
 import javafx.scene.Node;
 import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableRow;
+import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.input.ScrollEvent;
@@ -67,6 +68,11 @@ final class KeysTable extends LiveTable<KeyRow> {
     }
 
     private void followSelection() {
+        addEventFilter(KeyEvent.KEY_PRESSED, event -> {
+            if (event.getCode() == KeyCode.ESCAPE) {
+                model.selectedKeyProperty().set(null);
+            }
+        });
         getSelectionModel().selectedItemProperty().addListener((_, _, row) -> {
             if (!restoring && !restoreDue && !model.shown().isSwapping() && row != null) {
 

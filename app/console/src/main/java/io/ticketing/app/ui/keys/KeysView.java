@@ -95,6 +95,7 @@ public final class KeysView extends BorderPane {
         title.setMinWidth(0);
         giveWay(title, TITLE_EMS, new SimpleBooleanProperty(false));
         List.of(contended, expired, ours).forEach(chip -> giveWay(chip, CHIPS_EMS, chip.selectedProperty()));
+        giveWay(count, CHIPS_EMS, filterField.textProperty().isNotEmpty());
         return Panes.bar(title, filterField, chips, count);
     }
 

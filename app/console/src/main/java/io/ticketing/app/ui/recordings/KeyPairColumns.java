@@ -1,11 +1,11 @@
 package io.ticketing.app.ui.recordings;
 
 import io.ticketing.app.compare.KeyPair;
+import io.ticketing.app.export.Cell;
 import io.ticketing.app.table.Column;
 import io.ticketing.app.table.Columns;
 import io.ticketing.app.table.KeyColumns;
 import io.ticketing.observer.ObservedKey;
-import io.ticketing.protocol.KeyText;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.Function;
@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 final class KeyPairColumns extends Columns<KeyPair> {
 
     KeyPairColumns() {
-        shown("key", 170, (pair, _) -> KeyText.escaped(pair.key()));
+        field("key", pair -> new Cell.OfKey(pair.key())).shown("key", 170);
         side("shown", KeyPair::first);
         side("other", KeyPair::second);
         shown("differs", 240, (pair, _) -> differences(pair));

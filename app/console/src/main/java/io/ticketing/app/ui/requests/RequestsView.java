@@ -88,6 +88,8 @@ public final class RequestsView extends BorderPane implements View {
 
     /** Fills the form with a key, and puts the cursor where it goes on. */
     public void prepareAcquire(Optional<Key> key) {
+        // When it is shown for the first time, the form joins the scene only with the skin of what scrolls it.
+        applyCss();
         acquire.prepare(key);
     }
 

@@ -94,6 +94,7 @@ record Navigation(
     /** Lets go of all that was chosen: the same key on another server is another lock. */
     void leaveServer() {
         keys.leaveServer();
+        timeLine.clear();
         requests.clearForms();
     }
 }

@@ -22,15 +22,15 @@ record TourStops(
                 new TourStep(
                         "start", view(Views.START), () -> navigation.views().open(Views.START)),
                 new TourStep("bar", bar, this::showSandbox),
+                stopAt(Views.OVERVIEW),
                 new TourStep("keys", workbench.keys(), this::showKeys),
                 new TourStep("details", workbench.details(), this::showBusiestKey),
-                stopAt("contention"),
-                stopAt("waitgraph"),
+                stopAt("blocking"),
                 new TourStep("timeline", navigation.timeLine(), this::showTimeLine),
                 stopAt("events"),
+                stopAt("nodes"),
                 stopAt("requests"),
                 stopAt("rows"),
-                stopAt("nodes"),
                 stopAt(Views.CONNECT));
     }
 
@@ -46,7 +46,7 @@ record TourStops(
         if (!state.get().sandbox()) {
             intents.accept(new Intent.StartSandbox(true));
         }
-        showKeys();
+        navigation.views().open(Views.OVERVIEW);
     }
 
     private void showKeys() {

@@ -34,6 +34,7 @@ public final class StartView extends ScrollPane implements View {
                 offer("demo", MaterialDesignP.PLAY, startDemo),
                 connect,
                 offer("tour", MaterialDesignM.MAP_MARKER_PATH, beginTour));
+        offers.lookup("#start-demo").getStyleClass().add("accent");
         offers.getStyleClass().add("start-offers");
         setContent(Panes.column(
                 "start-page", 0, Labels.paragraph(texts.text("title"), "start-title"), new LockPicture(), offers));
@@ -44,7 +45,7 @@ public final class StartView extends ScrollPane implements View {
     private VBox offer(String name, Ikon icon, Runnable action) {
         Button button = Buttons.of("start-" + name, texts.text(name + ".title"), icon, action);
         button.setMaxWidth(Double.MAX_VALUE);
-        button.setDefaultButton(name.equals("demo"));
+
         return Panes.column("card", 0, button, Labels.paragraph(texts.text(name + ".text"), "muted"));
     }
 

@@ -30,11 +30,23 @@ public final class ConsoleStatusBar extends StatusBar {
         setText("");
         setFocusTraversable(false);
         getLeftItems().add(client);
-        getRightItems().addAll(connections, line(), roundTrip, line(), offset, line(), changes, line(), age);
+        getRightItems()
+                .addAll(
+                        connections,
+                        lineAfter(connections),
+                        roundTrip,
+                        lineAfter(roundTrip),
+                        offset,
+                        lineAfter(offset),
+                        changes,
+                        lineAfter(changes),
+                        age);
     }
 
-    private static Separator line() {
-        return new Separator(Orientation.VERTICAL);
+    private static Separator lineAfter(Label label) {
+        Separator line = new Separator(Orientation.VERTICAL);
+        line.visibleProperty().bind(label.textProperty().isNotEmpty());
+        return line;
     }
 
     /** Shows the state at this instant. */

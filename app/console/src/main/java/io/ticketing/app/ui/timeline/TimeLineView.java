@@ -199,6 +199,13 @@ public final class TimeLineView extends BorderPane implements View {
         isDrawDue = true;
     }
 
+    /** Shows nobody's time line. */
+    public void clear() {
+        model.clear();
+        subject.clear();
+        isDrawDue = true;
+    }
+
     private void zoom(double factor, double share) {
         model.zoom(factor, share);
         isDrawDue = true;

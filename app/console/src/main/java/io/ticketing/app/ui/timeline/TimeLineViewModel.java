@@ -53,6 +53,10 @@ public final class TimeLineViewModel {
         insights.query(query -> query.at(next));
     }
 
+    void clear() {
+        subject = Optional.empty();
+    }
+
     /** Shows what was typed: a key, or with this an owner. Returns what is wrong with it, or nothing. */
     Optional<Problem> showTyped(String text, boolean isOwner) {
         return isOwner ? showOwner(text.strip()) : showKey(KeyText.ofField(text));

@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.settings.Settings;
-import io.ticketing.app.state.Safeguards;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.protocol.Key;
@@ -68,7 +67,7 @@ class KeysUiTest {
     }
 
     private void fill() {
-        console.connect(new Safeguards(true, false));
+        console.connect();
         await().until(() -> !console.network.subscriptions.isEmpty());
         long now = System.nanoTime();
         ObservedHolder dead = new ObservedHolder(
@@ -134,6 +133,8 @@ class KeysUiTest {
         robot.type(KeyCode.T);
         assertThat(robot.lookup("#rail-timeline").<ToggleButton>query().isSelected())
                 .isTrue();
+        TextField subject = robot.lookup("#timeline-subject").query();
+        assertThat(onFx(() -> subject.getText())).isEqualTo(SETTLE.text());
         goToKey();
         robot.type(KeyCode.A);
         assertThat(onFx(() -> ((TextField) console.scene.getFocusOwner()).getText()))
@@ -145,6 +146,18 @@ class KeysUiTest {
         await().until(() ->
                 onFx(() -> console.window.keys().selectedKeyProperty().get() == null));
         assertThat(onFx(() -> key.getText())).isEmpty();
+        assertThat(onFx(() -> subject.getText())).isEmpty();
+    }
+
+    @Test
+    void theRowUnderThePointerStaysThereWhenAKeyComesBeforeIt() {
+        open(Settings.Theme.LIGHT, 1_280, 800);
+        fill();
+        robot.clickOn("job:nightly");
+        robot.interact(() -> console.window.keys().selectedKeyProperty().set(null));
+        console.network.change(held("a", 20, 0));
+        await().until(() -> onFx(() -> console.window.keys().shown().size()) == 4);
+        assertThat(onFx(() -> console.window.keys().shown().get(1).shownKey())).isEqualTo("job:nightly");
     }
 
     @Test
@@ -183,6 +196,11 @@ class KeysUiTest {
                 "force-release-200",
                 await().until(() -> robot.lookup("#force-release").<Node>query(), Node::isVisible));
         awaitInSight("#force-release");
+        robot.type(KeyCode.ESCAPE).type(KeyCode.F1);
+        Screenshots.take("shortcuts-200", robot.lookup(".dialog-pane").query());
+        awaitInSight(".button-bar .button");
+        robot.type(KeyCode.ESCAPE).type(KeyCode.ESCAPE);
+        assertThat(robot.lookup(".details-view").query().isVisible()).isFalse();
     }
 
     private void awaitInSight(String id) {

@@ -73,8 +73,9 @@ class ReleasedConsoleUiTest {
         assertThat(console.network.targets.getFirst().safeguards()).isEqualTo(new Safeguards(true, true));
         console.network.snapshot(held("order:1", 1, 0), held("stock:A", 2, 0));
         console.network.script(Observed.granted(1, "order:1", 1));
-        await("the filter").until(() -> onFx(() -> console.window.keys().shown().size()) == 1);
         console.open("keys");
+        await("the filter").until(() -> onFx(() -> console.window.keys().shown().size()) == 1);
+
         robot.clickOn("order:1");
         TableView<?> table = robot.lookup(".keys-table").query();
         assertThat(table.getColumns().getFirst().getWidth()).isBetween(274.0, 276.0);
