@@ -1,0 +1,119 @@
+# Prometheus alert rules for Ticketing. A job is one cluster or one single server. See docs/monitoring.md.
+groups:
+  - name: ticketing
+    rules:
+      - record: job:ticketing_wait_seconds:mean5m
+        expr: sum by (job) (rate(ticketing_wait_seconds_sum[5m])) / sum by (job) (rate(ticketing_wait_seconds_count[5m]))
+
+      - alert: TicketingDown
+        expr: max by (job) (up{job=~"ticketing.*"}) == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: 'No server of {{ $labels.job }} answers Prometheus. Ask them with "ticketing doctor".'
+
+      - alert: TicketingNoLeader
+        expr: max by (job) (ticketing_cluster_role{role="leader"}) == 0
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: '{{ $labels.job }} has no leader and grants no locks. Bring a majority of its nodes back.'
+
+      - alert: TicketingNodeAway
+        expr: up{job=~"ticketing.*"} == 0 and on (job) up == 1
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $labels.instance }} does not answer Prometheus. Start it before another node is lost.'
+
+      # As the leader sees it: a node that Prometheus reaches may still be cut off from the others.
+      - alert: TicketingVoterMissing
+        expr: |
+          max by (job) (
+            (ticketing_cluster_members - ticketing_cluster_voters)
+            and on (job, instance) ticketing_cluster_role{role="leader"} == 1
+          ) > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: 'Not all nodes of {{ $labels.job }} vote. "ticketing members list" says which.'
+
+      - alert: TicketingNotReady
+        expr: ticketing_ready == 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $labels.instance }} is not ready. Its /health/ready says why.'
+
+      # "unless", so that it also fires where nobody waited before.
+      - alert: TicketingWaitsGrowing
+        expr: |
+          job:ticketing_wait_seconds:mean5m > 1
+          unless job:ticketing_wait_seconds:mean5m <= 2 * (
+            sum by (job) (rate(ticketing_wait_seconds_sum[1h] offset 30m))
+            / sum by (job) (rate(ticketing_wait_seconds_count[1h] offset 30m))
+          )
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: 'Waits at {{ $labels.job }} have doubled. See "ticketing keys --contended".'
+
+      # A wait is measured when it ends; behind a holder that hangs none does.
+      - alert: TicketingQueuesGrowing
+        expr: sum by (job) (ticketing_waiters) > 10 and sum by (job) (delta(ticketing_waiters[5m])) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: 'More and more requests wait at {{ $labels.job }}. Look for a holder that hangs.'
+
+      # Not A3: who only tries a lock expects to be refused.
+      - alert: TicketingWaitsTimingOut
+        expr: |
+          sum by (job) (rate(ticketing_refusals_total{row="A4"}[5m]))
+          / sum by (job) (rate(ticketing_wait_seconds_count[5m])) > 0.1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: 'Over 10 % of the waits at {{ $labels.job }} end without the lock. Hold keys for less time, or wait longer.'
+
+      - alert: TicketingAtLimit
+        expr: sum by (job, limit) (rate(ticketing_busy_total[5m])) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $labels.job }} refuses requests at a limit. Find the client that fills it, or raise it.'
+
+      - alert: TicketingConnectionsRefused
+        expr: sum by (job) (rate(ticketing_connections_refused_total[5m])) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $labels.job }} keeps refusing connections. Check the client token and the limit of connections.'
+
+      - alert: TicketingLeasesExpiring
+        expr: sum by (job) (rate(ticketing_expiries_total[5m])) / sum by (job) (rate(ticketing_grants_total[5m])) > 0.05
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: 'Over 5 % of the locks at {{ $labels.job }} expire. Look for clients that die or outlast their leases.'
+
+      - alert: TicketingDiskLow
+        expr: ticketing_cluster_disk_free_bytes < 2 ^ 30
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: '{{ $labels.instance }} has less than 1 GiB left and stops when its disk is full. Make room.'
+
+      - alert: TicketingDiskSlow
+        expr: quantile_over_time(0.5, ticketing_cluster_flush_seconds[5m]) > 0.1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: 'Flushes at {{ $labels.instance }} take over 100 ms. Give its data a disk of its own.'
+
+      - alert: TicketingCertificateExpiring
+        expr: ticketing_certificate_expiry_timestamp_seconds - time() < 14 * 86400
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: 'A certificate of {{ $labels.instance }} has less than 14 days left. Renew it.'
