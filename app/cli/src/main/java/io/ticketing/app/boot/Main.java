@@ -19,7 +19,7 @@ public final class Main {
 
     /** Runs the command line and ends with its exit code. */
     public static void main(String[] arguments) {
-        System.exit(run(arguments));
+        System.exit(run(WindowsArguments.restore(arguments)));
     }
 
     /** Runs the command line on the standard streams, and returns its exit code. */

@@ -2,6 +2,7 @@ package io.ticketing.app.console;
 
 import io.ticketing.app.fx.Ticker;
 import io.ticketing.app.ui.shell.ConsoleWindow;
+import io.ticketing.app.ui.shell.WindowPlace;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -12,6 +13,7 @@ import javafx.scene.image.Image;
 import javafx.stage.PopupWindow;
 import javafx.stage.Stage;
 import javafx.stage.Window;
+import javafx.stage.WindowEvent;
 
 /** A console's window on the screen. On the JavaFX thread. */
 final class ConsoleStage {
@@ -32,6 +34,7 @@ final class ConsoleStage {
         stage.setScene(scene);
         stage.setTitle(title);
         ICON_SIZES.forEach(size -> addIcon(stage, size));
+        stage.addEventHandler(WindowEvent.WINDOW_SHOWN, _ -> WindowPlace.bringIntoReach(stage));
         stage.setOnHiding(_ -> {
             ticker.stop();
             window.closeDialogs();

@@ -5,7 +5,7 @@ import javafx.stage.Screen;
 import javafx.stage.Stage;
 
 /** Puts a window where it was, and notes where it is. On the JavaFX thread. */
-final class WindowPlace {
+public final class WindowPlace {
     private WindowPlace() {}
 
     /** Where it was, or where it can be seen; a first window stays where the system puts it. */
@@ -18,6 +18,13 @@ final class WindowPlace {
                                     .map(Screen::getVisualBounds)
                                     .toList(),
                             layout.window()));
+        }
+    }
+
+    /** For a window that shows. Windows centres one that is higher than a laptop's screen with its title bar above the edge. */
+    public static void bringIntoReach(Stage stage) {
+        if (!stage.isMaximized()) {
+            show(stage, note(stage, Layout.FIRST));
         }
     }
 
