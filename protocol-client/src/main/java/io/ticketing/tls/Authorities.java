@@ -3,11 +3,13 @@ package io.ticketing.tls;
 import io.ticketing.problem.Problem;
 import io.ticketing.problem.ProblemException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
@@ -15,6 +17,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Those who vouch for certificates. */
 public final class Authorities {
+    /** Where Debian and Alpine, Fedora and SUSE keep the system's. */
+    private static final List<String> SYSTEM_FILES = List.of(
+            "/etc/ssl/certs/ca-certificates.crt",
+            "/etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem",
+            "/etc/ssl/ca-bundle.pem");
+
     private Authorities() {}
 
     /**
@@ -27,9 +35,23 @@ public final class Authorities {
         return trusting(storeOf(PemFile.read(file).certificates()));
     }
 
-    /** Those that this Java trusts. */
+    /** Those that this Java trusts; if it has no list, as in the packages for Linux, those of the system. */
     static X509ExtendedTrustManager ofThisJava() throws IOException {
-        return trusting(null);
+        Optional<Path> ofSystem = javaHasList() ? Optional.empty() : systemFile();
+        return ofSystem.isPresent() ? in(ofSystem.get()) : trusting(null);
+    }
+
+    private static boolean javaHasList() {
+        Path security = Path.of(System.getProperty("java.home", ""), "lib", "security");
+        return System.getProperty("javax.net.ssl.trustStore") != null
+                || Stream.of("cacerts", "jssecacerts").map(security::resolve).anyMatch(Files::exists);
+    }
+
+    private static Optional<Path> systemFile() {
+        String named = System.getenv().getOrDefault("SSL_CERT_FILE", "");
+        return named.isEmpty()
+                ? SYSTEM_FILES.stream().map(Path::of).filter(Files::exists).findFirst()
+                : Optional.of(Path.of(named));
     }
 
     private static KeyStore storeOf(List<X509Certificate> authorities) throws IOException {
