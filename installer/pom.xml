@@ -37,9 +37,9 @@
   </dependencies>
 
   <profiles>
-    <!-- ./package uses it: target/dist has the program folder with its own runtime, target/share what stands beside it. -->
+    <!-- For every kind of ./package: target/jars has the program, target/share what stands beside it. -->
     <profile>
-      <id>image</id>
+      <id>contents</id>
       <build>
         <plugins>
           <plugin>
@@ -55,6 +55,33 @@
                 <configuration>
                   <includeScope>runtime</includeScope>
                   <outputDirectory>${project.build.directory}/jars</outputDirectory>
+                </configuration>
+              </execution>
+              <!-- In no phase: zip/build asks for it, with the classifier of the archive's platform. -->
+              <execution>
+                <id>javafx</id>
+                <configuration>
+                  <outputDirectory>${project.build.directory}/javafx</outputDirectory>
+                  <artifactItems>
+                    <artifactItem>
+                      <groupId>org.openjfx</groupId>
+                      <artifactId>javafx-base</artifactId>
+                      <version>${javafx.version}</version>
+                      <classifier>${javafx.classifier}</classifier>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.openjfx</groupId>
+                      <artifactId>javafx-graphics</artifactId>
+                      <version>${javafx.version}</version>
+                      <classifier>${javafx.classifier}</classifier>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.openjfx</groupId>
+                      <artifactId>javafx-controls</artifactId>
+                      <version>${javafx.version}</version>
+                      <classifier>${javafx.classifier}</classifier>
+                    </artifactItem>
+                  </artifactItems>
                 </configuration>
               </execution>
             </executions>
@@ -81,72 +108,9 @@
             </executions>
           </plugin>
           <plugin>
-            <groupId>org.panteleyev</groupId>
-            <artifactId>jpackage-maven-plugin</artifactId>
-            <version>1.7.1</version>
-            <executions>
-              <execution>
-                <id>app-image</id>
-                <phase>package</phase>
-                <goals>
-                  <goal>jpackage</goal>
-                </goals>
-                <configuration>
-                  <type>APP_IMAGE</type>
-                  <name>ticketing</name>
-                  <appVersion>${package.version}</appVersion>
-                  <vendor>Ticketing</vendor>
-                  <description>Named locks, and a console to see inside</description>
-                  <input>${project.build.directory}/jars</input>
-                  <destination>${project.build.directory}/dist</destination>
-                  <removeDestination>true</removeDestination>
-                  <mainJar>ticketing-cli-${project.version}.jar</mainJar>
-                  <mainClass>io.ticketing.app.boot.Main</mainClass>
-                  <icon>${package.icon}</icon>
-                  <!-- What jdeps finds in the jars, and what is found at run time only: see docs/adr/0011-packages.md. -->
-                  <addModules>
-                    <addModule>java.se</addModule>
-                    <addModule>jdk.management</addModule>
-                    <addModule>jdk.net</addModule>
-                    <addModule>jdk.unsupported</addModule>
-                    <addModule>jdk.unsupported.desktop</addModule>
-                  </addModules>
-                  <jLinkOptions>
-                    <jLinkOption>--strip-java-debug-attributes</jLinkOption>
-                    <jLinkOption>--no-header-files</jLinkOption>
-                    <jLinkOption>--no-man-pages</jLinkOption>
-                    <jLinkOption>--compress=zip-6</jLinkOption>
-                  </jLinkOptions>
-                  <javaOptions>
-                    <option>--enable-native-access=ALL-UNNAMED</option>
-                    <option>--sun-misc-unsafe-memory-access=allow</option>
-                    <option>-XX:MaxGCPauseMillis=30</option>
-                    <option>-Djava.library.path=$APPDIR</option>
-                  </javaOptions>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
             <executions>
-              <execution>
-                <id>native-libraries</id>
-                <phase>prepare-package</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>${java.home}/bin/java</executable>
-                  <arguments>
-                    <argument>-cp</argument>
-                    <classpath/>
-                    <argument>io.ticketing.installer.NativeLibraries</argument>
-                    <argument>${project.build.directory}/jars</argument>
-                  </arguments>
-                </configuration>
-              </execution>
               <execution>
                 <id>third-party</id>
                 <phase>prepare-package</phase>
@@ -184,10 +148,90 @@
                   </arguments>
                 </configuration>
               </execution>
-              <!-- Behind jpackage, as plugins of one phase run in the order of this file. -->
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
+    <!-- With "contents": target/dist has the program folder for this system, with its own runtime. -->
+    <profile>
+      <id>image</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.panteleyev</groupId>
+            <artifactId>jpackage-maven-plugin</artifactId>
+            <version>1.7.1</version>
+            <executions>
+              <execution>
+                <id>app-image</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>jpackage</goal>
+                </goals>
+                <configuration>
+                  <type>APP_IMAGE</type>
+                  <name>ticketing</name>
+                  <appVersion>${package.version}</appVersion>
+                  <vendor>Ticketing</vendor>
+                  <description>Named locks, and a console to see inside</description>
+                  <input>${project.build.directory}/jars</input>
+                  <destination>${project.build.directory}/dist</destination>
+                  <removeDestination>true</removeDestination>
+                  <mainJar>ticketing-cli-${project.version}.jar</mainJar>
+                  <mainClass>io.ticketing.app.boot.Main</mainClass>
+                  <icon>${package.icon}</icon>
+                  <!-- What jdeps finds in the jars, and what is found at run time only: see docs/adr/0011-packages.md. -->
+                  <addModules>
+                    <addModule>java.se</addModule>
+                    <addModule>jdk.localedata</addModule>
+                    <addModule>jdk.management</addModule>
+                    <addModule>jdk.net</addModule>
+                    <addModule>jdk.unsupported</addModule>
+                    <addModule>jdk.unsupported.desktop</addModule>
+                  </addModules>
+                  <jLinkOptions>
+                    <jLinkOption>--include-locales=en,de</jLinkOption>
+                    <jLinkOption>--strip-java-debug-attributes</jLinkOption>
+                    <jLinkOption>--no-header-files</jLinkOption>
+                    <jLinkOption>--no-man-pages</jLinkOption>
+                    <jLinkOption>--compress=zip-6</jLinkOption>
+                  </jLinkOptions>
+                  <javaOptions>
+                    <option>--enable-native-access=ALL-UNNAMED</option>
+                    <option>--sun-misc-unsafe-memory-access=allow</option>
+                    <option>-XX:MaxGCPauseMillis=30</option>
+                    <option>-Djava.library.path=$APPDIR</option>
+                  </javaOptions>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>native-libraries</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${java.home}/bin/java</executable>
+                  <arguments>
+                    <argument>-cp</argument>
+                    <classpath/>
+                    <argument>io.ticketing.installer.NativeLibraries</argument>
+                    <argument>${project.build.directory}/jars</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+              <!-- In a phase behind that of jpackage. -->
               <execution>
                 <id>quick-start</id>
-                <phase>package</phase>
+                <phase>verify</phase>
                 <goals>
                   <goal>exec</goal>
                 </goals>

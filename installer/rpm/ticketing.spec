@@ -5,7 +5,7 @@ Release: 1
 Summary: Named locks with fencing tokens, and a console to see inside
 License: Apache-2.0
 AutoReqProv: no
-Requires: glibc, zlib
+Requires: glibc, zlib, ca-certificates
 # For the console alone.
 Recommends: gtk3, libglvnd-glx, libXtst, libXxf86vm, libXrender, libXi, freetype
 
@@ -13,7 +13,7 @@ Recommends: gtk3, libglvnd-glx, libXtst, libXxf86vm, libXrender, libXi, freetype
 %global __os_install_post %{nil}
 %global debug_package %{nil}
 %global _build_id_links none
-%global _binary_payload w9.xzdio
+%global _binary_payload w9.zstdio
 
 %description
 A lock server, alone or as a cluster, its command line, and a desktop console

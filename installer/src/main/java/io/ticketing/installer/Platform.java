@@ -4,41 +4,67 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * A system and a processor, as the names of native libraries spell them.
- *
- * @param systemNames such as linux
- * @param processorNames such as x86_64
- * @param endings of libraries' names, without the point
- */
-record Platform(List<String> systemNames, List<String> processorNames, List<String> endings) {
-    /** The machine that builds, for which the package is. */
+/** What a package is for: an operating system on a processor. */
+record Platform(OperatingSystem system, Processor processor) {
+    /** Each with a file that only its Javas have, and with patterns of how native libraries name it and end. */
+    enum OperatingSystem {
+        WINDOWS("bin/java.exe", "windows", "dll"),
+        MACOS("lib/libjava.dylib", "mac|osx|kqueue|darwin", "dylib|jnilib"),
+        LINUX("lib/libjava.so", "linux|epoll|io_uring", "so");
+
+        final String fileOfJava;
+        private final String names;
+        private final String endings;
+
+        OperatingSystem(String fileOfJava, String names, String endings) {
+            this.fileOfJava = fileOfJava;
+            this.names = names;
+            this.endings = endings;
+        }
+    }
+
+    /** Each with a pattern of its spellings. */
+    enum Processor {
+        X64("x64|x86_64|amd64"),
+        ARM64("aarch64|aarch_64|arm64");
+
+        private final String names;
+
+        Processor(String names) {
+            this.names = names;
+        }
+    }
+
+    /** The machine that builds. */
     static Platform current() {
         return of(System.getProperty("os.name"), System.getProperty("os.arch"));
     }
 
+    /** By the name that {@code ./package zip --for} takes, such as {@code windows-x64}. */
+    static Platform named(String name) {
+        String[] parts = name.split("-", 2);
+        return of(parts[0], parts[1]);
+    }
+
     static Platform of(String system, String processor) {
-        List<String> processors = processor.matches("amd64|x86_64")
-                ? List.of("x86_64", "amd64")
-                : List.of("aarch64", "aarch_64", "arm64");
+        Processor known = processor.matches(Processor.X64.names) ? Processor.X64 : Processor.ARM64;
         String name = system.toLowerCase(Locale.ROOT);
         if (name.startsWith("windows")) {
-            return new Platform(List.of("windows"), processors, List.of("dll"));
+            return new Platform(OperatingSystem.WINDOWS, known);
         }
-        return name.startsWith("mac")
-                ? new Platform(List.of("mac", "osx", "kqueue", "darwin"), processors, List.of("dylib", "jnilib"))
-                : new Platform(List.of("linux", "epoll", "io_uring"), processors, List.of("so"));
+        return new Platform(name.startsWith("mac") ? OperatingSystem.MACOS : OperatingSystem.LINUX, known);
+    }
+
+    /** A pattern of the processors whose Java may run the program here. On Windows the console needs that of x64. */
+    String processorNames() {
+        return system == OperatingSystem.WINDOWS ? processor.names + "|" + Processor.X64.names : processor.names;
     }
 
     /** Whether a library of this path in a jar may be loaded here. */
     boolean loads(String path) {
         List<String> words = Arrays.asList(path.toLowerCase(Locale.ROOT).split("[/.]"));
-        return endings.contains(words.getLast())
-                && words.stream().anyMatch(word -> contains(word, systemNames))
-                && words.stream().anyMatch(word -> processorNames.stream().anyMatch(word::endsWith));
-    }
-
-    private static boolean contains(String word, List<String> names) {
-        return names.stream().anyMatch(word::contains);
+        return words.getLast().matches(system.endings)
+                && words.stream().anyMatch(word -> word.matches(".*(" + system.names + ").*"))
+                && words.stream().anyMatch(word -> word.matches(".*(" + processorNames() + ")"));
     }
 }

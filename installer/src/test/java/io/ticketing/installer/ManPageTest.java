@@ -53,7 +53,7 @@ class ManPageTest {
     void onlyKnownRequestsBeginWithAPoint() {
         Set<String> requests = PAGE.lines()
                 .filter(line -> line.startsWith(".") || line.startsWith("'"))
-                .map(line -> line.split(" ")[0])
+                .map(line -> line.split(" ", 2)[0])
                 .collect(Collectors.toSet());
         assertThat(requests).containsExactlyInAnyOrder(".TH", ".ad", ".SH", ".SS", ".PP", ".TP", ".B", ".nf", ".fi");
     }
@@ -61,6 +61,7 @@ class ManPageTest {
     @Command(name = "odd", description = ".hidden \\ and it's \"-x\"")
     private static final class Odd {
         @Option(names = "--say", description = "'quoted' at the beginning")
+        @SuppressWarnings("unused") // Only its annotation is read.
         private String say = "";
     }
 

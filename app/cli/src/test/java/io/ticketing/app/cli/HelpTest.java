@@ -24,7 +24,11 @@ class HelpTest {
 
     /** Of other programs that the manual names. */
     private static final Set<String> FOREIGN_FLAGS =
-            Set.of("--no-install-recommends", "--check-reproducible", "--cask", "--minutes", "--fsize", "--now");
+            Set.of("--no-install-recommends", "--cask", "--minutes", "--fsize", "--now", "--secret", "--health-cmd");
+
+    /** Of ./package and ./test. */
+    private static final Set<String> SCRIPT_FLAGS = Set.of(
+            "--check-reproducible", "--for", "--runtime", "--all", "--pictures", "--clusters", "--clients", "--slow");
 
     static Stream<String> commands() {
         return Example.commands().map(command -> command.getCommandSpec().qualifiedName());
@@ -46,6 +50,7 @@ class HelpTest {
                 .results()
                 .map(MatchResult::group)
                 .filter(flag -> !FOREIGN_FLAGS.contains(flag)
+                        && !SCRIPT_FLAGS.contains(flag)
                         && Example.commands()
                                 .allMatch(command -> command.getCommandSpec().findOption(flag) == null))
                 .toList();

@@ -6,7 +6,6 @@ import io.ticketing.app.console.ConsoleApp;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
@@ -69,15 +68,14 @@ class PackagingTest {
     }
 
     @Test
-    void theContainersHealthCheckAsksThePortThatItsSettingsOpen() throws Exception {
+    void theContainerHasAPinnedBaseTheProgramsVersionAndItsHealthCheck() throws Exception {
         List<String> file = lines("installer/container/Containerfile");
-        String port = file.stream()
-                .filter(line -> line.startsWith("TICKETING_METRICS="))
-                .flatMap(line -> Arrays.stream(line.split("[= ]")))
-                .filter(word -> word.matches("\\d+"))
-                .findFirst()
-                .orElseThrow();
-        assertThat(after(file, "HEALTHCHECK ")).contains("/dev/tcp/127.0.0.1/" + port, "GET /health/ready ");
+        String version = after(lines("installer/pom.xml"), "<version>").replace("</version>", "");
+        assertThat(after(file, "FROM ")).matches(".+@sha256:[0-9a-f]{64}");
+        assertThat(after(file, "org.opencontainers.image.version=")).startsWith('"' + version + '"');
+        assertThat(after(file, "HEALTHCHECK ")).endsWith("[\"ticketing-ready\"]");
+        assertThat(file)
+                .contains("COPY installer/container/ticketing-ready /usr/local/bin/", "TICKETING_METRICS=9464 \\");
     }
 
     @Test

@@ -1,0 +1,152 @@
+package io.ticketing.installer;
+
+import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Makes the zip file for one platform on any other, from what the build left in {@code installer/target}, and prints where it is.
+ * Arguments: the checkout, the platform's name, and the folder of a JDK if its runtime is to be inside.
+ */
+final class Archive {
+    /** By name, since a Windows that builds knows no such permission. */
+    private static final String EXECUTABLE = "(.*/)?(ticketing|ticketing-console|runtime/bin/[^/]+|jspawnhelper)";
+
+    private static final String JAVAFX_OF_A_PLATFORM = "(javafx-[a-z]+-[\\d.]+)-.+\\.jar";
+
+    private final Path checkout;
+    private final Path built;
+    private final Path tree;
+    private final String platformName;
+    private final Platform platform;
+    private final String version;
+
+    Archive(Path checkout, String platformName) throws IOException {
+        this.checkout = checkout;
+        this.built = checkout.resolve("installer/target");
+        this.tree = built.resolve("zip");
+        this.platformName = platformName;
+        this.platform = Platform.named(platformName);
+        this.version = Files.readString(built.resolve("version"));
+    }
+
+    public static void main(String[] arguments) {
+        Optional<Path> jdk = Stream.of(arguments).skip(2).map(Path::of).findFirst();
+        try {
+            System.out.println(new Archive(Path.of(arguments[0]), arguments[1]).write(jdk));
+        } catch (IOException failed) {
+            System.err.println("package: no archive was made: " + failed.getMessage());
+            System.exit(2);
+        }
+    }
+
+    Path write(Optional<Path> jdk) throws IOException {
+        Path program = tree.resolve(
+                platform.system() == Platform.OperatingSystem.MACOS ? "Ticketing.app/Contents/Resources" : "");
+        if (jdk.isPresent()) {
+            JavaRuntime runtime = JavaRuntime.in(jdk.get(), platform);
+            copy(runtime.home(), program.resolve("runtime"), runtime::ships);
+        }
+        addLibraries(program.resolve("lib"));
+        addLaunchers(program);
+        // The bill of materials names the JavaFX of the machine that builds.
+        copy(built.resolve("share/doc/ticketing"), tree, name -> !name.endsWith(".cdx.json"));
+        Files.copy(checkout.resolve("LICENSE"), tree.resolve("LICENSE"));
+        return pack(built.resolve(
+                "ticketing-%s-%s%s.zip".formatted(version, platformName, jdk.isPresent() ? "-with-java" : "")));
+    }
+
+    private void addLibraries(Path lib) throws IOException {
+        List<String> needed = javaFxModules(built.resolve("jars"));
+        if (!needed.equals(javaFxModules(built.resolve("javafx")))) {
+            throw new IOException("The program needs " + needed + ". List just those in installer/pom.xml.");
+        }
+        copy(built.resolve("jars"), lib, name -> !name.matches(JAVAFX_OF_A_PLATFORM));
+        copy(built.resolve("javafx"), lib, _ -> true);
+        new NativeLibraries(lib, platform).takeOut();
+        Files.copy(checkout.resolve(".mvn/ticketing.jvm"), lib.resolve("ticketing.jvm"));
+    }
+
+    private static List<String> javaFxModules(Path jars) throws IOException {
+        return names(jars).stream()
+                .filter(name -> name.matches(JAVAFX_OF_A_PLATFORM))
+                .map(name -> name.replaceAll(JAVAFX_OF_A_PLATFORM, "$1"))
+                .toList();
+    }
+
+    private void addLaunchers(Path program) throws IOException {
+        switch (platform.system()) {
+            case WINDOWS -> {
+                fillIn("ticketing.cmd", tree.resolve("ticketing.cmd"));
+                fillIn("ticketing-console.cmd", tree.resolve("ticketing-console.cmd"));
+                fillIn("find-java.cmd", tree.resolve("lib/find-java.cmd"));
+            }
+            case LINUX -> {
+                fillIn("ticketing", tree.resolve("ticketing"));
+                fillIn("ticketing-console", tree.resolve("ticketing-console"));
+            }
+            case MACOS -> {
+                fillIn("ticketing-beside-app", tree.resolve("ticketing"));
+                fillIn("ticketing", program.resolve("ticketing"));
+                fillIn("ticketing-console", program.resolveSibling("MacOS/ticketing-console"));
+                fillIn("Info.plist", program.resolveSibling("Info.plist"));
+                Files.copy(built.resolve("icons/ticketing.icns"), program.resolve("ticketing.icns"));
+            }
+        }
+    }
+
+    private void fillIn(String template, Path file) throws IOException {
+        String text = Files.readString(checkout.resolve("installer/zip").resolve(template))
+                .replace("@VERSION@", version)
+                .replace("@PLATFORM@", platformName)
+                .replace("@PROCESSORS@", platform.processorNames())
+                .replace(
+                        "@COMMAND@",
+                        platform.system() == Platform.OperatingSystem.MACOS ? "../Resources/ticketing" : "ticketing")
+                .replaceAll("\\R", template.endsWith(".cmd") ? "\r\n" : "\n");
+        Files.writeString(withFolder(file), text);
+    }
+
+    private Path pack(Path zip) throws IOException {
+        Files.deleteIfExists(zip);
+        try (FileSystem inside =
+                FileSystems.newFileSystem(zip, Map.of("create", true, "enablePosixFileAttributes", true))) {
+            for (String name : names(tree)) {
+                Path entry = Files.copy(tree.resolve(name), withFolder(inside.getPath("ticketing-" + version, name)));
+                Files.setPosixFilePermissions(
+                        entry, PosixFilePermissions.fromString(name.matches(EXECUTABLE) ? "rwxr-xr-x" : "rw-r--r--"));
+            }
+        }
+        return Files.write(zip, ZipFileTypes.markRegularFiles(Files.readAllBytes(zip)));
+    }
+
+    private static void copy(Path from, Path to, Predicate<String> isWanted) throws IOException {
+        for (String name : names(from).stream().filter(isWanted).toList()) {
+            Files.copy(from.resolve(name), withFolder(to.resolve(name)));
+        }
+    }
+
+    private static Path withFolder(Path file) throws IOException {
+        Files.createDirectories(file.resolve("..").normalize());
+        return file;
+    }
+
+    /** Of all files below a folder, with slashes. A link counts as what it points to, since Windows unpacks none. */
+    private static List<String> names(Path folder) throws IOException {
+        try (Stream<Path> all = Files.walk(folder, FileVisitOption.FOLLOW_LINKS)) {
+            return all.filter(Files::isRegularFile)
+                    .map(file -> folder.relativize(file).toString().replace('\\', '/'))
+                    .sorted()
+                    .toList();
+        }
+    }
+}

@@ -1,0 +1,179 @@
+package io.ticketing.installer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.xml.xpath.XPathExpressionException;
+import javax.xml.xpath.XPathFactory;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.xml.sax.InputSource;
+
+/** Archives of a made-up build, whose real launchers start a "java" that prints its arguments and fails. */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "It needs links, permissions and a shell.")
+class ArchiveTest {
+    @TempDir
+    private Path folder = Path.of("");
+
+    @BeforeEach
+    void build() throws IOException {
+        folder = folder.toRealPath();
+        for (String name : List.of("version", "icons/ticketing.icns", "share/doc/ticketing/manual/index.html")) {
+            file("installer/target/" + name, "1.2");
+        }
+        file("LICENSE", "");
+        file(".mvn/ticketing.jvm", "");
+        try (Stream<Path> templates = Files.list(Path.of("zip"))) {
+            for (Path template : templates.toList()) {
+                file("installer/" + template, Files.readString(template));
+            }
+        }
+        jar("jars", "javafx-graphics-25-host.jar", "libglass.so");
+        jar("javafx", "javafx-graphics-25-target.jar", "glass.dll");
+    }
+
+    @Test
+    void windowsGetsItsOwnJavaFxTheManualAndLaunchersWithItsLineEnds() throws Exception {
+        Path top = unpacked("windows-arm64", Optional.empty());
+        assertThat(top.toFile().list())
+                .containsOnly("ticketing.cmd", "ticketing-console.cmd", "lib", "manual", "LICENSE");
+        assertThat(top.resolve("lib").toFile().list())
+                .containsOnly("javafx-graphics-25-target.jar", "glass.dll", "ticketing.jvm", "find-java.cmd");
+        assertThat(top.resolve("lib/find-java.cmd")).content().contains("\r\n").doesNotContainPattern("[^\r]\n");
+    }
+
+    @Test
+    void aModuleOfJavaFxThatWasNotFetchedIsNamed() throws Exception {
+        jar("jars", "javafx-web-25-host.jar", "libweb.so");
+        assertThatIOException()
+                .isThrownBy(() -> unpacked("linux-x64", Optional.empty()))
+                .withMessageContaining("javafx-web");
+    }
+
+    @Test
+    void theAppOfMacosCanBeMovedAloneAndShowsAFailedStartInADialog() throws Exception {
+        jdk("jdk/Contents/Home", "25.0.1", "aarch64", "lib/libjava.dylib");
+        Path top = unpacked("macos-aarch64", Optional.of(folder.resolve("jdk")));
+        assertThat(run(top.resolve("ticketing"), "keys")).endsWith("keys", "exit 7");
+
+        Path app = Files.move(top.resolve("Ticketing.app"), folder.resolve("My Locks.app"));
+        file("bin/osascript", "#!/bin/sh\necho dialog");
+        assertThat(app.resolve("Contents/Resources").resolve(listed(app, "CFBundleIconFile")))
+                .isRegularFile();
+        assertThat(run(app.resolve("Contents/MacOS").resolve(listed(app, "CFBundleExecutable"))))
+                .startsWith(app + "/Contents/Resources/runtime/bin/java")
+                .endsWith("io.ticketing.app.boot.Main", "console", "dialog", "exit 7");
+    }
+
+    @Test
+    void aLinkToTheLauncherPassesArgumentsWholeToTheJavaInside() throws Exception {
+        Path jdk =
+                jdk("jdk", "25", "x86_64", "lib/libjava.so", "lib/jspawnhelper", "lib/src.zip", "lib/security/cacerts");
+        Path top = unpacked("linux-x64", Optional.of(jdk));
+        assertThat(top.resolve("runtime/lib").toFile().list()).containsOnly("libjava.so", "jspawnhelper");
+        assertThat(top.resolve("runtime/lib/jspawnhelper")).isExecutable();
+        assertThat(run(Files.createSymbolicLink(folder.resolve("link"), top.resolve("ticketing")), "a b", "*"))
+                .startsWith(top + "/runtime/bin/java")
+                .endsWith(top + "/lib/*", "io.ticketing.app.boot.Main", "a b", "*", "exit 7");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"25.0.1, aarch64, java-home/", "21.0.4, aarch64, ''", "25.0.1, x86_64, ''"})
+    void withoutARuntimeJavaHomeIsTakenIfItFitsAndElseThePath(String version, String processor, String taken)
+            throws Exception {
+        jdk("java-home", version, processor);
+        jdk(".", "25", "aarch64");
+        assertThat(run(unpacked("linux-aarch64", Optional.empty()).resolve("ticketing")))
+                .startsWith(folder + "/" + taken + "bin/java");
+    }
+
+    @Test
+    void withoutAnyFittingJavaTheLauncherSaysHowToGetOne() throws Exception {
+        String foreign = Platform.current().processor() == Platform.Processor.X64 ? "linux-aarch64" : "linux-x64";
+        assertThat(String.join("\n", run(unpacked(foreign, Optional.empty()).resolve("ticketing"))))
+                .contains("no Java 25 for " + foreign, "apt install")
+                .endsWith("exit 2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "21.0.4, x86_64, bin/java.exe, is Java 21.0.4",
+        "25, x86_64, lib/libjava.so, another operating system",
+        "25, aarch64, bin/java.exe, the processor aarch64"
+    })
+    void aRuntimeThatWouldNotRunIsRefused(String version, String processor, String file, String why) throws Exception {
+        Path jdk = jdk("jdk", version, processor, file);
+        assertThatIOException()
+                .isThrownBy(() -> unpacked("windows-x64", Optional.of(jdk)))
+                .withMessageContaining(why);
+    }
+
+    private static String listed(Path app, String key) throws XPathExpressionException {
+        InputSource list =
+                new InputSource(app.resolve("Contents/Info.plist").toUri().toString());
+        return XPathFactory.newInstance().newXPath().evaluate("//key[.='" + key + "']/following-sibling::string", list);
+    }
+
+    private Path unpacked(String platform, Optional<Path> jdk) throws IOException {
+        Path zip = new Archive(folder, platform).write(jdk);
+        try (FileSystem inside = FileSystems.newFileSystem(zip, Map.of("enablePosixFileAttributes", true));
+                Stream<Path> entries = Files.walk(inside.getPath("/"))) {
+            for (Path entry : entries.filter(Files::isRegularFile).toList()) {
+                Path file = Files.write(file("my programs" + entry, ""), Files.readAllBytes(entry));
+                Files.setPosixFilePermissions(file, Files.getPosixFilePermissions(entry));
+            }
+        }
+        return folder.resolve("my programs/ticketing-1.2");
+    }
+
+    private List<String> run(Path launcher, String... arguments) throws IOException, InterruptedException {
+        ProcessBuilder builder = new ProcessBuilder(launcher.toString()).redirectErrorStream(true);
+        builder.command().addAll(List.of(arguments));
+        builder.environment().put("JAVA_HOME", folder + "/java-home");
+        builder.environment().put("PATH", folder + "/bin:" + System.getenv("PATH"));
+        Process process = builder.start();
+        return (new String(process.getInputStream().readAllBytes(), UTF_8) + "exit " + process.waitFor())
+                .lines()
+                .toList();
+    }
+
+    private Path jdk(String home, String version, String processor, String... files) throws IOException {
+        file(home + "/release", "JAVA_VERSION=\"%s\"\nOS_ARCH=\"%s\"\n".formatted(version, processor));
+        file(home + "/bin/java", "#!/bin/sh\nprintf '%s\\n' \"$0\" \"$@\"\nexit 7");
+        for (String name : files) {
+            file(home + "/" + name, "");
+        }
+        return folder.resolve(home);
+    }
+
+    private void jar(String place, String name, String entry) throws IOException {
+        Path jar = Files.createDirectories(folder.resolve("installer/target/" + place))
+                .resolve(name);
+        try (FileSystem inside = FileSystems.newFileSystem(jar, Map.of("create", true))) {
+            Files.createFile(inside.getPath(entry));
+        }
+    }
+
+    private Path file(String name, String text) throws IOException {
+        Path file = folder.resolve(name);
+        Files.createDirectories(file.resolve("..").normalize());
+        return Files.setPosixFilePermissions(
+                Files.writeString(file, text), PosixFilePermissions.fromString("rwx------"));
+    }
+}

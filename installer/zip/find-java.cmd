@@ -1,0 +1,48 @@
+@echo off
+rem Sets _java to the home of a Java 25, or says how to get one. The argument is what it is for: commands or window.
+set "_java="
+set "_for=%~1"
+call :try "%~dp0..\runtime"
+if defined _java exit /b 0
+set "_home=%JAVA_HOME%\."
+if defined JAVA_HOME call :try "%_home:"=%"
+for %%j in (java.exe) do set "_on_path=%%~$PATH:j"
+if defined _on_path call :try "%_on_path%\..\.."
+call :each "%ProgramFiles%" vendor
+call :each "%LOCALAPPDATA%\Programs" vendor
+call :vendor "%USERPROFILE%\.jdks"
+if defined _java exit /b 0
+echo ticketing: no fitting Java 25 was found in JAVA_HOME, on the PATH or in Program Files. Get one:>&2
+echo   winget install EclipseAdoptium.Temurin.25.JRE --architecture x64 >&2
+echo or from https://adoptium.net, then start Ticketing again. On ARM, too, the console needs the one for x64.>&2
+exit /b 2
+
+:vendor
+call :each %1 try
+exit /b 0
+
+rem Calls the label of the second argument with each folder in the first.
+:each
+if defined _java exit /b 0
+if not exist %1 exit /b 0
+pushd %1 2>nul
+if errorlevel 1 exit /b 0
+for /d %%f in (*) do call :%2 "%~1\%%f"
+popd
+exit /b 0
+
+:try
+if defined _java exit /b 0
+if not exist "%~f1\bin\java.exe" exit /b 0
+if not exist "%~f1\release" exit /b 0
+rem The values stand in quotes.
+set _version="none"
+set _processor="none"
+for /f "usebackq tokens=1,2 delims==" %%a in ("%~f1\release") do (
+  if "%%a"=="JAVA_VERSION" set _version=%%b
+  if "%%a"=="OS_ARCH" set _processor=%%b
+)
+rem No JavaFX is published for Windows on ARM: only a Java that brings its own can open a window.
+if "%_for%"=="window" if %_processor%=="aarch64" if not exist "%~f1\lib\javafx.properties" exit /b 0
+if "%_version:~1,2%"=="25" set "_java=%~f1"
+exit /b 0

@@ -1,0 +1,9 @@
+@echo off
+rem Opens the console by a double click, or on a recording that is dropped on this file.
+setlocal DisableDelayedExpansion
+call "%~dp0lib\find-java.cmd" window
+if not defined _java (
+  pause
+  exit /b 2
+)
+start "" "%_java%\bin\javaw.exe" "@%~dp0lib\ticketing.jvm" "-Djava.library.path=%~dp0lib" -cp "%~dp0lib\*" io.ticketing.app.boot.Main console %*

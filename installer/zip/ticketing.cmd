@@ -1,0 +1,10 @@
+@echo off
+rem The command line of Ticketing.
+setlocal DisableDelayedExpansion
+set "_for=commands"
+if "%~1"=="console" set "_for=window"
+if "%~1"=="demo" set "_for=window"
+call "%~dp0lib\find-java.cmd" %_for%
+if not defined _java exit /b 2
+"%_java%\bin\java.exe" "@%~dp0lib\ticketing.jvm" "-Djava.library.path=%~dp0lib" -cp "%~dp0lib\*" io.ticketing.app.boot.Main %*
+exit /b %ERRORLEVEL%
