@@ -16,12 +16,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 import javafx.event.ActionEvent;
 import javafx.scene.Node;
+import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Label;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TableView;
@@ -34,32 +35,33 @@ import javafx.stage.Window;
  * connect it. The server is a process of its own, so the heap is the console's. Not a test: run {@code ./bench console}.
  */
 final class ConsoleBenchmark {
-    private static final Duration WARM_UP = Duration.ofSeconds(30);
-    private static final Duration SETTLE = Duration.ofSeconds(3);
-    private static final Duration EACH = Duration.ofSeconds(8);
+
     private static final double MEGABYTE = 1 << 20;
 
     private final ScreenThread screen = new ScreenThread();
     private final long endNanos;
+    private final Duration each;
 
-    private ConsoleBenchmark(double minutes) {
+    private ConsoleBenchmark(double minutes, double secondsEach) {
+        this.each = Duration.ofMillis(Math.round(secondsEach * 1_000));
         this.endNanos = System.nanoTime() + Math.round(minutes * 60e9);
     }
 
     public static void main(String[] arguments) throws Exception {
-        double minutes = minutes(List.of(arguments));
+        double minutes = option(List.of(arguments), "--minutes", 0);
+        double secondsEach = option(List.of(arguments), "--seconds", 8);
         Process server = start();
         String[] ready = awaitReady(server);
         Path settings = Files.createTempDirectory("ticketing-bench-").resolve("console.json");
-        Thread.ofPlatform().daemon().start(() -> new ConsoleBenchmark(minutes).measure());
+        Thread.ofPlatform().daemon().start(() -> new ConsoleBenchmark(minutes, secondsEach).measure());
         ConsoleLauncher.launch(
                 List.of("--client=" + ready[1], "--observer=" + ready[2], "--settings=" + settings),
                 new ConsoleSecrets(Tokens.NONE, Optional.empty()));
     }
 
-    private static double minutes(List<String> arguments) {
-        int at = arguments.indexOf("--minutes");
-        return at < 0 ? 0 : Double.parseDouble(arguments.get(at + 1));
+    private static double option(List<String> arguments, String name, double usual) {
+        int at = arguments.indexOf(name);
+        return at < 0 ? usual : Double.parseDouble(arguments.get(at + 1));
     }
 
     private static Process start() throws IOException {
@@ -93,7 +95,7 @@ final class ConsoleBenchmark {
                 window.keys().selectedKeyProperty().set(CrowdedServer.CROWDED);
                 return null;
             });
-            Thread.sleep(WARM_UP);
+            Thread.sleep(each.multipliedBy(4));
             System.out.println(
                     "view           busy  frames/s  cpu a frame  longest cpu    longest  heap after GC  said of what is left out");
             do {
@@ -111,10 +113,15 @@ final class ConsoleBenchmark {
             Thread.sleep(500);
             Optional<ConsoleWindow> window =
                     Window.getWindows().isEmpty() ? Optional.empty() : onFx(ConsoleBenchmark::window);
-            if (window.isPresent() && onFx(() -> window.get().keys().shown().size()) >= CrowdedServer.KEYS * 9 / 10) {
+            if (window.isPresent() && onFx(() -> keysShown(window.get())) >= CrowdedServer.KEYS * 9 / 10) {
                 return window.get();
             }
         }
+    }
+
+    private static int keysShown(ConsoleWindow window) {
+        window.open("keys");
+        return window.keys().shown().size();
     }
 
     private static Optional<ConsoleWindow> window() {
@@ -126,21 +133,36 @@ final class ConsoleBenchmark {
     }
 
     private void round(ConsoleWindow window) throws Exception {
-        Set<Node> ways = onFx(() -> window.lookupAll(".rail .toggle-button"));
-        for (Node way : ways) {
-            onFx(() -> {
+        for (Node way : onFx(() -> window.lookupAll(".rail .toggle-button"))) {
+            measure(way.getId().substring("rail-".length()), window, () -> {
                 ((ToggleButton) way).fire();
+                window.applyCss();
                 askForTheCrowdedKey(window);
-                return null;
+                press("#heat-hour");
             });
-            Thread.sleep(SETTLE);
-            onFx(() -> {
-                screen.reset();
-                return null;
-            });
-            Thread.sleep(EACH);
-            report(way.getId().substring("rail-".length()), onFx(screen::measured), onFx(() -> leftOut(window)));
         }
+        measure("wall", window, () -> {
+            window.open("overview");
+            press("#overview-wall");
+        });
+        FxBridge.later(() -> press("#wall-close"));
+    }
+
+    /** The button of this id, in whichever window shows one. */
+    private static void press(String id) {
+        for (Window window : List.copyOf(Window.getWindows())) {
+            if (window.getScene().lookup(id) instanceof ButtonBase button) {
+                button.fire();
+            }
+        }
+    }
+
+    private void measure(String view, ConsoleWindow window, Runnable open) throws Exception {
+        onFx(Executors.callable(open));
+        Thread.sleep(each.dividedBy(3));
+        onFx(Executors.callable(screen::reset));
+        Thread.sleep(each);
+        report(view, onFx(screen::measured), onFx(() -> leftOut(window)));
     }
 
     private static void askForTheCrowdedKey(ConsoleWindow window) {

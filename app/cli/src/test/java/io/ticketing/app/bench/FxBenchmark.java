@@ -27,6 +27,7 @@ import io.ticketing.app.ui.recordings.RecordingsViewModel;
 import io.ticketing.app.ui.shell.ConsoleServices;
 import io.ticketing.app.ui.shell.ConsoleWindow;
 import io.ticketing.app.ui.shell.RecordingsPart;
+import io.ticketing.file.UserFolders;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObserverSignal;
@@ -96,6 +97,7 @@ public final class FxBenchmark extends Application {
                 settings,
                 servers,
                 new ServerNames(ReverseNames.ofSystem()),
+                UserFolders.ofThisProcess().forSaving(),
                 FxBenchmark::ignore,
                 WindowClocks.ofPresent(System::nanoTime),
                 worker,

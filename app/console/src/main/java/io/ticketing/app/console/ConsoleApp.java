@@ -164,6 +164,7 @@ public final class ConsoleApp extends Application {
                 kept,
                 Objects.requireNonNull(servers),
                 new ServerNames(ReverseNames.ofSystem()),
+                UserFolders.ofThisProcess().forSaving(),
                 this::run,
                 WindowClocks.ofPresent(nanoTime),
                 worker,

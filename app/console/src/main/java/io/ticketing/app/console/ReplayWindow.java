@@ -20,6 +20,7 @@ import io.ticketing.app.ui.recordings.ReplayViewModel;
 import io.ticketing.app.ui.shell.ConsoleServices;
 import io.ticketing.app.ui.shell.ConsoleWindow;
 import io.ticketing.app.ui.shell.RecordingsPart;
+import io.ticketing.file.UserFolders;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
@@ -65,6 +66,7 @@ public record ReplayWindow(
                 settings,
                 servers,
                 new ServerNames(ReverseNames.ofSystem()),
+                UserFolders.ofThisProcess().forSaving(),
                 intent -> carryOut(intent, replay),
                 new WindowClocks(replay::nowNanos, nanoTime),
                 worker,

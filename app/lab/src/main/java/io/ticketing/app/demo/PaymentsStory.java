@@ -17,7 +17,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 
 /**
  * An incident, the same at every run. After 5 seconds the holder of {@code payment:settle} hangs. From second 10 a client gets
@@ -37,29 +36,25 @@ public final class PaymentsStory implements AutoCloseable {
     private static final int LEASE_SECONDS = 1_800;
     private static final int WAIT_SECONDS = 3_600;
 
-    private final Supplier<TicketingClient> connect;
+    private final HostPort server;
+    private final ScheduledExecutorService clock =
+            Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().factory());
     private final Random random = new Random(20_261_224L);
     private final List<TicketingClient> clients = new ArrayList<>();
     private final Worker shop;
     private int second;
     private int orders;
 
-    /** @param connect opens another client of the server, on wire 0.3 */
-    public PaymentsStory(Supplier<TicketingClient> connect) {
-        this.connect = connect;
+    /** At its beginning, for the server whose wire 0.3 has this address. */
+    public PaymentsStory(HostPort server) {
+        this.server = server;
         this.shop = new Worker();
     }
 
-    /** Plays it by the machine's clock. */
-    static AutoCloseable start(HostPort server) {
-        PaymentsStory story = new PaymentsStory(() -> NettyTicketingClient.open(ClientOptions.to(server)));
-        ScheduledExecutorService clock =
-                Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().factory());
-        var _ = clock.scheduleAtFixedRate(story::playSecond, 0, 1, TimeUnit.SECONDS);
-        return () -> {
-            clock.close();
-            story.close();
-        };
+    /** Goes on by the machine's clock, on a thread of its own, until it is closed. */
+    public PaymentsStory playOn() {
+        var _ = clock.scheduleAtFixedRate(this::playSecond, 0, 1, TimeUnit.SECONDS);
+        return this;
     }
 
     /** Does what happens in the next second, the first being 0; returns when only requests that have to wait lack a reply. */
@@ -116,12 +111,13 @@ public final class PaymentsStory implements AutoCloseable {
 
     @Override
     public void close() {
+        clock.close();
         clients.forEach(TicketingClient::close);
     }
 
     /** A process with a connection and an owner of its own. */
     private final class Worker {
-        private final TicketingClient client = connect.get();
+        private final TicketingClient client = NettyTicketingClient.open(ClientOptions.to(server));
         private final long owner = random.nextLong();
         private final List<ReleaseRequest> held = new CopyOnWriteArrayList<>();
 

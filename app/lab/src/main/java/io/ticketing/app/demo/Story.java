@@ -13,7 +13,7 @@ public enum Story {
     public AutoCloseable start(HostPort server) {
         return switch (this) {
             case EVERYDAY -> DemoLoad.start(server);
-            case PAYMENTS -> PaymentsStory.start(server);
+            case PAYMENTS -> new PaymentsStory(server).playOn();
         };
     }
 }

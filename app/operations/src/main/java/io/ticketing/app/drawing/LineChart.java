@@ -125,8 +125,10 @@ public record LineChart(List<Sample> samples, long fromMillis, long untilMillis,
             long x = peak.getKey();
             double y = yOf(sketch, peak.getValue() / top);
             if (!Double.isNaN(y) && !Double.isNaN(lastY)) {
-                double middle = (lastY + y) / 2;
-                sketch.box(lastX, middle, x - lastX, base - middle, ink, AREA_OPACITY);
+                for (double left = lastX; left < x; left += STEP_PIXELS) {
+                    double edge = lastY + (y - lastY) * (left + STEP_PIXELS / 2.0 - lastX) / (x - lastX);
+                    sketch.box(left, edge, STEP_PIXELS, base - edge, ink, AREA_OPACITY);
+                }
                 sketch.line(lastX, lastY, (double) x, y, ink, sketch.em() / 7);
             }
             lastX = (double) x;

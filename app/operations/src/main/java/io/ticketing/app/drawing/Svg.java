@@ -1,5 +1,6 @@
 package io.ticketing.app.drawing;
 
+import io.ticketing.app.words.Markup;
 import java.io.IOException;
 import java.io.Writer;
 import java.math.BigDecimal;
@@ -19,17 +20,22 @@ public final class Svg {
 
     /** Writes all of it. */
     public void write(Drawing drawing, Writer to) throws IOException {
+        to.write("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n" + element(drawing));
+    }
+
+    /** All of it as an element, which may also stand in a web page. */
+    public String element(Drawing drawing) {
         String width = number(drawing.width());
         String height = number(drawing.height());
-        to.write("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<svg xmlns=\"http://www.w3.org/2000/svg\" width=\""
+        StringBuilder svg = new StringBuilder("<svg xmlns=\"http://www.w3.org/2000/svg\" width=\""
                 + width
                 + "\" height=\"" + height + "\" viewBox=\"0 0 " + width + " " + height + "\" font-family=\"" + FONT
                 + "\">\n");
-        to.write(element(new Mark.Box(0, 0, drawing.width(), drawing.height(), Ink.SURFACE, 1)));
+        svg.append(element(new Mark.Box(0, 0, drawing.width(), drawing.height(), Ink.SURFACE, 1)));
         for (Mark mark : drawing.marks()) {
-            to.write(element(mark));
+            svg.append(element(mark));
         }
-        to.write("</svg>\n");
+        return svg.append("</svg>\n").toString();
     }
 
     private String element(Mark mark) {
@@ -49,7 +55,7 @@ public final class Svg {
             case Mark.Text text ->
                 "<text" + attribute("x", text.x()) + attribute("y", text.y()) + attribute("font-size", text.size())
                         + " dominant-baseline=\"central\" xml:space=\"preserve\"" + colour("fill", text.ink()) + ">"
-                        + escaped(text.text()) + "</text>\n";
+                        + Markup.escaped(text.text()) + "</text>\n";
         };
     }
 
@@ -71,24 +77,5 @@ public final class Svg {
                 .setScale(2, RoundingMode.HALF_UP)
                 .stripTrailingZeros()
                 .toPlainString();
-    }
-
-    /** XML has no place for some characters, not even escaped. */
-    private static String escaped(String text) {
-        StringBuilder escaped = new StringBuilder(text.length());
-        text.codePoints().forEach(letter -> {
-            switch (letter) {
-                case '<' -> escaped.append("&lt;");
-                case '>' -> escaped.append("&gt;");
-                case '&' -> escaped.append("&amp;");
-                default -> escaped.appendCodePoint(isAllowed(letter) ? letter : 0xFFFD);
-            }
-        });
-        return escaped.toString();
-    }
-
-    private static boolean isAllowed(int letter) {
-        boolean isControl = letter < 0x20 && letter != '\t' && letter != '\n' && letter != '\r';
-        return !isControl && (letter < 0xD800 || letter > 0xDFFF) && letter != 0xFFFE && letter != 0xFFFF;
     }
 }

@@ -1,6 +1,9 @@
 package io.ticketing.app.insight;
 
+import io.ticketing.app.drawing.LineChart;
+import io.ticketing.app.export.Instants;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * A figure over time, in slots of equal length. Immutable.
@@ -20,5 +23,13 @@ public record Series(long fromNanos, long slotNanos, List<Double> values) {
     /** The highest value that is known; 0 without any. */
     public double highest() {
         return values.stream().filter(value -> !value.isNaN()).reduce(0.0, Math::max);
+    }
+
+    /** For a chart: each average at the end of its slot, the last one no later than now. */
+    public List<LineChart.Sample> samples(Instants now) {
+        return IntStream.range(0, values.size())
+                .mapToObj(slot -> new LineChart.Sample(
+                        now.wallMillisAt(Math.min(now.nowNanos(), nanosAt(slot + 1))), values.get(slot)))
+                .toList();
     }
 }

@@ -97,7 +97,7 @@ public final class AlarmWords {
         LocalDate date = dateOf(moment.wallMillis());
         // By the clock that nobody sets, so that a wall clock that was set changes no date.
         long nowMillis = moment.wallMillis() + (nowNanos - moment.nanos()) / NANOS_PER_MILLI;
-        String time = Formats.timeOfDay(moment.wallMillis());
+        String time = Formats.clockTime(moment.wallMillis());
         return date.equals(dateOf(nowMillis))
                 ? time
                 : texts.text(

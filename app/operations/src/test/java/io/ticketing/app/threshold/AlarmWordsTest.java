@@ -15,7 +15,7 @@ class AlarmWordsTest {
         String today = words.when(START, 6 * SECOND);
         String tomorrow = words.when(START, 5 * SECOND + 24 * 3_600 * SECOND);
 
-        assertThat(today).matches("\\d\\d:\\d\\d:\\d\\d.000");
+        assertThat(today).matches("\\d\\d:\\d\\d:\\d\\d");
         assertThat(tomorrow).endsWith(", " + today).hasSizeGreaterThan(today.length() + 4);
     }
 }

@@ -9,9 +9,10 @@ import java.time.Instant;
 import java.util.function.Function;
 
 /** The columns of the table of what operators did. */
-final class AuditColumns extends Columns<AuditRow> {
+public final class AuditColumns extends Columns<AuditRow> {
 
-    AuditColumns() {
+    /** In the language of the moment. */
+    public AuditColumns() {
         field("time", row -> time(row.asked().time()))
                 .shown("time", 200, (row, _) -> localTime(row.asked().time()));
         field("operator", asked(AuditLine::operator)).shown("operator", 90);

@@ -13,9 +13,9 @@ import java.util.Map;
  * @param asked when it was about to be sent
  * @param last its newest line
  */
-record AuditRow(AuditLine asked, AuditLine last) {
+public record AuditRow(AuditLine asked, AuditLine last) {
     /** Of the lines of a file, newest request first. */
-    static List<AuditRow> of(List<AuditLine> lines) {
+    public static List<AuditRow> of(List<AuditLine> lines) {
         Map<String, AuditRow> rows = new LinkedHashMap<>();
         lines.forEach(
                 line -> rows.merge(line.id(), new AuditRow(line, line), (row, _) -> new AuditRow(row.asked, line)));

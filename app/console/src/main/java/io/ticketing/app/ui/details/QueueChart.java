@@ -71,11 +71,7 @@ final class QueueChart extends VBox {
     }
 
     private void draw(Sketch sketch) {
-        List<LineChart.Sample> samples = IntStream.range(0, queue.values().size())
-                .mapToObj(slot -> new LineChart.Sample(
-                        now.wallMillisAt(Math.min(now.nowNanos(), queue.nanosAt(slot + 1))),
-                        queue.values().get(slot)))
-                .toList();
+        List<LineChart.Sample> samples = queue.samples(now);
         if (!samples.isEmpty() && queue.fromNanos() < now.nowNanos()) {
             new LineChart(
                             samples,

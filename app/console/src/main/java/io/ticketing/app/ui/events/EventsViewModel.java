@@ -100,6 +100,11 @@ public final class EventsViewModel {
         return form;
     }
 
+    /** A copy of all lines in memory, oldest first, whatever the filter. */
+    public List<EventLine> inMemory() {
+        return recent.all();
+    }
+
     /** What is in memory. */
     RecentEvents recent() {
         return recent;

@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The four charts of a situation, over the last hour or as much of it as is known, with their markers in words. Immutable. */
@@ -122,17 +121,13 @@ public final class ActivityCharts {
         return situation.now().nowWallMillis() - TimeUnit.MINUTES.toMillis(minutes);
     }
 
-    /** Each average stands at the end of its slot. */
+    /** With the markers. */
     public LineChart chart(Metric metric) {
-        Series series = series(metric);
+
         Instants now = situation.now();
-        List<LineChart.Sample> samples = IntStream.range(0, series.values().size())
-                .mapToObj(slot -> new LineChart.Sample(
-                        now.wallMillisAt(Math.min(now.nowNanos(), series.nanosAt(slot + 1))),
-                        series.values().get(slot)))
-                .toList();
+
         return new LineChart(
-                samples,
+                series(metric).samples(now),
                 fromMillis(),
                 now.nowWallMillis(),
                 metric.ink,
@@ -151,6 +146,11 @@ public final class ActivityCharts {
     /** How far back they reach, and what the signs mean. */
     public String legend() {
         return texts.text(minutes == SPANS_MINUTES.getLast() ? "legend.whole" : "legend.part", minutes);
+    }
+
+    /** How far back they reach. */
+    public long spanNanos() {
+        return TimeUnit.MINUTES.toNanos(minutes);
     }
 
     /** The oldest first. */

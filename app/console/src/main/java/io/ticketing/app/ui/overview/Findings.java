@@ -49,6 +49,8 @@ final class Findings {
             case Link.Connecting _, Link.Reading _ -> unknown(texts.text("link.connecting"));
             case Link.Silent silent ->
                 wrong(texts.text("link.silent", situation.time(silent.lastFrameNanos())), "connect");
+            case Link.Lost lost
+            when lost.reason().equals(Link.NO_HISTORY) -> unknown(texts.text("link.lost", lost.reason()));
             case Link.Lost lost -> wrong(texts.text("link.lost", lost.reason()), "connect");
             case Link.Refused refused -> wrong(texts.text("link.lost", refused.problem()), "connect");
             case Link.NoLeader none -> wrong(texts.text("link.leaderless", situation.time(none.sinceNanos())), "nodes");
@@ -114,7 +116,7 @@ final class Findings {
         String sentence = texts.text(
                 (isGone(blocker) ? "gone." : "blocks.") + course,
                 situation.names().key(keys.getFirst()),
-                situation.client(holder.address(), holder.owner()),
+                blocker.party().name(situation.names()),
                 texts.text(
                         blocker.waiting() == blocker.clients() ? "victims.clients" : "victims.requests",
                         blocker.clients(),
@@ -134,7 +136,7 @@ final class Findings {
                     situation.time(closedNanos(cycle)),
                     named);
             found.add(new Finding(
-                    Finding.Severity.WRONG, sentence, keys, "", to -> to.view().accept("waitgraph")));
+                    Finding.Severity.WRONG, sentence, keys, "", to -> to.view().accept("blocking")));
         }
     }
 

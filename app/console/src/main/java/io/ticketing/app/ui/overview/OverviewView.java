@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.BorderPane;
@@ -35,7 +36,11 @@ public final class OverviewView extends BorderPane implements View {
      * @param dress gives the wall's scene the console's look, in so many percent of its size
      */
     public OverviewView(
-            OverviewViewModel model, AlarmsView alarms, Destinations destinations, ObjIntConsumer<Scene> dress) {
+            OverviewViewModel model,
+            AlarmsView alarms,
+            Node saveIncident,
+            Destinations destinations,
+            ObjIntConsumer<Scene> dress) {
         this.model = model;
         this.alarms = alarms;
         this.summary = new Summary(
@@ -45,7 +50,8 @@ public final class OverviewView extends BorderPane implements View {
                         "overview-wall",
                         texts.text("wall"),
                         MaterialDesignF.FULLSCREEN,
-                        () -> Wall.show(getScene().getWindow(), model, destinations, dress)));
+                        () -> Wall.show(getScene().getWindow(), model, destinations, dress)),
+                saveIncident);
         this.blockers = new WorstBlockers(model.situation(), destinations);
         this.alarmTiles = new Tiles(30, List.of(alarms, alarms.thresholds()), List.of(62, 38));
         VBox content = Panes.column("overview", 10, summary, blockers, alarmTiles);

@@ -67,14 +67,19 @@ public final class OverviewViewModel {
 
     void refresh() {
         if (!isCurrent()) {
-            language = Locale.getDefault();
-            situation = read();
-            List<Finding> found = Findings.of(situation);
-            if (!found.isEmpty() && state.link().isLive()) {
-                lastTroubleNanos = situation.now().nowNanos();
-            }
-            findings = found.isEmpty() ? List.of(calm()) : found;
+            update();
         }
+    }
+
+    /** Takes the situation of this very moment. */
+    public void update() {
+        language = Locale.getDefault();
+        situation = read();
+        List<Finding> found = Findings.of(situation);
+        if (!found.isEmpty() && state.link().isLive()) {
+            lastTroubleNanos = situation.now().nowNanos();
+        }
+        findings = found.isEmpty() ? List.of(calm()) : found;
     }
 
     /** Figures are counted once a second, which is also as often as anybody can read a sentence. */
@@ -95,6 +100,11 @@ public final class OverviewViewModel {
     private Finding calm() {
         long nowNanos = situation.now().nowNanos();
         Series waiting = situation.insight().activity().waiting();
+        if (waiting.values().stream().allMatch(value -> value.isNaN())) {
+            // The link is up, but nothing has been counted yet.
+            return new Finding(Finding.Severity.UNKNOWN, texts.text("link.connecting"), to -> to.view()
+                    .accept("keys"));
+        }
         int lastUnknown = waiting.values().lastIndexOf(Double.NaN);
         if (lastUnknown == waiting.values().size() - 1) {
             observedSinceNanos = nowNanos;

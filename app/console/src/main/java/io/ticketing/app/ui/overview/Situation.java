@@ -35,11 +35,6 @@ public record Situation(
                 : Formats.dateTime(Instant.ofEpochMilli(millis));
     }
 
-    /** By name and address; by its owner where a new leader has not seen its address. */
-    public String client(String address, long owner) {
-        return address.isEmpty() ? Formats.shortOwner(owner) : names.client(address);
-    }
-
     /** The alarms that stand, then those that ended. */
     public List<Alarm> allAlarms() {
         return Stream.concat(alarms.current().stream(), alarms.ended().stream()).toList();

@@ -7,7 +7,6 @@ import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
-import java.time.Instant;
 import java.util.function.ObjIntConsumer;
 import javafx.geometry.Rectangle2D;
 import javafx.scene.Scene;
@@ -60,7 +59,7 @@ final class Wall {
                 Situation now = model.situation();
                 // A clock that moves tells that the picture is not frozen.
                 clock.setText(now.state().target().map(Target::name).orElse("") + "   "
-                        + Formats.dateTime(Instant.ofEpochMilli(now.now().nowWallMillis())));
+                        + Formats.clockTime(now.now().nowWallMillis()));
             }
         });
         stage.setOnShown(_ -> ticker.start());

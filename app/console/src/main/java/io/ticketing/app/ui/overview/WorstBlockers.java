@@ -34,7 +34,7 @@ final class WorstBlockers extends VBox {
 
     WorstBlockers(Situation first, Destinations destinations) {
         this.situation = first;
-        this.table = new LiveTable<>("worst-blockers", new BlockerColumns(), rows, LiveRow::value, () -> 0);
+        this.table = new LiveTable<>("worst-blockers", new WorstColumns(), rows, LiveRow::value, () -> 0);
         getStyleClass().add("overview-tile");
         table.fillWidth(0.5);
         table.setAccessibleText(texts.text("blockers"));
@@ -48,7 +48,7 @@ final class WorstBlockers extends VBox {
                     isGone ? "mark-alarm" : "plain");
             cell.setOnMouseClicked(click -> {
                 if (!cell.isEmpty()) {
-                    destinations.subject().accept(new Subject.OfOwner(holder.owner()));
+                    destinations.subject().accept(row.value().party().subject());
                     click.consume();
                 }
             });
@@ -74,15 +74,11 @@ final class WorstBlockers extends VBox {
         return blocker.keys().getFirst().key();
     }
 
-    private final class BlockerColumns extends Columns<Blocker> {
-        BlockerColumns() {
+    private final class WorstColumns extends Columns<Blocker> {
+        WorstColumns() {
             shown("key", 260, (blocker, _) -> situation.names().key(keyOf(blocker)))
                     .styled("subject-cell");
-            shown(
-                            "holder",
-                            260,
-                            (blocker, _) -> situation.client(
-                                    blocker.holder().address(), blocker.holder().owner()))
+            shown("holder", 260, (blocker, _) -> blocker.party().name(situation.names()))
                     .styled("subject-cell");
             shown(
                     "waiting",

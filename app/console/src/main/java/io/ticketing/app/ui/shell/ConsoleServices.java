@@ -28,6 +28,7 @@ import java.util.function.Supplier;
  *
  * @param servers the saved servers, and the way to a connection
  * @param names who is behind the keys and addresses of what is shown
+ * @param documents the folder for what is saved without asking where
  * @param intents carries out what an operator wants
  * @param worker filters and sorts the keys
  * @param fx brings a worker's result back to the JavaFX thread
@@ -43,6 +44,7 @@ public record ConsoleServices(
         SettingsKeeper settings,
         ConnectViewModel servers,
         ServerNames names,
+        Path documents,
         Consumer<Intent> intents,
         WindowClocks clocks,
         Executor worker,
@@ -60,6 +62,7 @@ public record ConsoleServices(
                 settings,
                 servers,
                 names,
+                documents,
                 intent -> intents.accept(intent.to(shown.get())),
                 clocks,
                 worker,

@@ -82,7 +82,8 @@ public final class ConsoleWindow extends BorderPane {
                 services.fx(),
                 problem -> say(Texts.said(problem)));
         LiveTable.nameWithin(this, services.names());
-        views.offer(new FeatureMaker(services, navigation, workbench, dialogs).make(names, this::beginTour));
+        views.offer(
+                new FeatureMaker(services, navigation, workbench, dialogs).make(names, this::beginTour, notices::say));
         this.tour = new TourPane(services.isPast() ? List.of() : tourStops().all());
         this.footer = new Footer(tour, dialogs::openExport);
         this.commands = new PaletteCommands(views, actions, navigation.keys(), windowCommands()::all);

@@ -17,6 +17,8 @@ import io.ticketing.app.ui.drill.DrillView;
 import io.ticketing.app.ui.events.EventTabs;
 import io.ticketing.app.ui.events.EventsViewModel;
 import io.ticketing.app.ui.events.RecordedEventsView;
+import io.ticketing.app.ui.incident.IncidentFiles;
+import io.ticketing.app.ui.incident.SaveIncident;
 import io.ticketing.app.ui.kit.View;
 import io.ticketing.app.ui.kit.WindowClocks;
 import io.ticketing.app.ui.matrix.MatrixView;
@@ -36,6 +38,7 @@ import io.ticketing.app.words.Texts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import javafx.scene.Node;
 import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
@@ -69,11 +72,11 @@ final class FeatureMaker {
     }
 
     /** All that have something to show, in the order of the rail; a view that has nothing is not made. Called once. */
-    List<Feature> make(NamesViewModel names, Runnable beginTour) {
+    List<Feature> make(NamesViewModel names, Runnable beginTour, Consumer<String> say) {
         WindowClocks clocks = services.clocks();
         Runnable connect = navigation.views()::openConnect;
 
-        add(Views.OVERVIEW, MaterialDesignV.VIEW_DASHBOARD_OUTLINE, overview());
+        add(Views.OVERVIEW, MaterialDesignV.VIEW_DASHBOARD_OUTLINE, overview(say));
         add("keys", MaterialDesignK.KEY_VARIANT, workbench.view(), workbench);
         add("blocking", MaterialDesignL.LOCK_CLOCK, blocking(connect));
 
@@ -118,7 +121,7 @@ final class FeatureMaker {
         return new ActionsView(navigation.requests(), new AuditView(audit, dialogs::openExport));
     }
 
-    private OverviewView overview() {
+    private OverviewView overview(Consumer<String> say) {
         ThresholdsForm form = new ThresholdsForm(services.alarms(), services.settings());
         var model = new OverviewViewModel(
                 services.insights(), services.alarms(), form::watched, services::now, services.names());
@@ -130,6 +133,15 @@ final class FeatureMaker {
                         services.clocks().shown(),
                         navigation::lead,
                         services.names()),
+                new SaveIncident(
+                        model,
+                        events::inMemory,
+                        new IncidentFiles(
+                                services.documents().resolve("ticketing-incidents"),
+                                services.insights(),
+                                services.audit(),
+                                services::saveLastHour),
+                        say),
                 new Destinations(
                         navigation::lead,
                         navigation::lead,

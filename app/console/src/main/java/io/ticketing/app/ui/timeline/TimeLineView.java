@@ -1,6 +1,5 @@
 package io.ticketing.app.ui.timeline;
 
-import io.ticketing.app.drawing.Drawing;
 import io.ticketing.app.export.Exportable;
 import io.ticketing.app.export.Instants;
 import io.ticketing.app.export.Rows;
@@ -9,7 +8,6 @@ import io.ticketing.app.insight.Subject;
 import io.ticketing.app.insight.Subjects;
 import io.ticketing.app.names.Names;
 import io.ticketing.app.ui.kit.Buttons;
-import io.ticketing.app.ui.kit.Charts;
 import io.ticketing.app.ui.kit.Clipboards;
 import io.ticketing.app.ui.kit.DrawingPane;
 import io.ticketing.app.ui.kit.EmptyView;
@@ -269,21 +267,9 @@ public final class TimeLineView extends BorderPane implements View {
     @Override
     public List<Exportable> exports(Supplier<Instants> now) {
         return List.of(
-                new Exportable.Chart("timeline-chart", this::drawing),
+                new Exportable.Chart("timeline-chart", () -> TimeLinePicture.of(model, words)),
                 new Exportable.Table("timeline", () -> new BarColumns(model.nowNanos(), model.wallAt(), names)
                         .sheet(Rows.of(model.bars()))));
-    }
-
-    private Drawing drawing() {
-        Span span = model.span();
-        TimeLineArtist fresh = new TimeLineArtist(model, words);
-        return Charts.over(
-                texts.text("title.of", model.subject().map(words::name).orElse("")),
-                model.wallAt(span.beginNanos()),
-                model.wallAt(span.endNanos()),
-                Charts.WIDTH,
-                fresh.fullHeight(Charts.EM),
-                fresh::draw);
     }
 
     @Override

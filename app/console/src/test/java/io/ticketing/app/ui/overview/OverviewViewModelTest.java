@@ -9,12 +9,14 @@ import io.ticketing.app.EventScript;
 import io.ticketing.app.drawing.LineChart;
 import io.ticketing.app.export.Instants;
 import io.ticketing.app.fx.Frame;
+import io.ticketing.app.insight.Insight;
 import io.ticketing.app.insight.InsightFixture;
 import io.ticketing.app.insight.InsightQuery;
 import io.ticketing.app.names.NameRow;
 import io.ticketing.app.names.NameTable;
 import io.ticketing.app.names.Service;
 import io.ticketing.app.state.Action;
+import io.ticketing.app.state.ClusterObservations;
 import io.ticketing.app.state.Store;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.threshold.Threshold;
@@ -28,6 +30,7 @@ import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import java.util.List;
+import java.util.function.BiConsumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -122,6 +125,41 @@ class OverviewViewModelTest {
         assertThat(sentencesAt(7_200)).singleElement().asString().contains(time(5));
         alarms.say(List.of(), FakeAlarms.ended(FakeAlarms.of(1, "seat", START), START + 90 * SECOND));
         assertThat(sentencesAt(7_210)).singleElement().asString().contains(time(90));
+    }
+
+    @Test
+    void calmIsNotClaimedBeforeAnythingWasCounted() {
+        model.accept(Frame.again(store.state()));
+
+        assertThat(model.findings()).extracting(Finding::severity).containsExactly(Finding.Severity.UNKNOWN);
+    }
+
+    @Test
+    void aClusterWithoutALeaderIsWrongAndTheNextLeaderIsMarked() {
+        Target cluster = ClusterObservations.cluster();
+        Insight ofCluster = new Insight();
+        store.listen((_, changes) -> ofCluster.accept(changes, script.now));
+        store.dispatch(new Action.TargetChosen(cluster, false));
+        BiConsumer<Integer, ObserverSignal> node = (slot, signal) ->
+                store.dispatch(new Action.Observed(cluster, ClusterObservations.observer(slot), signal));
+        List.of(0, 1, 2).forEach(slot -> node.accept(slot, ClusterObservations.connected(slot)));
+        node.accept(0, ClusterObservations.says(ClusterObservations.leads(0, 1, 1), START));
+        node.accept(0, new ObserverSignal.Snapshot(List.of(), 0, START));
+        node.accept(0, ClusterObservations.lost(0, START));
+
+        assertThat(sentencesAt(20))
+                .singleElement()
+                .asString()
+                .startsWith("No node has been seen to lead since " + time(0));
+
+        node.accept(1, ClusterObservations.says(ClusterObservations.leads(1, 2, 1), script.now));
+        node.accept(1, new ObserverSignal.Snapshot(List.of(), 0, script.now));
+        insights.say(ofCluster.snapshot(InsightQuery.FIRST, script.now));
+        model.accept(Frame.again(store.state()));
+
+        assertThat(new ActivityCharts(model.situation()).notes())
+                .extracting(ActivityCharts.Note::words)
+                .containsExactly("◆ " + time(20) + " n1 became the leader");
     }
 
     @Test

@@ -14,7 +14,6 @@ import io.ticketing.app.fx.Ticker;
 import io.ticketing.app.insight.InsightFeed;
 import io.ticketing.app.intent.Intent;
 import io.ticketing.app.intent.IntentRunner;
-import io.ticketing.app.intent.Network;
 import io.ticketing.app.intent.Sandbox;
 import io.ticketing.app.intent.TappedNetwork;
 import io.ticketing.app.intent.TcpNetwork;
@@ -79,19 +78,14 @@ final class ConsoleFixture {
 
     /** On the JavaFX thread. */
     ConsoleFixture(Stage stage, Path settings, Settings.Theme theme, double width, double height) {
-        this(stage, settings, theme, width, height, Optional.empty());
-    }
 
-    /** The same with another network, if one is given. */
-    ConsoleFixture(
-            Stage stage, Path settings, Settings.Theme theme, double width, double height, Optional<Network> real) {
         AuditFile audit = new AuditFile(settings.resolveSibling("audit.jsonl"));
         AuditTrail trail = new AuditTrail(audit, InstantSource.system(), "operator", "run", _ -> {});
         archive = new DiskArchive(
                 store, settings.resolveSibling("events"), System::nanoTime, InstantSource.system(), _ -> {});
         runner = new IntentRunner(
                 store,
-                new TappedNetwork(real.orElse(network), recorder.tap()),
+                new TappedNetwork(network, recorder.tap()),
                 new PretendedSandbox(),
                 System::nanoTime,
                 trail,
@@ -114,6 +108,7 @@ final class ConsoleFixture {
                 keeper,
                 servers,
                 names,
+                settings.resolveSibling("home"),
                 runner::run,
                 WindowClocks.ofPresent(System::nanoTime),
                 worker,
@@ -183,10 +178,7 @@ final class ConsoleFixture {
     /** Most tests begin at the keys. */
     private void connectAtKeys(Target target) {
         FxBridge.later(() -> window.open("keys"));
-        connectTo(target);
-    }
 
-    void connectTo(Target target) {
         runner.run(new Intent.Connect(target));
     }
 

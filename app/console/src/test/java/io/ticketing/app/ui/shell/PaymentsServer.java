@@ -5,9 +5,6 @@ import static org.awaitility.Awaitility.await;
 import io.ticketing.app.demo.PaymentsStory;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.words.Formats;
-import io.ticketing.client.ClientOptions;
-import io.ticketing.client.NettyTicketingClient;
-import io.ticketing.client.TicketingClient;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObserverClient;
 import io.ticketing.observer.ObserverOptions;
@@ -45,13 +42,14 @@ final class PaymentsServer implements AutoCloseable {
         Clocks clocks = new Clocks(() -> machine.getAsLong() + TimeUnit.SECONDS.toNanos(skipped.get()), wall);
         server = ((StartOutcome.Started) TicketingServer.start(ServerConfig.sandbox(), clocks, new SecureRandom()))
                 .server();
-        story = new PaymentsStory(this::client);
+        story = new PaymentsStory(target().client());
         for (int second = 0; second < SECONDS; second = skipped.incrementAndGet()) {
             beginnings.add(wall.instant());
             story.playSecond();
             int blocked = Math.clamp(second / 2 - 4, 0, 40);
             awaitWaiters(blocked + (second >= 20 ? 3 : 0) + (second >= 30 ? 2 : 0));
         }
+        story.playOn();
     }
 
     Target target() {
@@ -96,10 +94,6 @@ final class PaymentsServer implements AutoCloseable {
                                         () -> server.loop().state().waiterCount(), server.loop())
                                 .join()
                         == count);
-    }
-
-    private TicketingClient client() {
-        return NettyTicketingClient.open(ClientOptions.to(target().client()));
     }
 
     @Override

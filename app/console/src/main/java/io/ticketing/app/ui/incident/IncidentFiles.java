@@ -1,0 +1,75 @@
+package io.ticketing.app.ui.incident;
+
+import io.ticketing.app.audit.AuditFile;
+import io.ticketing.app.drawing.Drawing;
+import io.ticketing.app.insight.Insights;
+import io.ticketing.app.ui.overview.ActivityCharts;
+import io.ticketing.app.ui.timeline.TimeLinePicture;
+import io.ticketing.file.WholeFile;
+import io.ticketing.problem.Problem;
+import io.ticketing.protocol.Key;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
+
+/**
+ * Writes the page of an incident and its recording into a folder, under names that no file there has.
+ *
+ * @param saveLastHour writes the recording; where that fails the page says why
+ */
+public record IncidentFiles(
+        Path folder, Insights insights, AuditFile audit, Function<Path, CompletableFuture<Void>> saveLastHour) {
+    private static final DateTimeFormatter STAMP = DateTimeFormatter.ofPattern("yyyy-MM-dd-HHmmss", Locale.ROOT);
+
+    /** The page, and why there is no recording beside it. */
+    record Saved(Path page, Optional<Problem> unrecorded) {}
+
+    /** Takes as long as server and disk do. */
+    Saved save(Incident incident) throws IOException, InterruptedException {
+        List<Key> keys = incident.keys();
+        Optional<Drawing> timeLine = keys.isEmpty()
+                ? Optional.empty()
+                : TimeLinePicture.of(
+                        insights,
+                        keys.getFirst(),
+                        new ActivityCharts(incident.situation()).spanNanos(),
+                        incident.situation().now(),
+                        incident.situation().names());
+        Files.createDirectories(folder);
+        String name = freeName("incident-" + STAMP.format(incident.moment().atZone(ZoneId.systemDefault())));
+        Optional<Problem> unrecorded = record(folder.resolve(name + ".rec"));
+        String html = new IncidentPage(incident).write(timeLine, audit, name + ".rec", unrecorded);
+        Path page = folder.resolve(name + ".html");
+        WholeFile.writeDocument(page, out -> out.write(html.getBytes(StandardCharsets.UTF_8)));
+        return new Saved(page, unrecorded);
+    }
+
+    private String freeName(String wanted) {
+        String name = wanted;
+        for (int number = 2;
+                Files.exists(folder.resolve(name + ".html")) || Files.exists(folder.resolve(name + ".rec"));
+                number++) {
+            name = wanted + "-" + number;
+        }
+        return name;
+    }
+
+    private Optional<Problem> record(Path file) throws InterruptedException {
+        try {
+            saveLastHour.apply(file).get();
+            return Optional.empty();
+        } catch (ExecutionException failed) {
+            return Optional.of(Problem.from(Objects.requireNonNullElse(failed.getCause(), failed)));
+        }
+    }
+}

@@ -1,0 +1,249 @@
+package io.ticketing.app.ui.incident;
+
+import io.ticketing.app.archive.EventLine;
+import io.ticketing.app.audit.AuditFile;
+import io.ticketing.app.audit.AuditLine;
+import io.ticketing.app.drawing.Drawing;
+import io.ticketing.app.drawing.LineChart;
+import io.ticketing.app.drawing.Sketch;
+import io.ticketing.app.insight.Blocker;
+import io.ticketing.app.insight.Blockers;
+import io.ticketing.app.names.Names;
+import io.ticketing.app.table.Columns;
+import io.ticketing.app.table.EventColumns;
+import io.ticketing.app.ui.alarms.AlarmColumns;
+import io.ticketing.app.ui.audit.AuditColumns;
+import io.ticketing.app.ui.audit.AuditRow;
+import io.ticketing.app.ui.kit.Charts;
+import io.ticketing.app.ui.overview.ActivityCharts;
+import io.ticketing.app.ui.overview.Finding;
+import io.ticketing.app.ui.overview.Situation;
+import io.ticketing.app.words.AppProblem;
+import io.ticketing.app.words.Formats;
+import io.ticketing.app.words.Texts;
+import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.problem.Problem;
+import io.ticketing.protocol.Key;
+import java.io.IOException;
+import java.net.URI;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** An incident as a page, in the language of the console. Bounded, and says what it leaves out. Used once, on any thread. */
+final class IncidentPage {
+    private static final int MAX_FINDINGS = 20;
+    private static final int MAX_ROWS = 300;
+    private static final double CHART_WIDTH = 580;
+    private static final double CHART_HEIGHT = 150;
+
+    private final Texts texts = Texts.beside(IncidentPage.class);
+    private final Incident incident;
+    private final Situation situation;
+    private final String title;
+    private final Html html;
+
+    IncidentPage(Incident incident) {
+        this.incident = incident;
+        this.situation = incident.situation();
+        this.title = texts.text(
+                "title",
+                incident.server().name(),
+                incident.server().clientText(),
+                Formats.dateTime(incident.moment()),
+                ZoneId.systemDefault().getId());
+        this.html = new Html(title, incident.colours());
+    }
+
+    /**
+     * The whole page.
+     *
+     * @param recording the name of the file beside it
+     * @param unrecorded why there is no such file
+     */
+    String write(Optional<Drawing> timeLine, AuditFile audit, String recording, Optional<Problem> unrecorded) {
+        html.within("p", () -> html.text("small", title));
+        findings();
+        charts();
+        blockers();
+        html.text("h2", texts.text("timeline"));
+        timeLine.ifPresentOrElse(html::drawing, () -> html.text("p", texts.text("none")));
+        table(texts.text("alarms"), new AlarmColumns(situation.names()), situation.allAlarms());
+        table(texts.text("events"), EventColumns.LIVE, events());
+        audit(audit);
+        html.text("h2", texts.text("recording"));
+        unrecorded.ifPresentOrElse(why -> html.text("p", texts.text("recording.none", why)), () -> {
+            html.link(URI.create(recording), recording);
+            html.text("p", texts.text("recording.open", recording));
+        });
+        return html.done();
+    }
+
+    private void findings() {
+        List<Finding> all = incident.findings();
+        html.within("header class=" + all.getFirst().severity(), () -> {
+            html.text("h1", all.getFirst().sentence());
+            contacts(all.getFirst());
+            all.stream().limit(MAX_FINDINGS).skip(1).forEach(finding -> {
+                html.text("p", finding.sentence());
+                contacts(finding);
+            });
+            more(all.size() - MAX_FINDINGS);
+        });
+    }
+
+    private void contacts(Finding finding) {
+        Names names = situation.names();
+        Stream.concat(
+                        names.ofAddress(finding.holderAddress()).stream(),
+                        finding.keys().stream().flatMap(key -> names.ofKey(key.text()).stream()))
+                .distinct()
+                .forEach(service -> html.within("p", () -> {
+                    html.text("small", service.summary());
+                    service.runbookLink().ifPresent(page -> html.link(page, texts.text("runbook")));
+                }));
+    }
+
+    private void charts() {
+        ActivityCharts charts = new ActivityCharts(situation);
+        html.within("div class=charts", () -> {
+            for (ActivityCharts.Metric metric : ActivityCharts.Metric.values()) {
+                LineChart chart = charts.chart(metric);
+                Sketch sketch = new Sketch(CHART_WIDTH, CHART_HEIGHT, Charts.EM);
+                chart.draw(sketch);
+                html.within("figure", () -> {
+                    html.text(
+                            "figcaption",
+                            metric.title() + ": " + ActivityCharts.figure(metric, chart.valueAt(chart.untilMillis())));
+                    html.drawing(sketch.done());
+                });
+            }
+        });
+        html.within("details", () -> {
+            html.within("summary", () -> html.text("small", charts.legend()));
+            html.within("ul", () -> charts.notes().forEach(note -> html.text("li", note.words())));
+        });
+    }
+
+    private void blockers() {
+        Blockers all = situation.insight().blockers();
+        html.text("h2", texts.text("blockers"));
+        if (all.worst().isEmpty()) {
+            html.text("p", texts.text("none"));
+        }
+        int shown = Math.min(MAX_FINDINGS, all.worst().size());
+        for (int place = 0; place < shown; place++) {
+            Blocker blocker = all.worst().get(place);
+            ObservedHolder holder = blocker.holder();
+            html.within(place == 0 ? "details open" : "details", () -> {
+                html.text(
+                        "summary",
+                        texts.text(
+                                holder.presence() == ObservedHolder.Presence.GONE ? "blocker.gone" : "blocker",
+                                blocker.party().name(situation.names()),
+                                blocker.direct(),
+                                blocker.indirect(),
+                                Formats.seconds(blocker.causedNanos()),
+                                situation.time(blocker.sinceNanos())));
+                blocker.keys().forEach(this::tree);
+            });
+        }
+        more(all.worst().size() - shown + all.leftOut());
+    }
+
+    private void tree(Blocker.BlockedKey key) {
+        html.within("details open", () -> {
+            html.text("summary", texts.text("blocked", situation.names().key(key.key()), key.waiting()));
+            html.within("ul", () -> key.victims().forEach(this::victim));
+            more(key.unlisted());
+        });
+    }
+
+    private void victim(Blocker.Victim victim) {
+        html.within("li", () -> {
+            html.text(
+                    "span",
+                    texts.text("victim", victim.party().name(situation.names()), situation.time(victim.sinceNanos())));
+            victim.keys().forEach(this::tree);
+        });
+    }
+
+    /** Of its keys, if it has any. */
+    private List<EventLine> events() {
+        Set<Key> keys = Set.copyOf(incident.keys());
+        Set<Map.Entry<String, List<Key>>> refused = new HashSet<>();
+        return incident.events().reversed().stream()
+                .filter(line -> !(line instanceof EventLine.Happened(ObservedEvent event, var _))
+                        || ((keys.isEmpty() || !Collections.disjoint(keys, event.keys()))
+                                && isWorthARow(event, refused)))
+                .toList();
+    }
+
+    /** A request says nothing that its outcome does not, and a client that keeps asking would crowd out all else. */
+    private static boolean isWorthARow(ObservedEvent event, Set<Map.Entry<String, List<Key>>> refused) {
+        return switch (event.kind()) {
+            case ACQUIRE_REQUESTED, RELEASE_REQUESTED -> false;
+            case TIMED_OUT, BUSY -> refused.add(Map.entry(event.address(), event.keys()));
+            case QUEUED, GRANTED, RELEASED, EXPIRED, GRANT_RETURNED, WAITER_DROPPED, NOT_CURRENT -> true;
+        };
+    }
+
+    private void audit(AuditFile file) {
+        try {
+            table(
+                    texts.text("audit"),
+                    new AuditColumns(),
+                    AuditRow.of(file.read().lines()).stream()
+                            .filter(row -> isOfIncident(row.asked()))
+                            .toList());
+        } catch (IOException unreadable) {
+            html.text("h2", texts.text("audit"));
+            html.text("p", Texts.said(AppProblem.of("file.unreadable", file.path(), unreadable)));
+        }
+    }
+
+    /** The page is sent to others, who are not to learn what was done at other servers. */
+    private boolean isOfIncident(AuditLine line) {
+        try {
+            Instant time = Instant.parse(line.time()).truncatedTo(ChronoUnit.SECONDS);
+            return !time.isAfter(incident.moment())
+                    && time.isAfter(incident.moment().minus(1, ChronoUnit.HOURS))
+                    && isOfServer(line);
+        } catch (DateTimeException editedByHand) {
+            return false;
+        }
+    }
+
+    /** A request that was made between two connections names no node. */
+    private boolean isOfServer(AuditLine line) {
+        return line.node().isEmpty()
+                ? line.profile().equals(incident.server().name())
+                : Stream.concat(incident.server().clients().stream(), situation.state().clientAddresses().stream())
+                        .anyMatch(node -> node.toString().equals(line.node()));
+    }
+
+    private <R> void table(String heading, Columns<R> columns, List<R> rows) {
+        html.text("h2", heading);
+        if (rows.isEmpty()) {
+            html.text("p", texts.text("none"));
+        } else {
+            html.table(columns, rows.stream().limit(MAX_ROWS).toList(), situation);
+            more(rows.size() - MAX_ROWS);
+        }
+    }
+
+    private void more(int count) {
+        if (count > 0) {
+            html.text("small", texts.text("more", count));
+        }
+    }
+}

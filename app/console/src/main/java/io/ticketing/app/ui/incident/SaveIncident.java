@@ -1,0 +1,93 @@
+package io.ticketing.app.ui.incident;
+
+import io.ticketing.app.archive.EventLine;
+import io.ticketing.app.fx.Browser;
+import io.ticketing.app.fx.FxBridge;
+import io.ticketing.app.ui.kit.Buttons;
+import io.ticketing.app.ui.kit.ThemeColours;
+import io.ticketing.app.ui.overview.OverviewViewModel;
+import io.ticketing.app.words.AppProblem;
+import io.ticketing.app.words.Texts;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import javafx.geometry.Pos;
+import javafx.scene.control.Button;
+import javafx.scene.control.Hyperlink;
+import javafx.scene.control.Tooltip;
+import javafx.scene.layout.HBox;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
+
+/** The button that saves an incident in the background, and then a link that opens it. On the JavaFX thread. */
+public final class SaveIncident extends HBox {
+    private final Texts texts = Texts.beside(SaveIncident.class);
+    private final ThemeColours colours = new ThemeColours();
+    private final Hyperlink open = new Hyperlink(texts.text("open"));
+    private final Button button =
+            Buttons.of("incident-save", texts.text("save"), MaterialDesignF.FILE_DOCUMENT_OUTLINE, this::save);
+    private final OverviewViewModel model;
+    private final Supplier<List<EventLine>> events;
+    private final IncidentFiles files;
+    private final Consumer<String> say;
+
+    /**
+     * Of what this model shows.
+     *
+     * @param events a copy of all that are in memory
+     * @param say tells where the page is, or why there is none
+     */
+    public SaveIncident(
+            OverviewViewModel model, Supplier<List<EventLine>> events, IncidentFiles files, Consumer<String> say) {
+        super(8);
+        this.model = model;
+        this.events = events;
+        this.files = files;
+        this.say = say;
+        setAlignment(Pos.CENTER_LEFT);
+        open.setId("incident-open");
+        open.setMinWidth(USE_PREF_SIZE);
+        open.setVisible(false);
+        open.managedProperty().bind(open.visibleProperty());
+        getChildren().addAll(colours.node(), open, button);
+    }
+
+    private void save() {
+        model.update();
+        if (model.situation().state().target().isEmpty()) {
+            say.accept(texts.text("unconnected"));
+            return;
+        }
+        Incident incident = new Incident(model.situation(), model.findings(), events.get(), colours.asText());
+        open.setVisible(false);
+        showSaving(true);
+        Thread.ofVirtual().name("console-incident").start(() -> write(incident));
+    }
+
+    private void write(Incident incident) {
+        try {
+            IncidentFiles.Saved saved = files.save(incident);
+            FxBridge.later(() -> show(saved));
+        } catch (IOException failed) {
+            FxBridge.later(() -> say.accept(texts.text("failed", files.folder(), AppProblem.ofWriting(failed))));
+        } catch (InterruptedException ended) {
+            Thread.currentThread().interrupt();
+        } finally {
+            FxBridge.later(() -> showSaving(false));
+        }
+    }
+
+    private void showSaving(boolean isSaving) {
+        button.setDisable(isSaving);
+        button.setText(texts.text(isSaving ? "saving" : "save"));
+    }
+
+    private void show(IncidentFiles.Saved saved) {
+        open.setVisible(true);
+        open.setTooltip(new Tooltip(saved.page().toString()));
+        open.setOnAction(_ -> Browser.open(saved.page().toUri()));
+        say.accept(saved.unrecorded()
+                .map(why -> texts.text("saved.alone", saved.page(), why))
+                .orElse(texts.text("saved", saved.page())));
+    }
+}

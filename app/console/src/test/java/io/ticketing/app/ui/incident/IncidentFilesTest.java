@@ -1,0 +1,69 @@
+package io.ticketing.app.ui.incident;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.audit.AuditFile;
+import io.ticketing.app.export.Instants;
+import io.ticketing.app.insight.InsightSnapshot;
+import io.ticketing.app.names.NameTable;
+import io.ticketing.app.state.Action;
+import io.ticketing.app.state.Store;
+import io.ticketing.app.state.Target;
+import io.ticketing.app.threshold.AlarmsSnapshot;
+import io.ticketing.app.ui.FakeInsights;
+import io.ticketing.app.ui.overview.Finding;
+import io.ticketing.app.ui.overview.Situation;
+import io.ticketing.problem.Problem;
+import io.ticketing.problem.ProblemException;
+import io.ticketing.protocol.HostPort;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class IncidentFilesTest {
+    @TempDir
+    private Path folder;
+
+    private IncidentFiles.Saved save() throws Exception {
+        try (Store store = Store.ofCaller(() -> 0)) {
+            store.dispatch(new Action.TargetChosen(Target.at(HostPort.DEFAULT), false));
+            Situation situation = new Situation(
+                    store.state(),
+                    InsightSnapshot.NONE,
+                    AlarmsSnapshot.NONE,
+                    List.of(),
+                    new Instants(0, 0),
+                    NameTable.EMPTY);
+            Finding lost = new Finding(Finding.Severity.WRONG, "The server is lost.", List.of(), "", _ -> {});
+            return new IncidentFiles(
+                            folder,
+                            new FakeInsights(),
+                            new AuditFile(folder.resolve("audit.jsonl")),
+                            _ -> CompletableFuture.failedFuture(
+                                    new ProblemException(Problem.verbatim("nobody listens"))))
+                    .save(new Incident(situation, List.of(lost), List.of(), Map.of()));
+        }
+    }
+
+    @Test
+    void withoutARecordingThePageIsSavedAndSaysWhy() throws Exception {
+        IncidentFiles.Saved saved = save();
+
+        assertThat(saved.unrecorded()).isPresent();
+        assertThat(Files.readString(saved.page()))
+                .contains("The server is lost.", "There is none: nobody listens")
+                .doesNotContain(".rec");
+    }
+
+    @Test
+    void aSecondPageOfTheSameMomentLeavesTheFirstAlone() throws Exception {
+        Path first = Files.writeString(save().page(), "with notes");
+
+        assertThat(save().page().toString()).endsWith("-2.html");
+        assertThat(first).hasContent("with notes");
+    }
+}

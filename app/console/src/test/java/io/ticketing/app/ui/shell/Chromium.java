@@ -1,0 +1,66 @@
+package io.ticketing.app.ui.shell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.condition.OS;
+
+/** Debian's browser, without a window and without a network. */
+final class Chromium {
+    private static final String INSTALL =
+            "command -v chromium || { apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends chromium; }";
+
+    private final Path scratch;
+
+    /** Installs it where it is missing and that is allowed; otherwise the test is skipped. */
+    Chromium(Path scratch) throws Exception {
+        this.scratch = scratch;
+        boolean isThere = OS.LINUX.isCurrentOs() && run("sh", "-c", INSTALL) == 0;
+        String reason = "Skipped: there is no chromium, and it could not be installed. On Debian: apt install chromium";
+        if (!isThere) {
+            System.out.println(reason);
+        }
+        assumeTrue(isThere, reason);
+    }
+
+    /** The document as the browser has built it; leaves a picture of it in target/screenshots. */
+    String open(Path page, String pictureName) throws Exception {
+        Path picture = Files.createDirectories(Path.of("target", "screenshots"))
+                .resolve(pictureName + ".png")
+                .toAbsolutePath();
+        // Its sandbox does not start for root, whom containers run tests as.
+        int exit = run(
+                "chromium",
+                "--headless",
+                "--no-sandbox",
+                "--disable-gpu",
+                "--disable-background-networking",
+                "--no-proxy-server",
+                "--host-resolver-rules=MAP * ~NOTFOUND",
+                "--user-data-dir=" + scratch.resolve("profile"),
+                "--window-size=1280,2400",
+                "--screenshot=" + picture,
+                "--dump-dom",
+                page.toUri().toString());
+        assertThat(exit).as(Files.readString(scratch.resolve("err"))).isZero();
+        return Files.readString(scratch.resolve("out"));
+    }
+
+    private int run(String... command) throws Exception {
+        Process process = new ProcessBuilder(command)
+                .redirectOutput(scratch.resolve("out").toFile())
+                .redirectError(scratch.resolve("err").toFile())
+                .start();
+        try {
+            assertThat(process.waitFor(10, TimeUnit.MINUTES))
+                    .as("%s ends", command[0])
+                    .isTrue();
+            return process.exitValue();
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+}
