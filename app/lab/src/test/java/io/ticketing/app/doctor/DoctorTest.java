@@ -152,7 +152,10 @@ class DoctorTest {
         int port = TestPorts.next().port();
         assertThat(step(examine("[::1]:" + port, Optional.empty()), "address"))
                 .isEqualTo(new CheckResult("address", CheckStatus.PASSED, "host ::1, port " + port, ""));
-        CheckResult bare = step(examine("::1", Optional.empty()), "address");
+        // Only read: who listens on the usual port is no matter for a test.
+        DiagnosisBuilder read = new DiagnosisBuilder("::1");
+        AddressReading.read("::1", read);
+        CheckResult bare = step(read.findings(), "address");
         assertThat(bare.verdict()).isEqualTo(CheckStatus.WARNED);
         assertThat(bare.detail()).contains("IPv6 address ::1 and port 5225");
     }
