@@ -107,10 +107,11 @@ public final class HistoryDownload {
     private void append(HistoryPart part) {
         long startNanos = part.getStartNanos() + clockOffsetNanos;
         try {
-            if (segments.isEmpty() || segments.getLast().startNanos() != startNanos) {
+            if (segments.isEmpty() || segments.get(segments.size() - 1).startNanos() != startNanos) {
                 segments.add(new Segment(Files.createTempFile(folder, "segment-", ".rec"), startNanos));
             }
-            Files.write(segments.getLast().file(), part.getData().toByteArray(), StandardOpenOption.APPEND);
+            Files.write(
+                    segments.get(segments.size() - 1).file(), part.getData().toByteArray(), StandardOpenOption.APPEND);
         } catch (IOException unwritable) {
             fail(Problem.from(unwritable));
         }

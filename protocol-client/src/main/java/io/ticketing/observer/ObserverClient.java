@@ -38,7 +38,7 @@ public final class ObserverClient implements ObserverSession {
     private final Events events = new Events();
     private ObserverSubscription subscription;
     private Backoff backoff = Backoff.NONE;
-    private Consumer<HistoryPart> historyParts = _ -> {};
+    private Consumer<HistoryPart> historyParts = part -> {};
     private int attempt;
     private long welcomedNanos;
     private @Nullable Channel channel;
@@ -105,7 +105,7 @@ public final class ObserverClient implements ObserverSession {
                 })
                 .connect(options.address().host(), options.address().port());
         channel = connecting.channel();
-        var _ = connecting.addListener(done -> {
+        var unused = connecting.addListener(done -> {
             if (!done.isSuccess()) {
                 events.lost(reason(done.cause(), options.nanoTime().getAsLong() - startNanos), false);
             }
@@ -163,13 +163,13 @@ public final class ObserverClient implements ObserverSession {
         if (!closed) {
             closed = true;
             loop.execute(this::closeChannel);
-            var _ = group.shutdownGracefully(0, 2, TimeUnit.SECONDS);
+            var unused = group.shutdownGracefully(0, 2, TimeUnit.SECONDS);
         }
     }
 
     private void closeChannel() {
         if (channel != null) {
-            var _ = channel.close();
+            var unused = channel.close();
         }
     }
 
@@ -210,7 +210,7 @@ public final class ObserverClient implements ObserverSession {
             attempt = hadWelcome ? 0 : attempt;
             Duration delay = backoff.delay();
             signal(new ObserverSignal.Lost(options.address(), reason, now + delay.toNanos()));
-            var _ = loop.schedule(ObserverClient.this::connect, delay.toMillis(), TimeUnit.MILLISECONDS);
+            var unused = loop.schedule(ObserverClient.this::connect, delay.toMillis(), TimeUnit.MILLISECONDS);
         }
     }
 }

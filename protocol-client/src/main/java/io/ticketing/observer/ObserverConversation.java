@@ -64,7 +64,7 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
     private void giveUpWithoutWelcome(ChannelHandlerContext active) {
         if (welcome == null && active.channel().isActive()) {
             end = silence(options.handshakeTimeout().toSeconds());
-            var _ = active.close();
+            var unused = active.close();
         }
     }
 
@@ -132,7 +132,7 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
     }
 
     private static void cancelAtEnd(ChannelHandlerContext active, Future<?> timer) {
-        var _ = active.channel().closeFuture().addListener(ignored -> timer.cancel(false));
+        var unused = active.channel().closeFuture().addListener(ignored -> timer.cancel(false));
     }
 
     private long heartbeatMillis() {
@@ -151,7 +151,7 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
         }
         if (quietNanos > giveUpNanos()) {
             end = Problem.of("silent.again", options.address(), TimeUnit.NANOSECONDS.toSeconds(quietNanos));
-            var _ = active.close();
+            var unused = active.close();
         }
     }
 
@@ -170,7 +170,7 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
             case REFUSAL_REASON_MALFORMED, REFUSAL_REASON_UNSPECIFIED, UNRECOGNIZED ->
                 refusal = Problem.verbatim(message.getText());
         }
-        var _ = active.close();
+        var unused = active.close();
     }
 
     /**
@@ -198,7 +198,7 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
 
     void write(ObserverRequest request) {
         if (context != null) {
-            var _ = context.writeAndFlush(request);
+            var unused = context.writeAndFlush(request);
         }
     }
 
@@ -219,7 +219,7 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
                     .ifPresentOrElse(
                             this::refuse, () -> end = Problem.of("of", options.address(), Problem.from(cause)));
         }
-        var _ = active.close();
+        var unused = active.close();
     }
 
     /** A connection that once was secured broke for now: there is no other way to speak to this server. */

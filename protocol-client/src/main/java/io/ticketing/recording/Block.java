@@ -35,7 +35,11 @@ public record Block(boolean isWhole, long firstNanos, long lastNanos, long wallM
     /** Of these entries, at least one. */
     public static Block of(boolean isWhole, long wallMillis, List<RecordedSignal> entries) {
         return new Block(
-                isWhole, entries.getFirst().atNanos(), entries.getLast().atNanos(), wallMillis, List.copyOf(entries));
+                isWhole,
+                entries.get(0).atNanos(),
+                entries.get(entries.size() - 1).atNanos(),
+                wallMillis,
+                List.copyOf(entries));
     }
 
     /** As it stands in the file. */

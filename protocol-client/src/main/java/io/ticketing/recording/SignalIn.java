@@ -5,6 +5,7 @@ import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObservedWaiter;
 import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.SignalKind;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.protocol.HostPort;

@@ -22,58 +22,66 @@ record SignalOut(DataOutputStream out) {
     }
 
     private void signal(ObserverSignal signal) throws IOException {
-        switch (signal) {
-            case ObserverSignal.Connecting connecting -> {
-                place(SignalKind.CONNECTING);
-                address(connecting.address());
-                out.writeInt(connecting.attempt());
-            }
-            case ObserverSignal.Connected connected -> {
-                place(SignalKind.CONNECTED);
-                address(connected.address());
-                bytes(connected.welcome().toByteArray());
-            }
-            case ObserverSignal.Refused refused -> {
-                place(SignalKind.REFUSED);
-                address(refused.address());
-                text(refused.sentence());
-            }
-            case ObserverSignal.Silent silent -> {
-                place(SignalKind.SILENT);
-                out.writeLong(silent.lastFrameNanos());
-            }
-            case ObserverSignal.Heard _ -> place(SignalKind.HEARD);
-            case ObserverSignal.Lost lost -> {
-                place(SignalKind.LOST);
-                address(lost.address());
-                text(lost.reason());
-                out.writeLong(lost.nextTryNanos());
-            }
-            case ObserverSignal.Snapshot snapshot -> snapshot(snapshot);
-            case ObserverSignal.Delta delta -> delta(delta);
-            case ObserverSignal.Events events -> events(events);
-            case ObserverSignal.Figures figures -> {
-                place(SignalKind.FIGURES);
-                bytes(figures.figures().toByteArray());
-                out.writeLong(figures.asOfNanos());
-            }
-            case ObserverSignal.RoundTrip trip -> {
-                place(SignalKind.ROUND_TRIP);
-                out.writeLong(trip.roundTripNanos());
-                out.writeLong(trip.wallOffsetMillis());
-            }
-        }
+        Fields fields =
+                switch (signal.kind()) {
+                    case CONNECTING -> () -> connecting((ObserverSignal.Connecting) signal);
+                    case CONNECTED -> () -> connected((ObserverSignal.Connected) signal);
+                    case REFUSED -> () -> refused((ObserverSignal.Refused) signal);
+                    case SILENT -> () -> silent((ObserverSignal.Silent) signal);
+                    case HEARD -> () -> {};
+                    case LOST -> () -> lost((ObserverSignal.Lost) signal);
+                    case SNAPSHOT -> () -> snapshot((ObserverSignal.Snapshot) signal);
+                    case DELTA -> () -> delta((ObserverSignal.Delta) signal);
+                    case EVENTS -> () -> events((ObserverSignal.Events) signal);
+                    case FIGURES -> () -> figures((ObserverSignal.Figures) signal);
+                    case ROUND_TRIP -> () -> roundTrip((ObserverSignal.RoundTrip) signal);
+                };
+        place(signal.kind());
+        fields.write();
+    }
+
+    private void connecting(ObserverSignal.Connecting connecting) throws IOException {
+        address(connecting.address());
+        out.writeInt(connecting.attempt());
+    }
+
+    private void connected(ObserverSignal.Connected connected) throws IOException {
+        address(connected.address());
+        bytes(connected.welcome().toByteArray());
+    }
+
+    private void refused(ObserverSignal.Refused refused) throws IOException {
+        address(refused.address());
+        text(refused.sentence());
+    }
+
+    private void silent(ObserverSignal.Silent silent) throws IOException {
+        out.writeLong(silent.lastFrameNanos());
+    }
+
+    private void lost(ObserverSignal.Lost lost) throws IOException {
+        address(lost.address());
+        text(lost.reason());
+        out.writeLong(lost.nextTryNanos());
+    }
+
+    private void figures(ObserverSignal.Figures figures) throws IOException {
+        bytes(figures.figures().toByteArray());
+        out.writeLong(figures.asOfNanos());
+    }
+
+    private void roundTrip(ObserverSignal.RoundTrip trip) throws IOException {
+        out.writeLong(trip.roundTripNanos());
+        out.writeLong(trip.wallOffsetMillis());
     }
 
     private void snapshot(ObserverSignal.Snapshot snapshot) throws IOException {
-        place(SignalKind.SNAPSHOT);
         observedKeys(snapshot.keys());
         out.writeInt(snapshot.keysInAll());
         out.writeLong(snapshot.asOfNanos());
     }
 
     private void delta(ObserverSignal.Delta delta) throws IOException {
-        place(SignalKind.DELTA);
         observedKeys(delta.changed());
         keys(delta.gone());
         out.writeInt(delta.keysInAll());
@@ -82,7 +90,6 @@ record SignalOut(DataOutputStream out) {
     }
 
     private void events(ObserverSignal.Events events) throws IOException {
-        place(SignalKind.EVENTS);
         out.writeInt(events.events().size());
         for (ObservedEvent event : events.events()) {
             event(event);
@@ -189,5 +196,10 @@ record SignalOut(DataOutputStream out) {
     private void bytes(byte[] bytes) throws IOException {
         out.writeInt(bytes.length);
         out.write(bytes);
+    }
+
+    /** A value, since Java 17 checks only a switch expression for missing cases. */
+    private interface Fields {
+        void write() throws IOException;
     }
 }

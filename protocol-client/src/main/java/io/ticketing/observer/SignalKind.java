@@ -1,7 +1,7 @@
-package io.ticketing.recording;
+package io.ticketing.observer;
 
 /** The kinds of signals, by the byte that stands for them in a file: only add at the end. */
-enum SignalKind {
+public enum SignalKind {
     CONNECTING,
     CONNECTED,
     REFUSED,
