@@ -137,7 +137,7 @@ public final class KeysViewModel {
             dropAllBut(frame.keys());
         }
         frame.keys().forEach((key, state) -> apply(key, state));
-        orderWhenDue();
+        orderWhenDue(false);
     }
 
     /** Another server is shown: nothing is selected, and no row stays. */
@@ -218,13 +218,13 @@ public final class KeysViewModel {
 
     /** Time passes. */
     public void tick() {
-        orderWhenDue();
+        orderWhenDue(true);
     }
 
-    private void orderWhenDue() {
+    private void orderWhenDue(boolean isOnScreen) {
         long since = clocks.paceNanos() - orderedNanos;
         boolean structureDue = structureChanged && since >= STRUCTURE_EVERY_NANOS;
-        boolean valuesDue = valuesChanged && since >= RESORT_EVERY_NANOS;
+        boolean valuesDue = isOnScreen && valuesChanged && since >= RESORT_EVERY_NANOS;
         if (structureDue || valuesDue) {
             orderNow();
         }

@@ -46,9 +46,10 @@ public final class Dialogs {
                 .getVisualBounds();
         pane.applyCss();
         pane.setPrefSize(Region.USE_COMPUTED_SIZE, Region.USE_COMPUTED_SIZE);
-        double width = Math.min(pane.prefWidth(-1), screen.getWidth() - WINDOW_FRAME);
+        double wanted = Math.min(pane.prefWidth(-1), pane.maxWidth(-1));
+        double width = Math.min(wanted, screen.getWidth() - WINDOW_FRAME);
         double height = Math.min(pane.prefHeight(width), screen.getHeight() - WINDOW_FRAME);
-        if (width < pane.prefWidth(-1) || height < pane.prefHeight(width)) {
+        if (width < wanted || height < pane.prefHeight(width)) {
             letScroll(pane);
             pane.setPrefSize(width, height);
         }

@@ -40,7 +40,7 @@ final class ShortcutsPane {
         grid.getStyleClass().add("form-grid");
         for (String name : ALL) {
             Label keys = Labels.uncut(texts.text("keys." + name), "shortcut-keys");
-            grid.addRow(grid.getRowCount(), keys, new Label(texts.text("shortcuts." + name)));
+            grid.addRow(grid.getRowCount(), keys, Labels.paragraph(texts.text("shortcuts." + name)));
         }
         Dialog<ButtonType> dialog = new Dialog<>();
         Dialogs.adopt(dialog, owner);

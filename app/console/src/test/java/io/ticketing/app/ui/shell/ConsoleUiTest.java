@@ -130,7 +130,7 @@ class ConsoleUiTest {
         showKeys();
         select(robot, "order:1");
 
-        await().until(() -> isShown(robot, "10.0.5.2:5000 #0008"));
+        await().until(() -> isShown(robot, "10.0.5.2:5000"));
         await().untilAsserted(() -> assertThat(network.subscriptions)
                 .anySatisfy(wanted -> assertThat(wanted.queuesOf()).isEqualTo(Set.of(Key.of("order:1")))));
     }

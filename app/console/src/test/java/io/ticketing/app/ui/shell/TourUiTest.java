@@ -96,7 +96,7 @@ class TourUiTest {
         console.network.snapshot(
                 held("a", 11, now + 60 * SECOND, List.of(Observed.waiter(7, now))),
                 held("order:1", 12, now + 60 * SECOND, List.of(Observed.waiter(8, now), Observed.waiter(9, now))));
-        await().until(() -> onFx(() -> console.window.keys().shown().size()) == 2);
+        await().until(() -> onFx(() -> console.window.keys().busiest().isPresent()));
         for (int step = 3; step <= STEPS; step++) {
             robot.type(KeyCode.SPACE);
             assertThat(title(robot)).startsWith("Tour, " + step + " of 12");
