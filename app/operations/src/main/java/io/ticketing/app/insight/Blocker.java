@@ -54,7 +54,7 @@ public record Blocker(
     /**
      * A client that waits for a key.
      *
-     * @param sinceNanos when the first of its requests was queued
+     * @param sinceNanos since when it has waited because of the blocker
      * @param waitedNanos what they have waited because of the blocker
      * @param keys through which others wait for this client in turn
      */

@@ -242,8 +242,7 @@ final class BlockerFinder {
 
         private Blocker.Victim victim(Party party, List<Wait> waits, Branch branch) {
             List<Blocker.BlockedKey> behind = new ArrayList<>();
-            long since = waits.getFirst().sinceNanos();
-            long from = Math.max(since, branch.fromNanos());
+            long from = Math.max(waits.getFirst().sinceNanos(), branch.fromNanos());
             if (clients.add(party)) {
                 held.getOrDefault(party, List.of()).forEach(state -> reach(state, from, false, behind));
             }
@@ -252,7 +251,7 @@ final class BlockerFinder {
                 waited += waited(new Waiters(branch.state().key(), 1, wait.sinceNanos()), branch);
                 reservedBy(wait).forEach(state -> reach(state, from, false, behind));
             }
-            return new Blocker.Victim(party, waits.size(), since, waited, Collections.unmodifiableList(behind));
+            return new Blocker.Victim(party, waits.size(), from, waited, Collections.unmodifiableList(behind));
         }
 
         /** The free keys of its set at which it heads the queue, so that nobody behind it gets them. */

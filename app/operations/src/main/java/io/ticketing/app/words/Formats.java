@@ -27,13 +27,16 @@ public final class Formats {
         return "#" + HexFormat.of().toHexDigits((short) owner);
     }
 
-    /** A duration of nanoseconds such as "0.4 s", "17 s" or "2:05 min"; below zero counts as zero. */
+    /** A duration of nanoseconds such as "0.4 s", "17 s", "2 min 05 s" or "3 h 20 min"; below zero counts as zero. */
     public static String seconds(long nanos) {
         double seconds = Math.max(0, nanos) / (double) NANOS_PER_SECOND;
         if (seconds < 9.95) {
             return String.format(Locale.getDefault(), "%.1f s", seconds);
         }
         long whole = Math.round(seconds);
+        if (whole >= 7_200) {
+            return String.format(Locale.getDefault(), "%d h %02d min", whole / 3_600, whole / 60 % 60);
+        }
         return whole < 120 ? whole + " s" : String.format(Locale.getDefault(), "%d min %02d s", whole / 60, whole % 60);
     }
 

@@ -21,7 +21,7 @@ final class BlockerColumns extends Columns<BlockerRow> {
         field("kind", row -> new Cell.Text(row.kind().name()));
         field("depth", row -> new Cell.Whole(row.depth()));
         listed("client", (row, _) -> Cell.text(row.party().name(names)))
-                .shown("WHO", 320, (row, _) -> who(row))
+                .shown("WHO", 304, (row, _) -> who(row))
                 .styled("who-cell")
                 .hinted(this::who);
         listed("owner", (row, _) -> new Cell.Unsigned(row.party().owner()));
@@ -45,7 +45,7 @@ final class BlockerColumns extends Columns<BlockerRow> {
         listed("since", (row, now) -> now.time(row.sinceNanos()))
                 .shown(
                         "SINCE",
-                        84,
+                        92,
                         (row, _) -> row.kind() == BlockerRow.Kind.UNLISTED
                                 ? ""
                                 : Formats.clockTime(shown.get().wallMillisAt(row.sinceNanos())))
@@ -53,7 +53,7 @@ final class BlockerColumns extends Columns<BlockerRow> {
         ofHolder("growing", blocker -> new Cell.Flag(blocker.isGrowing()))
                 .shown(
                         "TREND",
-                        100,
+                        108,
                         (row, _) -> row.isHolder() && row.blocker().isGrowing() ? texts().text("growing") : "");
         ofHolder(
                         "presence",

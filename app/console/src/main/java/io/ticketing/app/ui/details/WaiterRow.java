@@ -23,7 +23,7 @@ final class WaiterRow extends HBox {
     private final Label place = Labels.of("", "place");
     private final Label who = new Label();
     private final Label requests = Labels.uncut("", "strip-title");
-    private final Label times = Labels.of("", "muted", "waiter-times");
+    private final Label times = Labels.paragraph("", "muted", "waiter-times");
     private final Tooltip hint = new Tooltip();
 
     WaiterRow(Texts texts, Names names) {

@@ -151,7 +151,9 @@ final class TimeLineArtist {
         double width = within(x(model.line().fromNanos())) - left;
         if (width > 0) {
             sketch.box(left, axis(), width, sketch.height() - axis(), Ink.TRACK, 0.5);
-            sketch.text(left + 8, sketch.height() - 1.5 * sketch.em(), words.unseen(), Ink.MUTED, width - 16);
+        }
+        if (width > sketch.widthOf(words.unseen()) + 16) {
+            sketch.text(left + 8, sketch.height() - 1.5 * sketch.em(), words.unseen(), Ink.MUTED);
         }
     }
 
@@ -164,7 +166,10 @@ final class TimeLineArtist {
             double x = left + (sketch.width() - left) * tick.share();
             sketch.line(x, axis() - 6, x, sketch.height(), Ink.TRACK);
             String time = Formats.timeOfDay(tick.wallMillis());
-            sketch.text(x + 3, axis() / 2, tick.isFine() ? time : time.substring(0, 8), Ink.MUTED);
+            String label = tick.isFine() ? time : Formats.clockTime(tick.wallMillis());
+            if (x + sketch.widthOf(label) < sketch.width()) {
+                sketch.text(x + 3, axis() / 2, label, Ink.MUTED);
+            }
         }
     }
 
@@ -219,9 +224,9 @@ final class TimeLineArtist {
     private static Ink ink(Bar bar) {
         return switch (bar.outcome()) {
             case EXPIRED -> Ink.EXPIRED;
-            case FORCED, TIMED_OUT, DROPPED, RETURNED -> Ink.ALARM;
+            case TIMED_OUT, DROPPED, RETURNED -> Ink.ALARM;
             case NOT_SEEN -> Ink.MUTED;
-            case LASTS, RELEASED, GRANTED -> bar.kind() == Bar.Kind.HOLD ? Ink.HELD : Ink.WAITING;
+            case LASTS, RELEASED, FORCED, GRANTED -> bar.kind() == Bar.Kind.HOLD ? Ink.HELD : Ink.WAITING;
         };
     }
 

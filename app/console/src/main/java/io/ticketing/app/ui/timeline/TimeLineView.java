@@ -228,6 +228,7 @@ public final class TimeLineView extends BorderPane implements View {
         });
         canvas.addEventHandler(MouseEvent.MOUSE_MOVED, event -> exact.setText(reading(event.getX(), event.getY())));
         canvas.addEventHandler(KeyEvent.KEY_PRESSED, this::keyPressed);
+        canvas.setOnMouseExited(_ -> exact.setText(texts.text("hint")));
         canvas.setFocusTraversable(true);
         canvas.setAccessibleRole(AccessibleRole.IMAGE_VIEW);
         canvas.setAccessibleText(texts.text("title"));

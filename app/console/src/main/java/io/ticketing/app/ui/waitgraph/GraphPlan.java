@@ -3,6 +3,7 @@ package io.ticketing.app.ui.waitgraph;
 import io.ticketing.app.insight.Party;
 import io.ticketing.app.insight.WaitLink;
 import io.ticketing.protocol.Key;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -33,12 +34,16 @@ record GraphPlan(Map<Spot, Place> places, Map<Arrow, Boolean> arrows, Map<Spot, 
     /** From who waits to the key, or from the key to who holds it. */
     record Arrow(Spot from, Spot to) {}
 
-    /** Of the first links, as many as can be told apart. */
+    /** Of the cycles and then the first links, as many as can be told apart. */
     static GraphPlan of(List<WaitLink> all, Predicate<WaitLink> isOnCycle) {
         Map<Spot, Set<Spot>> ahead = new LinkedHashMap<>();
         Map<Arrow, Boolean> arrows = new LinkedHashMap<>();
         Map<Spot, Integer> waits = new HashMap<>();
-        for (WaitLink link : all.subList(0, Math.min(MOST_LINKS, all.size()))) {
+        List<WaitLink> cyclesFirst = all.stream()
+                .sorted(Comparator.comparing(isOnCycle.negate()::test))
+                .limit(MOST_LINKS)
+                .toList();
+        for (WaitLink link : cyclesFirst) {
             Spot holder = new Spot.Who(link.holder());
             Spot key = new Spot.What(link.key());
             Spot waiter = new Spot.Who(link.waiter());

@@ -82,7 +82,7 @@ public final class WaitGraphView extends BorderPane implements View {
                 (cell, link) -> cell.icon(model.isOnCycle(link) ? MaterialDesignA.ALERT_OCTAGON : null, "mark-alarm"));
         table.setPlaceholder(empty);
         table.setAccessibleText(texts.text("title"));
-        SplitPane parts = Panes.split(0.62, new StackPane(table, picture), fairness);
+        SplitPane parts = Panes.split(0.72, new StackPane(table, picture), fairness);
         // A picture of nothing would hide what the empty table says.
         picture.visibleProperty().bind(look.isEqualTo(Look.PICTURE).and(Bindings.isNotEmpty(model.links())));
         table.visibleProperty().bind(picture.visibleProperty().not());

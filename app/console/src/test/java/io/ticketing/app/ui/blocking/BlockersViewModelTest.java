@@ -72,6 +72,20 @@ class BlockersViewModelTest {
                 .endsWith(",false,GONE");
     }
 
+    @Test
+    void muchWaitingIsToldInHours() {
+        locks.hold(1, "a");
+        for (int i = 0; i < 40; i++) {
+            locks.queue(100 + i, "a");
+        }
+        locks.after(300);
+        show();
+        assertThat(new BlockerColumns(NameTable.EMPTY, () -> new Instants(START, 0))
+                        .get("CAUSED")
+                        .text(model.all().getFirst(), START))
+                .isEqualTo("3 h 20 min");
+    }
+
     private List<String> show() {
         insights.say(insight.of(locks, InsightQuery.FIRST));
         model.tick(locks.script.now);

@@ -92,6 +92,14 @@ class AccessUiTest {
             console.open(view);
             nameless.addAll(onFx(() -> nameless(console.window)));
         }
+        for (String part : FormerViews.ids()) {
+            onFx(() -> {
+                console.window.open(part);
+                return null;
+            });
+            UiRobot.settle();
+            nameless.addAll(onFx(() -> nameless(console.window)));
+        }
         assertThat(nameless).isEmpty();
     }
 

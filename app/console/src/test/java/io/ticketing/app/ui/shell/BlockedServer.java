@@ -1,5 +1,7 @@
 package io.ticketing.app.ui.shell;
 
+import static org.awaitility.Awaitility.await;
+
 import io.ticketing.app.EventScript;
 import io.ticketing.app.Observed;
 import io.ticketing.app.ScriptedLocks;
@@ -7,7 +9,10 @@ import io.ticketing.app.names.NameRow;
 import io.ticketing.app.names.NameTable;
 import io.ticketing.app.names.Service;
 import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.proto.NodeFigures;
 import java.util.List;
+import javafx.scene.Node;
+import javafx.scene.control.TableCell;
 
 /** Four minutes of a server: a holder that hangs before 200 requests, after one that was forced; a dead holder; a cycle; many orders. */
 final class BlockedServer {
@@ -46,9 +51,26 @@ final class BlockedServer {
                         new Service("settlement", "Payments", "payments@example.org", "https://example.org/settle")),
                 new NameRow("", "10.0.3.20-10.0.3.59", new Service("checkout", "Shop", "", "")))));
         console.network.snapshot(locks.keys());
+        console.network.say(new ObserverSignal.Figures(
+                NodeFigures.newBuilder()
+                        .setKeys(5)
+                        .setWaiters(213)
+                        .setConnections(57)
+                        .build(),
+                System.nanoTime()));
         console.network.say(new ObserverSignal.Events(locks.script.take(), 0));
         // An event of now, since cycles are not looked for while events are late.
         console.network.say(new ObserverSignal.Events(
                 new EventScript(System.nanoTime()).busy(6, "user:1").take(), 0));
+    }
+
+    /** Only events tell of the five behind the worst holder; the same five wait for another directly. */
+    static void awaitInBlocking(UiRobot robot) {
+        await().until(() ->
+                robot.lookup((Node node) -> node instanceof TableCell<?, ?> cell && "5".equals(cell.getText()))
+                                        .queryAll()
+                                        .size()
+                                >= 2
+                        && robot.lookup("#cycle-release").tryQuery().isPresent());
     }
 }

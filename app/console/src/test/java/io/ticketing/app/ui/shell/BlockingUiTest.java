@@ -41,8 +41,7 @@ class BlockingUiTest {
         console.connectAndAwaitKeys();
         BlockedServer.tell(console);
         open("blocking");
-        await().until(() -> isShown(robot, "growing")
-                && robot.lookup("#cycle-release").tryQuery().isPresent());
+        BlockedServer.awaitInBlocking(robot);
     }
 
     @AfterEach
@@ -69,12 +68,15 @@ class BlockingUiTest {
 
     @Test
     void theHeatMapThePictureAndTheCycleCanBeClicked() {
-        clickAt("#heat-canvas", 30, 28);
-        await().until(() -> selectedKey().equals("ledger:eu"));
+
         open("waitgraph");
         robot.clickOn("#waits-picture");
         clickAt("#wait-picture", 300, 18);
-        await().until(() -> selectedKey().equals(BlockedServer.HOT));
+        await().until(() -> selectedKey().startsWith("stock:"));
+        open("blocking");
+        robot.clickOn("#blocking-blockers");
+        clickAt("#heat-canvas", 30, 28);
+        await().until(() -> selectedKey().equals("ledger:eu"));
         open("contention");
         robot.clickOn(".cycle-key");
         assertThat(selectedKey()).startsWith("stock:");

@@ -52,7 +52,7 @@ class InsightScreenshotsTest {
         console.connectAndAwaitKeys();
         BlockedServer.tell(console);
         open("blocking");
-        await().until(() -> isShown(robot, "growing") && isShown(robot, "Deadlock"));
+        BlockedServer.awaitInBlocking(robot);
         take("blocking");
         robot.clickOn("settlement (10.0.3.1:4000)");
         take("blocking-tree");
