@@ -9,19 +9,22 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Works out the {@link Blockers} of one instant: holders by the state of the keys, their victims by the events. */
 final class BlockerFinder {
-    /** So many are followed for what they cause directly, and as many again that those wait for. */
+    /** So many are followed for what they cause directly, and up to twice as many that those wait for. */
     private static final int MAX_FOLLOWED = 100;
+
+    /** In all trees together. Where everybody waits for everybody each tree has all requests, and a few trees say it all. */
+    private static final int MAX_COUNTED = 50_000;
 
     /** Keys in one tree, and as many victims; the figures count all. */
     private static final int MAX_LISTED = 250;
@@ -59,13 +62,18 @@ final class BlockerFinder {
         held.values()
                 .forEach(keys ->
                         keys.sort(Comparator.comparingLong(this::causedNanos).reversed()));
-        Set<Party> followed = followed();
-        List<Blocker> worst = followed.stream()
-                .map(party -> new Tree(party).grow())
-                .filter(blocker -> blocker.direct() > 0)
-                .sorted(Comparator.comparingLong(Blocker::causedNanos).reversed())
-                .toList();
-        return new Blockers(worst, held.size() - followed.size());
+        List<Blocker> worst = new ArrayList<>();
+        int counted = 0;
+        Iterator<Party> followed = followed().iterator();
+        while (followed.hasNext() && counted < MAX_COUNTED) {
+            Tree tree = new Tree(followed.next());
+            worst.add(tree.grow());
+            counted += tree.counted.size();
+        }
+        int leftOut = held.size() - worst.size();
+        worst.removeIf(blocker -> blocker.direct() == 0);
+        worst.sort(Comparator.comparingLong(Blocker::causedNanos).reversed());
+        return new Blockers(List.copyOf(worst), leftOut);
     }
 
     private static ObservedHolder holder(ObservedKey state) {
@@ -105,25 +113,28 @@ final class BlockerFinder {
         }
     }
 
-    /** The head of a chain may have a single waiter of its own, and be the cause of everything. */
+    /** Each of the worst, and after it those that it waits for: the head of a chain may have one waiter, and cause everything. */
     private Set<Party> followed() {
-        Set<Party> followed = held.entrySet().stream()
+        Set<Party> followed = new LinkedHashSet<>();
+        held.entrySet().stream()
                 .map(each -> Map.entry(
                         each.getKey(),
                         each.getValue().stream().mapToLong(this::causedNanos).sum()))
                 .sorted(Map.Entry.<Party, Long>comparingByValue().reversed())
                 .limit(MAX_FOLLOWED)
                 .map(Map.Entry::getKey)
-                .collect(Collectors.toCollection(LinkedHashSet::new));
-        ArrayDeque<Party> next = new ArrayDeque<>(followed);
-        while (!next.isEmpty()) {
-            for (Party ahead : waitsFor.getOrDefault(next.removeFirst(), Set.of())) {
-                if (followed.size() < 2 * MAX_FOLLOWED && followed.add(ahead)) {
-                    next.addFirst(ahead);
+                .forEachOrdered(party -> follow(party, followed));
+        return followed;
+    }
+
+    private void follow(Party party, Set<Party> followed) {
+        if (followed.add(party)) {
+            for (Party ahead : waitsFor.getOrDefault(party, Set.of())) {
+                if (followed.size() < 2 * MAX_FOLLOWED) {
+                    follow(ahead, followed);
                 }
             }
         }
-        return followed;
     }
 
     /**

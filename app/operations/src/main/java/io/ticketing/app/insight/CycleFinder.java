@@ -48,8 +48,9 @@ final class CycleFinder {
         Set<Integer> seen = new HashSet<>();
         List<WaitCycle> cycles = new ArrayList<>();
         for (int start : possible.stream().sorted().toList()) {
-            List<WaitLink> way = seen.contains(start) ? List.of() : wayBackTo(start, possible);
-            if (!way.isEmpty() && cycles.size() < MAX_CYCLES) {
+            List<WaitLink> way =
+                    seen.contains(start) || cycles.size() >= MAX_CYCLES ? List.of() : wayBackTo(start, possible);
+            if (!way.isEmpty()) {
                 way.forEach(link -> seen.add(link.waiter().number()));
                 cycles.add(new WaitCycle(way, isCertain(way), 0));
             }
@@ -81,7 +82,7 @@ final class CycleFinder {
     private List<WaitLink> wayBackTo(int start, Set<Integer> within) {
         Map<Integer, WaitLink> reachedBy = new HashMap<>();
         ArrayDeque<Integer> next = new ArrayDeque<>(List.of(start));
-        while (!next.isEmpty()) {
+        while (!next.isEmpty() && !reachedBy.containsKey(start)) {
             for (WaitLink link : byWaiter.getOrDefault(next.removeFirst(), List.of())) {
                 int holder = link.holder().number();
                 if (within.contains(holder) && reachedBy.putIfAbsent(holder, link) == null) {

@@ -127,6 +127,20 @@ class BlockersTest {
         assertThat(blockers().leftOut()).isEqualTo(201);
     }
 
+    @Test
+    void whereEverybodyWaitsForEverybodySomeTreesAreWholeAndTheOthersCounted() {
+        for (long i = 0; i <= 1_000; i++) {
+            locks.hold(100 + 10 * i, "k" + i);
+        }
+        for (long i = 0; i <= 1_000; i++) {
+            locks.queue(100 + 10 * i, "k" + (i + 1) % 1_001);
+        }
+        locks.after(1);
+        Blockers found = blockers();
+        assertThat(found.worst()).extracting(Blocker::waiting).hasSize(50).containsOnly(1_000);
+        assertThat(found.leftOut()).isEqualTo(951);
+    }
+
     private Blocker worst() {
         return blockers().worst().getFirst();
     }

@@ -8,6 +8,7 @@ import io.ticketing.app.names.NameTable;
 import io.ticketing.app.names.Names;
 import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.EmptyView;
+import io.ticketing.app.ui.kit.Ems;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.LiveCell;
 import io.ticketing.app.ui.kit.LiveRow;
@@ -66,6 +67,7 @@ final class BlockersPane extends BorderPane implements View {
                         .ifPresent(row -> routes.open().accept(row.party().subject()))),
                 client,
                 contact);
+        Ems.prefWidth(contact, 400);
         HBox.setHgrow(contact, Priority.ALWAYS);
         contact.setAlignment(Pos.CENTER_LEFT);
         ofSelected.getStyleClass().add("selected-blocker");
@@ -83,7 +85,8 @@ final class BlockersPane extends BorderPane implements View {
     private void prepareTable() {
         table.setPlaceholder(empty);
         table.setAccessibleText(texts.text("title"));
-        table.fillWidth(0.8);
+        table.fillWidth(0.5);
+        table.setMinHeight(0);
         table.onOpen(row -> open(row.value()));
         table.onTouch(() -> model.touch(clocks.paceNanos()));
         table.rowState("holder", row -> row.value().isHolder());

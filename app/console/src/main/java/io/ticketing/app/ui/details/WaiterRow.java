@@ -17,6 +17,7 @@ import javafx.scene.layout.VBox;
 final class WaiterRow extends HBox {
     private static final long LONGER_THAN_ANY_WAIT_NANOS = 70_000 * 1_000_000_000L;
     private static final int MAX_HINTED = 20;
+    private static final char NO_BREAK_SPACE = '\u00a0';
 
     private final Texts texts;
     private final Names names;
@@ -66,6 +67,7 @@ final class WaiterRow extends HBox {
         String since = Formats.clockTime(now.wallMillisAt(waiter.queuedNanos()));
         return leftNanos > LONGER_THAN_ANY_WAIT_NANOS
                 ? texts.text("queue.times.forever", waited, since)
-                : texts.text("queue.times", waited, since, Formats.seconds(leftNanos));
+                : texts.text(
+                        "queue.times", waited, since, Formats.seconds(leftNanos).replace(' ', NO_BREAK_SPACE));
     }
 }

@@ -34,11 +34,10 @@ final class CycleCard extends VBox {
         this.cycle = cycle;
         this.words = words;
         this.open = open;
-        this.release = Buttons.of(
-                "cycle-release", words.release(cycle), MaterialDesignL.LOCK_OPEN_ALERT_OUTLINE, forceRelease);
+        this.release =
+                Buttons.of("cycle-release", words.release(), MaterialDesignL.LOCK_OPEN_ALERT_OUTLINE, forceRelease);
         release.getStyleClass().add("danger-button");
-        release.setMnemonicParsing(false);
-        release.setMinWidth(0);
+
         release.managedProperty().bind(release.visibleProperty());
         getStyleClass().addAll("card", "cycle-card");
         getChildren()

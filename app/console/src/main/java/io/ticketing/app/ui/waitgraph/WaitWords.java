@@ -57,8 +57,8 @@ final class WaitWords {
                 : texts.text("cycle.ended", KeyText.escaped(soonest.key()), token);
     }
 
-    String release(WaitCycle cycle) {
-        return texts.text("cycle.release", KeyText.escaped(cycle.endsSoonest().key()));
+    String release() {
+        return texts.text("cycle.release");
     }
 
     String counts(WaitGraph graph) {
