@@ -15,7 +15,7 @@ public sealed interface Cell {
     /** Words, or a name as it is. */
     record Text(String text) implements Cell {}
 
-    /** Nothing, in a field that JSON always has: there it is this text. */
+    /** Nothing, in a field that the JSON of commands always has: there it is this text. Exports leave it out. */
     record Blank(String inJson) implements Cell {}
 
     /** A key: exact in a file, escaped for the eye. */
@@ -49,6 +49,11 @@ public sealed interface Cell {
     /** Words, or nothing where there are none. */
     static Cell text(String text) {
         return text.isEmpty() ? NOTHING : new Text(text);
+    }
+
+    /** Words, or a blank where there are none. */
+    static Cell textOrBlank(String text) {
+        return text.isEmpty() ? new Blank("") : new Text(text);
     }
 
     /** A number of 64 bits, or nothing where it is 0. */

@@ -23,13 +23,22 @@ public final class JsonRows {
     }
 
     <R> void write(Sheet<R> sheet, Writer to) throws IOException {
-        sheet.rows().forEach(row -> to.write(JSON.writeValueAsString(object(sheet, row)) + "\n"));
+        sheet.rows().forEach(row -> to.write(JSON.writeValueAsString(object(sheet, row, false)) + "\n"));
     }
 
-    /** A row with the fields of this table, in their order. */
-    public <R> Map<String, Object> object(Sheet<R> sheet, R row) {
+    /** A row as commands print it: unlike an export, it has its {@linkplain Cell.Blank blank} fields. */
+    public <R> Map<String, Object> printed(Sheet<R> sheet, R row) {
+        return object(sheet, row, true);
+    }
+
+    private <R> Map<String, Object> object(Sheet<R> sheet, R row, boolean keepsBlanks) {
         Map<String, Object> object = new LinkedHashMap<>();
-        sheet.fields().forEach(field -> put(object, field.name(), field.value().apply(row)));
+        for (Sheet.Field<R> field : sheet.fields()) {
+            Cell cell = field.value().apply(row);
+            if (keepsBlanks || !(cell instanceof Cell.Blank)) {
+                put(object, field.name(), cell);
+            }
+        }
         return object;
     }
 

@@ -97,8 +97,8 @@ public abstract class Columns<R> {
         return new Sheet<>(fields, rows);
     }
 
-    /** A row as commands print it in JSON: the object of an export, with times in UTC. */
+    /** A row as commands print it in JSON, with times in UTC. */
     public final Map<String, Object> json(R row, Instants now) {
-        return new JsonRows(ZoneOffset.UTC).object(sheet(List.of(), now), row);
+        return new JsonRows(ZoneOffset.UTC).printed(sheet(List.of(), now), row);
     }
 }

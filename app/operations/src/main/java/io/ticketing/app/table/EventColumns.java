@@ -46,7 +46,7 @@ public final class EventColumns extends Columns<EventLine> {
         field("previousToken", event(event -> Cell.unsigned(event.previousToken())));
         field("currentToken", event(event -> Cell.unsigned(event.currentToken())));
         field("connection", event(event -> Cell.unsigned(event.connection())));
-        field("address", event(event -> new Cell.Text(event.address()))).shown("address", 140);
+        field("address", event(event -> Cell.textOrBlank(event.address()))).shown("address", 140);
         field("waitSeconds", event(event -> new Cell.Whole(event.waitSeconds())));
         field("leaseSeconds", event(event -> new Cell.Whole(event.leaseSeconds())));
         field("waitedMillis", event(event -> new Cell.Whole(event.waitedMillis())));

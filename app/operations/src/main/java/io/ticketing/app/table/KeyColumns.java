@@ -43,7 +43,7 @@ public final class KeyColumns extends Columns<ObservedKey> {
                 .shown("CONNECTION", 56, (key, _) -> ofHolder(key, this::connection))
                 .figure()
                 .sorted(by(ObservedHolder::connection));
-        held("address", (holder, _) -> new Cell.Text(holder.address()))
+        held("address", (holder, _) -> Cell.textOrBlank(holder.address()))
                 .shown("ADDRESS", 190, (key, _) -> ofHolder(key, this::address))
                 .printed("HOLDER", -21);
         held("granted", (holder, now) -> now.time(holder.grantedNanos()))
