@@ -15,7 +15,8 @@ import org.slf4j.LoggerFactory;
  * library, and may block.
  *
  * <p>A server tells a holder nothing unasked. The end of the lease is counted here; a forced release, or the restart of a server in
- * single mode, shows only at the release. Only the {@linkplain #fencingToken() fencing token} protects against all of them.
+ * single mode, shows only at the release. Only the {@linkplain #fencingToken() fencing token} protects against a lease that ended and a
+ * forced release. It does not against that restart, after which tokens count from 1 again: that takes a cluster.
  */
 public final class HeldLock implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HeldLock.class);
@@ -51,7 +52,10 @@ public final class HeldLock implements AutoCloseable {
         return key.text();
     }
 
-    /** Unsigned, never 0, higher than that of every earlier holder: what is protected should refuse a lower one than it has seen. */
+    /**
+     * Unsigned, never 0, higher than that of every earlier holder in this cluster, or since this single server started: what is
+     * protected should refuse a lower one than it has seen.
+     */
     public long fencingToken() {
         return fencingToken;
     }
