@@ -1,0 +1,45 @@
+package io.ticketing.app.export;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.archive.EventLine;
+import io.ticketing.app.table.EventColumns;
+import io.ticketing.app.table.KeyColumns;
+import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ObservedKey;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.MatrixRow;
+import io.ticketing.protocol.WireVersion;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.time.ZoneOffset;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Exports and commands have differed in these fields since the first release, and scripts read both. */
+class BlankFieldsTest {
+    private static final Instants NOW = new Instants(0, 0);
+    private static final Key KEY = Key.of("a");
+
+    @Test
+    void aHolderWithoutConnectionAndAddressHasBothInCommandsAndNeitherInExports() throws IOException {
+        ObservedHolder holder = new ObservedHolder(5, 1, 0, "", 1, 1, 0, WireVersion.V0_3);
+        ObservedKey key = new ObservedKey(KEY, ObservedKey.Holding.HELD, holder, 0, 0, 0, MatrixRow.A1, List.of(), List.of());
+        assertThat(KeyColumns.ALL.json(key, NOW)).containsEntry("connection", "0").containsEntry("address", "");
+        assertThat(exported(KeyColumns.ALL.sheet(List.of(key), NOW))).contains("\"fencingToken\":\"5\"").doesNotContain("connection", "address");
+    }
+
+    @Test
+    void anExpiryHasAnEmptyAddressInCommandsAndNoneInExports() throws IOException {
+        ObservedEvent expiry = new ObservedEvent(1, ObservedEvent.Kind.EXPIRED, MatrixRow.EXPIRY, null, 0, 1, List.of(KEY), 1, 5, 0, 0, "", 0, 0, 0, 0, 0, 0, 0, WireVersion.V0_3);
+        assertThat(EventColumns.json(expiry, "")).containsEntry("address", "");
+        assertThat(exported(EventColumns.LIVE.sheet(List.of(new EventLine.Happened(expiry, "")), NOW))).contains("EXPIRED").doesNotContain("address");
+    }
+
+    private static String exported(Sheet<?> sheet) throws IOException {
+        StringWriter text = new StringWriter();
+        new JsonRows(ZoneOffset.UTC).write(sheet, text);
+        return text.toString();
+    }
+}
