@@ -24,7 +24,7 @@ class HelpTest {
 
     /** Of other programs that the manual names. */
     private static final Set<String> FOREIGN_FLAGS =
-            Set.of("--no-install-recommends", "--cask", "--minutes", "--fsize", "--now", "--secret", "--health-cmd");
+            Set.of("--no-install-recommends", "--cask", "--minutes", "--now", "--secret", "--health-cmd");
 
     /** Of ./package and ./test. */
     private static final Set<String> SCRIPT_FLAGS = Set.of(

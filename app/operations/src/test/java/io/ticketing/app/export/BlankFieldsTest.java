@@ -25,16 +25,43 @@ class BlankFieldsTest {
     @Test
     void aHolderWithoutConnectionAndAddressHasBothInCommandsAndNeitherInExports() throws IOException {
         ObservedHolder holder = new ObservedHolder(5, 1, 0, "", 1, 1, 0, WireVersion.V0_3);
-        ObservedKey key = new ObservedKey(KEY, ObservedKey.Holding.HELD, holder, 0, 0, 0, MatrixRow.A1, List.of(), List.of());
-        assertThat(KeyColumns.ALL.json(key, NOW)).containsEntry("connection", "0").containsEntry("address", "");
-        assertThat(exported(KeyColumns.ALL.sheet(List.of(key), NOW))).contains("\"fencingToken\":\"5\"").doesNotContain("connection", "address");
+        ObservedKey key =
+                new ObservedKey(KEY, ObservedKey.Holding.HELD, holder, 0, 0, 0, MatrixRow.A1, List.of(), List.of());
+        assertThat(KeyColumns.ALL.json(key, NOW))
+                .containsEntry("connection", "0")
+                .containsEntry("address", "");
+        assertThat(exported(KeyColumns.ALL.sheet(List.of(key), NOW)))
+                .contains("\"fencingToken\":\"5\"")
+                .doesNotContain("connection", "address");
     }
 
     @Test
     void anExpiryHasAnEmptyAddressInCommandsAndNoneInExports() throws IOException {
-        ObservedEvent expiry = new ObservedEvent(1, ObservedEvent.Kind.EXPIRED, MatrixRow.EXPIRY, null, 0, 1, List.of(KEY), 1, 5, 0, 0, "", 0, 0, 0, 0, 0, 0, 0, WireVersion.V0_3);
+        ObservedEvent expiry = new ObservedEvent(
+                1,
+                ObservedEvent.Kind.EXPIRED,
+                MatrixRow.EXPIRY,
+                null,
+                0,
+                1,
+                List.of(KEY),
+                1,
+                5,
+                0,
+                0,
+                "",
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                WireVersion.V0_3);
         assertThat(EventColumns.json(expiry, "")).containsEntry("address", "");
-        assertThat(exported(EventColumns.LIVE.sheet(List.of(new EventLine.Happened(expiry, "")), NOW))).contains("EXPIRED").doesNotContain("address");
+        assertThat(exported(EventColumns.LIVE.sheet(List.of(new EventLine.Happened(expiry, "")), NOW)))
+                .contains("EXPIRED")
+                .doesNotContain("address");
     }
 
     private static String exported(Sheet<?> sheet) throws IOException {
