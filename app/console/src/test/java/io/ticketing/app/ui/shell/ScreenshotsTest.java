@@ -144,9 +144,9 @@ class ScreenshotsTest {
                 expired(held("job:nightly", 4_711, now - SECOND)),
                 held("주문-1042", 5_001, now + 11 * SECOND),
                 held("tab\there\u202E", 4_998, now + 22 * SECOND),
-                held("payment:77", -2, now + 25 * SECOND));
+                held("payment:77", 5_011, now + 25 * SECOND));
         console.network.script(
-                granted(1, "order:2026-1042", 5_012), granted(2, "stock:A", 5_013), granted(3, "payment:77", -2));
+                granted(1, "order:2026-1042", 5_012), granted(2, "stock:A", 5_013), granted(3, "payment:77", 5_011));
         console.network.figures(13, 1_204);
         await().until(() -> onFx(() -> console.window.keys().shown().size()) == 7);
         onFx(() -> {
