@@ -43,13 +43,16 @@ final class FakeNetwork implements Network {
     volatile Function<HostPort, Welcome> welcomes = _ ->
             Welcome.newBuilder().setServerId("fake").setServerVersion("0.1.0").build();
 
-    /** Is observed in place of the fake, once set. */
+    /** Is used in place of the fake, once set. */
     volatile @Nullable Network real;
 
     private final Map<HostPort, Consumer<ObserverSignal>> sessions = new ConcurrentHashMap<>();
 
     @Override
     public TicketingClient client(Target target, List<HostPort> addresses, Consumer<ConnectionState> connection) {
+        if (real != null) {
+            return real.client(target, addresses, connection);
+        }
         targets.add(target);
         clientAddresses = addresses;
         connection.accept(new ConnectionState.Connected(addresses.getFirst(), WireVersion.V0_3, System.nanoTime()));
