@@ -35,7 +35,7 @@ public final class NodeHistory implements AutoCloseable {
     /** The instant of the next signal; {@link Long#MAX_VALUE} at the end. */
     public long nextNanos() throws IOException {
         while (ready.isEmpty()) {
-            if (open != null && nextBlock < open.blocks()) {
+            if (open != null && hasSoundBlock(open)) {
                 open.read(nextBlock++, shiftNanos).forEach(entry -> add(entry.atNanos(), entry.signal()));
             } else if (segments.hasNext()) {
                 openNext();
@@ -44,6 +44,13 @@ public final class NodeHistory implements AutoCloseable {
             }
         }
         return ready.getFirst().atNanos();
+    }
+
+    /** After damage the keys are not certain, so the rest of that segment is left out. */
+    private boolean hasSoundBlock(Recording segment) {
+        return nextBlock < segment.blocks()
+                && segment.isWhole(0)
+                && (nextBlock == 0 || !segment.isTornBefore(nextBlock));
     }
 
     /** The signal that {@link #nextNanos} announced. */

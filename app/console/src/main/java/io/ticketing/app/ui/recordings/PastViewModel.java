@@ -87,8 +87,11 @@ public final class PastViewModel {
         return isLoading;
     }
 
-    /** Where that fails, the key is shown as it is now, and a notice says why. */
+    /** Does nothing while another moment is read. Where it fails, the key is shown as it is now, and a notice says why. */
     public void goTo(Instant moment, Optional<Key> key) {
+        if (isLoading) {
+            return;
+        }
         int mine = ++newestRequest;
         isLoading = true;
         var _ = HistoryRecordings.replayAt(live, moment)
@@ -112,7 +115,7 @@ public final class PastViewModel {
     private void show(PastReplay past, Instant moment, Optional<Key> key) {
         display.showPast(past, live.target().orElseThrow(), key);
         long startMillis = past.replay().recorded().startWallMillis();
-        if (moment.toEpochMilli() < startMillis) {
+        if (moment.isBefore(Instant.ofEpochMilli(startMillis).minusSeconds(1))) {
             display.say(texts.text(
                     "past.later", Formats.dayAndTime(moment.toEpochMilli()), Formats.dayAndTime(startMillis)));
         }

@@ -38,6 +38,7 @@ import javafx.scene.input.Clipboard;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,8 +60,9 @@ class GoingBackUiTest {
     private Instant whileHeld;
 
     @Start
-    void start(Stage given) {
-        stage = given;
+    void start(Stage unused) {
+        // Of its own: a size that was set stays with a stage.
+        stage = new Stage();
         console = new ConsoleFixture(stage, folder.resolve("s.json"), Settings.Theme.LIGHT, 1_024, 700);
     }
 
@@ -150,11 +152,43 @@ class GoingBackUiTest {
 
         awaitKey(KEY);
         await().until(() -> UiRobot.onFx(() -> ((Slider) shown().lookup("#replay-slider")).getValue() > 0));
-        Screenshots.take("going-back-light", shown());
+
         robot.clickOn("#copy-link");
 
         assertThat(UiRobot.onFx(() -> Clipboard.getSystemClipboard().getString()))
                 .isEqualTo(link);
+    }
+
+    @Test
+    void aMinuteAgoIsTwoClicksAwayAndSaysThatTheServerDidNotRun(FxRobot robot) {
+        console.connect(target);
+        await().until(() -> console.past.live().facts().figures().getHistoryMillis() > 60_000);
+
+        robot.clickOn("#go-back").clickOn("#go-back-1");
+
+        await().until(() -> UiRobot.isShown(robot, "No history of this time is kept there."));
+    }
+
+    @Test
+    @Tag("pictures")
+    void thePastIsDrawnInBothLooksAndTheWindowKeepsItsNewSizeOnReturn(FxRobot robot) throws Exception {
+        console.connect(target);
+        awaitKey(Key.of("today"));
+        robot.interact(() -> console.past.goTo(whileHeld, Optional.of(KEY)));
+        awaitKey(KEY);
+        Screenshots.take("going-back-light", shown());
+        robot.interact(() -> {
+            Theming.apply(stage.getScene(), Settings.Theme.DARK, 100);
+            stage.setWidth(1_280);
+            stage.setHeight(800);
+        });
+        await().until(() -> UiRobot.onFx(() -> shown().getWidth() > 1_200));
+        Screenshots.take("going-back-dark", shown());
+
+        robot.clickOn("#back-to-now");
+
+        await().until(() -> UiRobot.onFx(() -> console.window.getWidth() > 1_200));
+        Screenshots.take("back-to-now", shown());
     }
 
     @Test

@@ -1,0 +1,97 @@
+package io.ticketing.app.recording;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.Observed;
+import io.ticketing.app.state.Link;
+import io.ticketing.observer.HistoryDownload;
+import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ObserverSignal;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.recording.Block;
+import io.ticketing.recording.RecordedSignal;
+import io.ticketing.recording.RecordingHeader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class NodeHistoryTest {
+    private static final HostPort NODE = new HostPort("db7", 5325);
+    private static final long SHIFT = 1_000;
+
+    @TempDir
+    private Path folder;
+
+    private static ObservedKey key(long atNanos) {
+        ObservedKey held = Observed.held("k", 1, atNanos + 5, List.of(Observed.waiter(2, atNanos)));
+        return new ObservedKey(
+                held.key(),
+                held.holding(),
+                held.holder(),
+                1,
+                atNanos,
+                atNanos,
+                held.lastRow(),
+                held.queue(),
+                List.of());
+    }
+
+    private static ObserverSignal all(long atNanos) {
+        return new ObserverSignal.Snapshot(List.of(key(atNanos)), 1, atNanos);
+    }
+
+    private static ObserverSignal delta(long atNanos) {
+        return new ObserverSignal.Delta(List.of(key(atNanos)), List.of(), 1, 7, atNanos);
+    }
+
+    private static ObserverSignal gap(long atNanos) {
+        return new ObserverSignal.Lost(NODE, Link.NO_HISTORY, atNanos);
+    }
+
+    /** All keys at its start, and a delta at each of the two instants after it. */
+    private HistoryDownload.Segment segment(long start, boolean isDamaged) throws IOException {
+        Path file = Files.write(folder.resolve(start + ".rec"), new RecordingHeader(start, 0).bytes());
+        for (long at = start; at <= start + 2; at++) {
+            byte[] block = Block.of(
+                            at == start,
+                            0,
+                            List.of(new RecordedSignal(
+                                    at, new HostPort("0.0.0.0", 1), at == start ? all(at) : delta(at))))
+                    .bytes();
+            Files.write(file, isDamaged && at == start + 1 ? new byte[block.length] : block, StandardOpenOption.APPEND);
+        }
+        return new HistoryDownload.Segment(file, start + SHIFT);
+    }
+
+    private static List<ObserverSignal> read(HistoryDownload.Segment... segments) throws IOException {
+        List<RecordedSignal> entries = new ArrayList<>();
+        try (NodeHistory history = new NodeHistory(NODE, List.of(segments), 0)) {
+            while (history.nextNanos() != Long.MAX_VALUE) {
+                entries.add(history.take());
+            }
+        }
+        assertThat(entries).extracting(RecordedSignal::node).containsOnly(NODE);
+        return entries.stream().map(RecordedSignal::signal).toList();
+    }
+
+    @Test
+    void segmentsThatFollowOnAreOneRunOnTheLocalClock() throws IOException {
+        assertThat(read(segment(0, false), segment(2, false)))
+                .containsExactly(gap(0), all(1_000), delta(1_001), delta(1_002), delta(1_003), delta(1_004));
+    }
+
+    @Test
+    void aMissingSegmentIsAGap() throws IOException {
+        assertThat(read(segment(0, false), segment(4, false))).containsSequence(delta(1_002), gap(1_002), all(1_004));
+    }
+
+    @Test
+    void damageIsAGapUntilTheNextSegment() throws IOException {
+        assertThat(read(segment(0, true), segment(2, false))).containsSequence(all(1_000), gap(1_000), all(1_002));
+    }
+}
