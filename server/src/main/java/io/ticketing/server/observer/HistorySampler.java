@@ -44,13 +44,19 @@ final class HistorySampler {
         return writer;
     }
 
+    int perSecond() {
+        return perSecond;
+    }
+
     boolean isDue(long nowNanos) {
         return nowNanos >= dueNanos;
     }
 
     /** Before the mirror has it. A key that came and went between two samples leaves only its events. */
-    void note(RowBatch batch) {
-        batch.changed().forEach(row -> changed(row.key()));
+    void note(RowBatch batch, long nowNanos) {
+        batch.changed().stream()
+                .filter(row -> !row.equals(mirror.find(row.key())) || row.view().isExpired(nowNanos))
+                .forEach(row -> changed(row.key()));
         for (Key key : batch.gone()) {
             if (!pending.remove(key, false) && mirror.find(key) != null) {
                 pending.put(key, true);
@@ -62,7 +68,7 @@ final class HistorySampler {
         pending.putIfAbsent(key, mirror.find(key) != null);
     }
 
-    /** The mirror equals the table as of these figures. */
+    /** The feed has told all that it has as of these figures. */
     void sample(NodeFigures figures) {
         dueNanos = figures.getClock().getMonotonicNanos() + EVERY_NANOS;
         if (!writer.isBehind()) {
@@ -86,7 +92,7 @@ final class HistorySampler {
         long firstWanted = nextEvent;
         List<RingEntry> events = takeEvents(mostEvents);
         long missed = nextEvent - firstWanted - events.size();
-        if (nowNanos < keysDueNanos && !tookOver) {
+        if ((nowNanos < keysDueNanos || !mirror.isComplete()) && !tookOver) {
             return new HistorySample(figures, events, missed, null, List.of(), null);
         }
         Set<Key> keys = decides ? pending.keySet() : Set.of();
@@ -106,7 +112,7 @@ final class HistorySampler {
         long newest = ring.published();
         if (nextEvent < ring.oldest()) {
             // Overrun. The server needs its processors now, and a larger share of the events would tell no more.
-            nextEvent = Math.max(ring.oldest(), newest - most / 10);
+            nextEvent = Math.max(ring.oldest(), newest - most / 50);
         }
         List<RingEntry> events = new ArrayList<>();
         while (nextEvent <= newest && events.size() < most) {

@@ -20,7 +20,7 @@ final class Mirror {
     void apply(RowBatch batch) {
         batch.changed().forEach(row -> rows.put(row.key(), row));
         batch.gone().forEach(rows::remove);
-        complete |= batch.complete();
+        complete = !batch.isStale() && (complete || batch.complete());
         keysInAll = batch.keysInAll();
         changes = batch.changes();
     }
@@ -43,6 +43,10 @@ final class Mirror {
     @Nullable
     KeySnapshot find(Key key) {
         return rows.get(key);
+    }
+
+    Set<Key> keys() {
+        return rows.keySet();
     }
 
     Collection<KeySnapshot> rows() {

@@ -76,6 +76,7 @@ final class ObserverHub {
             activate();
         }
         history = new HistorySampler(mirror, ring, new HistoryWriter(kept, thread, welcome, names), perSecond);
+        limitFeed();
         tick();
     }
 
@@ -85,6 +86,13 @@ final class ObserverHub {
 
     void sendHistory(Channel channel, ReadHistory wanted) {
         Objects.requireNonNull(history).writer().send(wanted, channel, lockLoop.nowNanos());
+    }
+
+    private void limitFeed() {
+        if (history != null) {
+            int perSecond = subscribers.isEmpty() ? history.perSecond() : StateFeed.UNLIMITED;
+            lockLoop.execute(() -> feed.limit(perSecond));
+        }
     }
 
     private boolean isIdle() {
@@ -153,6 +161,7 @@ final class ObserverHub {
             mirror.markBehind();
         }
         subscribers.put(channel, new Subscriber(channel, mirror, ring, names, this::clock));
+        limitFeed();
         observers = subscribers.size();
     }
 
@@ -162,6 +171,7 @@ final class ObserverHub {
         }
         observers = subscribers.size();
         queuesChanged = true;
+        limitFeed();
         if (isIdle()) {
             lockLoop.execute(feed::deactivate);
             mirror.clear();
@@ -216,7 +226,7 @@ final class ObserverHub {
         RowBatch batch = feed.take();
         NodeFigures.Builder read = withFigures ? figures.read() : null;
         try {
-            observersLoop.execute(() -> serve(batch, read, frozen));
+            observersLoop.execute(() -> serve(batch.withVanished(mirror.keys()), read, frozen));
         } catch (RejectedExecutionException _) {
             // The port was closed while the state was read for it: nobody is left to be served.
         }
@@ -230,7 +240,7 @@ final class ObserverHub {
         }
         servedNanos = lockLoop.nowNanos();
         if (history != null) {
-            history.note(batch);
+            history.note(batch, servedNanos);
         }
         mirror.apply(batch);
         noteChanges(batch);

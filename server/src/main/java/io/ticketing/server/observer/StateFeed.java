@@ -19,15 +19,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Notes which keys changed, and reads them when asked. A key that changes a thousand times between two looks is read
  * once. On the lock loop only; while nobody looks it notes nothing.
+ *
+ * <p>A note for each change costs a busy loop a tenth of its time. While the history alone looks, notes therefore end at a limit, and
+ * the whole table is read in their place, the less often the larger it is.
  */
 final class StateFeed implements LockWatcher {
     /** So many keys are read in one go, that the loop is never away from its clients for long. */
     static final int SLICE_KEYS = 2_000;
+
+    static final int UNLIMITED = Integer.MAX_VALUE;
 
     private final LockService loop;
     private final LinkedHashSet<Key> dirty = new LinkedHashSet<>();
@@ -37,6 +43,10 @@ final class StateFeed implements LockWatcher {
     private boolean active;
     private long epoch;
     private long changes;
+    private int perSecond = UNLIMITED;
+    private int notes;
+    private boolean hasLostTrack;
+    private long rereadNanos;
 
     StateFeed(LockService loop) {
         this.loop = loop;
@@ -45,10 +55,7 @@ final class StateFeed implements LockWatcher {
     @Override
     public void onEffect(Effect effect, long nowNanos) {
         if (changesState(effect)) {
-            changes++;
-            if (active) {
-                dirty.addAll(effect.keys().keys());
-            }
+            note(effect.keys());
         }
     }
 
@@ -57,15 +64,28 @@ final class StateFeed implements LockWatcher {
         if (active) {
             dirty.addAll(before.keys());
             dirty.addAll(after.keys());
+            rereadNanos = 0;
         }
     }
 
     @Override
     public void onReplicated(KeySet keys, long nowNanos) {
+        note(keys);
+    }
+
+    private void note(KeySet keys) {
         changes++;
-        if (active) {
+        if (active && !hasLostTrack) {
             dirty.addAll(keys.keys());
+            notes++;
+            hasLostTrack = notes > perSecond / 2;
         }
+    }
+
+    /** To about so many keys a second, at two looks a second; or {@link #UNLIMITED}. */
+    void limit(int keysPerSecond) {
+        perSecond = keysPerSecond;
+        rereadNanos = 0;
     }
 
     /** Refusals change nothing that is shown; a lease that lapses changes what its key is shown as. */
@@ -115,6 +135,8 @@ final class StateFeed implements LockWatcher {
 
     /** Reads what changed, one slice at most. */
     RowBatch take() {
+        notes = 0;
+        List<Key> present = hasLostTrack && loop.nowNanos() >= rereadNanos ? beginRereading() : null;
         List<KeySnapshot> changed = new ArrayList<>();
         List<Key> gone = new ArrayList<>();
         for (int i = 0; i < SLICE_KEYS && hasMore(); i++) {
@@ -123,7 +145,16 @@ final class StateFeed implements LockWatcher {
         Set<Long> closedSince = closed;
         closed = new HashSet<>();
         return new RowBatch(
-                epoch, changed, gone, closedSince, !hasMore(), loop.state().keyCount(), changes);
+                epoch, changed, gone, closedSince, !hasMore(), loop.state().keyCount(), changes, hasLostTrack, present);
+    }
+
+    private List<Key> beginRereading() {
+        List<Key> all = loop.state().keys();
+        hasLostTrack = false;
+        dirty.clear();
+        unread = all.iterator();
+        rereadNanos = loop.nowNanos() + TimeUnit.SECONDS.toNanos(all.size()) / perSecond;
+        return all;
     }
 
     private boolean hasMore() {

@@ -151,4 +151,33 @@ class HistorySamplerTest {
         assertThat(replies.getFirst().getWelcome().getKeepsHistory()).isFalse();
         assertThat(replies.getLast().hasRefused()).isTrue();
     }
+
+    @Test
+    void aReleaseThatWentUnnotedUnderLoadReachesTheHistoryLaterAndAnObserverAtOnce() throws IOException {
+        keep(Runnable::run);
+        long first = bench.hold(1, 60, "first");
+        long second = bench.hold(1, 60, "second");
+        hold(300);
+        bench.pass(1);
+        churn();
+        bench.release(first, "first");
+        bench.pass(4);
+        churn();
+        bench.release(second, "second");
+        bench.pass(0.6);
+
+        assertThat(kept(ObserverSignal.Delta.class))
+                .flatMap(ObserverSignal.Delta::gone)
+                .containsExactly(Key.of("first"));
+        Observer observer = bench.observer();
+        observer.subscribe(StateFilter.newBuilder());
+        bench.tick();
+        assertThat(observer.read())
+                .flatMap(reply -> reply.getSnapshot().getKeysList())
+                .hasSize(300);
+    }
+
+    private void churn() {
+        IntStream.range(0, 100).forEach(i -> bench.release(bench.hold(i, 60, "brief"), "brief"));
+    }
 }

@@ -8,7 +8,7 @@ import java.util.List;
  * Workload} in turn. Not a test: run {@code ./bench history [ROUNDS]}.
  */
 final class HistoryBenchmark {
-    private static final int WARM_UP_ROUNDS = 3;
+    private static final int WARM_UP_ROUNDS = 5;
     private static final List<Integer> KEY_COUNTS = List.of(32, 8_000);
 
     /** Longer than the history's pace, so that its work falls into the turn that caused it. */

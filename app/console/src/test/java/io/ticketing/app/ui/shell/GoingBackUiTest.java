@@ -179,6 +179,8 @@ class GoingBackUiTest {
         Screenshots.take("going-back-light", shown());
         robot.interact(() -> {
             Theming.apply(stage.getScene(), Settings.Theme.DARK, 100);
+            stage.setX(0);
+            stage.setY(0);
             stage.setWidth(1_280);
             stage.setHeight(800);
         });
