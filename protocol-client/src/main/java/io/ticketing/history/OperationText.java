@@ -1,5 +1,6 @@
 package io.ticketing.history;
 
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.KeyText;
@@ -10,36 +11,48 @@ import java.util.stream.Collectors;
 public final class OperationText {
     private OperationText() {}
 
-    /** One line; instants in seconds since the origin. */
+    /** One line in English; instants in seconds since the origin. */
     public static String line(Operation operation, long originNanos) {
+        return line(operation, originNanos, Locale.ROOT);
+    }
+
+    /** The same in German for a German locale. */
+    public static String line(Operation operation, long originNanos, Locale language) {
+        Problem returned = operation.returnNanos() == Operation.OPEN
+                ? Problem.of("operation.never")
+                : seconds(operation.returnNanos() - originNanos);
         return String.format(
                 Locale.ROOT,
                 "%14s .. %-14s %s: %s -> %s",
-                seconds(operation.callNanos() - originNanos),
-                operation.returnNanos() == Operation.OPEN ? "never" : seconds(operation.returnNanos() - originNanos),
+                seconds(operation.callNanos() - originNanos).in(language),
+                returned.in(language),
                 KeyText.escaped(operation.client()),
-                words(operation.request()),
-                words(operation.outcome()));
+                words(operation.request()).in(language),
+                words(operation.outcome()).in(language));
     }
 
-    private static String words(Request request) {
+    private static Problem words(Request request) {
         if (request instanceof Request.Acquire acquire) {
-            return "acquire " + words(acquire.keys()) + " (owner " + Long.toUnsignedString(acquire.owner()) + ", wait "
-                    + seconds(acquire.waitNanos()) + ", lease " + seconds(acquire.leaseNanos()) + ")";
+            return Problem.of(
+                    "operation.acquire",
+                    words(acquire.keys()),
+                    Long.toUnsignedString(acquire.owner()),
+                    seconds(acquire.waitNanos()),
+                    seconds(acquire.leaseNanos()));
         }
         Request.Release release = (Request.Release) request;
-        return "release " + words(release.keys()) + " with token " + token(release.fencingToken());
+        return Problem.of("operation.release", words(release.keys()), token(release.fencingToken()));
     }
 
-    private static String words(Outcome outcome) {
+    private static Problem words(Outcome outcome) {
         return switch (outcome.type()) {
-            case GRANTED -> "granted, token " + token(((Outcome.Granted) outcome).fencingToken());
-            case TIMED_OUT -> "timed out";
-            case BUSY -> "busy";
-            case RELEASED -> "released";
-            case NOT_CURRENT -> "not current";
-            case NOTHING_DONE -> "not carried out";
-            case UNKNOWN -> "unknown";
+            case GRANTED -> Problem.of("operation.granted", token(((Outcome.Granted) outcome).fencingToken()));
+            case TIMED_OUT -> Problem.of("operation.timedout");
+            case BUSY -> Problem.of("operation.busy");
+            case RELEASED -> Problem.of("operation.released");
+            case NOT_CURRENT -> Problem.of("operation.notcurrent");
+            case NOTHING_DONE -> Problem.of("operation.notdone");
+            case UNKNOWN -> Problem.of("operation.unknown");
         };
     }
 
@@ -51,7 +64,10 @@ public final class OperationText {
         return Long.toUnsignedString(token);
     }
 
-    private static String seconds(long nanos) {
-        return String.format(Locale.ROOT, "%d.%06d s", nanos / 1_000_000_000, nanos / 1_000 % 1_000_000);
+    private static Problem seconds(long nanos) {
+        return Problem.of(
+                "operation.seconds",
+                nanos / 1_000_000_000,
+                String.format(Locale.ROOT, "%06d", nanos / 1_000 % 1_000_000));
     }
 }

@@ -158,7 +158,7 @@ public final class TicketingServer implements AutoCloseable {
     }
 
     /** From the jar's manifest, which classes alone do not have. */
-    private static String version() {
+    public static String version() {
         return Objects.requireNonNullElse(TicketingServer.class.getPackage().getImplementationVersion(), "development");
     }
 

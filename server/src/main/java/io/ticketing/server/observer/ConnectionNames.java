@@ -1,5 +1,6 @@
 package io.ticketing.server.observer;
 
+import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.lock.Command;
 import io.ticketing.server.lock.LockState;
 import io.ticketing.server.loop.ConnectionInfo;
@@ -33,9 +34,15 @@ final class ConnectionNames implements LockWatcher {
     public void onCommand(Command command, long nowNanos) {
         if (inheritsHolders
                 && command instanceof Command.Acquire acquire
-                && isOpen(acquire.requester().connection())) {
+                && choosesOwners(acquire.requester().connection())) {
             series.acquired(acquire.requester().connection(), acquire.owner());
         }
+    }
+
+    /** On wire 0.4 an owner is made of the connection's number, which means another client at each node. */
+    private boolean choosesOwners(long number) {
+        ConnectionInfo connection = find(number);
+        return connection != null && connection.wire() == WireVersion.V0_3 && isOpen(number);
     }
 
     OwnerSeries series() {

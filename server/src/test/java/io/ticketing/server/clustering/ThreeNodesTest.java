@@ -89,7 +89,7 @@ final class ThreeNodesTest {
 
     @Test
     void whatWasGrantedIsHeldUnderTheNextLeaderWhichFindsTheClientByItsNextAcquire() {
-        try (TicketingClient client = cluster.client(WireVersion.V0_4)) {
+        try (TicketingClient client = cluster.client(WireVersion.V0_3)) {
             long token = granted(acquire(client, "stock", WAIT_SECONDS));
             cluster.stop(cluster.awaitLeader());
             AtomicReference<ObservedHolder> holder = new AtomicReference<>();

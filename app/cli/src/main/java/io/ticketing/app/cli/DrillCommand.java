@@ -9,6 +9,7 @@ import io.ticketing.app.drill.HistoryFile;
 import io.ticketing.app.drill.LocalFaults;
 import io.ticketing.app.drill.ReportHtml;
 import io.ticketing.app.drill.ReportJson;
+import io.ticketing.app.drill.ReportJunit;
 import io.ticketing.app.drill.ReportText;
 import io.ticketing.app.drill.Soundness;
 import io.ticketing.app.drill.TransferAsked;
@@ -42,7 +43,7 @@ import picocli.CommandLine.Option;
         footer = {
             "  ticketing drill --fault sigkill --report drill.html",
             "  ticketing drill --fault cut-peers --nodes 5",
-            "  ticketing drill --fault transfer --repeat 5 --json drill.json",
+            "  ticketing drill --fault transfer --repeat 5 --json drill.json --junit drill.xml",
             "  ticketing drill --attach 10.0.0.1:5225,10.0.0.2:5225,10.0.0.3:5225"
         })
 final class DrillCommand extends BaseCommand {
@@ -51,8 +52,9 @@ final class DrillCommand extends BaseCommand {
     @Option(
             names = "--fault",
             paramLabel = "FAULT",
-            description = "transfer, sigterm, sigkill, pause; cut (from nodes and clients), cut-peers, cut-sending,"
-                    + " cut-hearing, cut-clients; or by-hand (default: sigkill; with --attach by-hand).")
+            description =
+                    "transfer, sigterm, sigkill, pause; cut (from nodes and clients), cut-peers, cut-sending,"
+                            + " cut-hearing, cut-clients; slow-disk, full-disk; or by-hand (default: sigkill; with --attach by-hand).")
     private @Nullable Fault fault;
 
     @Option(names = "--repeat", paramLabel = "COUNT", defaultValue = "1", description = "So many times (default: 1).")
@@ -88,6 +90,9 @@ final class DrillCommand extends BaseCommand {
 
     @Option(names = "--json", paramLabel = "FILE", description = "Write JSON for programs.")
     private @Nullable Path json;
+
+    @Option(names = "--junit", paramLabel = "FILE", description = "Write JUnit XML for a pipeline.")
+    private @Nullable Path junit;
 
     @Option(
             names = "--history",
@@ -147,6 +152,9 @@ final class DrillCommand extends BaseCommand {
         Thread atInterrupt = new Thread(() -> end(cluster), "ticketing-stop");
         Runtime.getRuntime().addShutdownHook(atInterrupt);
         try (cluster) {
+            if (what.isOfDisk()) {
+                cluster.useFaultyDisks();
+            }
             cluster.start();
             FaultInjector faults = faultsOf(cluster, what);
             for (int i = 0; i < repeat; i++) {
@@ -184,7 +192,16 @@ final class DrillCommand extends BaseCommand {
                 switch (what) {
                     case BY_HAND -> FaultInjector.byHand(this::askForIt);
                     case TRANSFER -> new TransferAsked(this::mayTransfer, attach.transfers(serverFlags())::awayFrom);
-                    case SIGTERM, SIGKILL, PAUSE, CUT, CUT_PEERS, CUT_SENDING, CUT_HEARING, CUT_CLIENTS ->
+                    case SIGTERM,
+                            SIGKILL,
+                            PAUSE,
+                            CUT,
+                            CUT_PEERS,
+                            CUT_SENDING,
+                            CUT_HEARING,
+                            CUT_CLIENTS,
+                            SLOW_DISK,
+                            FULL_DISK ->
                         throw wrong("--fault " + what.label() + " is for a cluster that the drill started itself:"
                                 + " nodes that run already cannot be stopped or cut off from here. Leave --fault out and do"
                                 + " it by hand, or take --fault transfer.");
@@ -246,10 +263,14 @@ final class DrillCommand extends BaseCommand {
 
     private void write(List<DrillResult> results) throws IOException {
         if (html != null) {
-            WholeFile.writeDocument(html, WholeFile.Contents.of(ReportHtml.of(results, Instant.now())));
+            WholeFile.writeDocument(
+                    html, WholeFile.Contents.of(ReportHtml.of(results, Instant.now(), ReportText.ENGLISH)));
         }
         if (json != null) {
             WholeFile.writeDocument(json, WholeFile.Contents.of(ReportJson.of(results)));
+        }
+        if (junit != null) {
+            WholeFile.writeDocument(junit, WholeFile.Contents.of(ReportJunit.of(results)));
         }
         if (history != null) {
             try {

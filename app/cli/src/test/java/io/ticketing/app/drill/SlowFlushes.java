@@ -1,5 +1,6 @@
 package io.ticketing.app.drill;
 
+import io.ticketing.app.localcluster.FileChannelHook;
 import java.io.IOException;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
@@ -15,7 +16,7 @@ public final class SlowFlushes {
 
     /** From now on each flush of this process takes so much longer; 0 for not at all. */
     static void set(long processId, long millis) throws IOException {
-        FileChannelHook.loadAgent(processId, SlowFlushes.class, Long.toString(millis));
+        Agents.load(processId, SlowFlushes.class, Long.toString(millis));
     }
 
     /** Called by Java in the process that is to be slow. */

@@ -1,5 +1,6 @@
 package io.ticketing.app.drill;
 
+import io.ticketing.app.localcluster.FileChannelHook;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -50,8 +51,7 @@ public final class UnflushedWrites {
     /** From now on this process notes its writes under this directory. Once for a process. */
     static void track(long processId, Path data) throws IOException {
         Files.createDirectories(notesOf(data));
-        FileChannelHook.loadAgent(
-                processId, UnflushedWrites.class, data.toAbsolutePath().toString());
+        Agents.load(processId, UnflushedWrites.class, data.toAbsolutePath().toString());
     }
 
     /** Once the process has ended; says how many writes were lost. */

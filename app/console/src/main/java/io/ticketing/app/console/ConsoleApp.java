@@ -86,10 +86,10 @@ public final class ConsoleApp extends Application {
             problem -> FxBridge.later(() -> complain(problem)));
     private final AlarmFeed alarms = new AlarmFeed(store, nanoTime, InstantSource.system());
     private final Backfill backfill = new Backfill(store, insights, alarms, this::complainLater);
-    private final Drills drills = new DrillRunner();
     private final BackgroundRecorder recorder = new BackgroundRecorder(nanoTime, InstantSource.system());
     private final OwnerSource owners = new OwnerSource(new SecureRandom());
     private @Nullable IntentRunner runner;
+    private @Nullable Drills drills;
     private @Nullable AuditFile audit;
     private @Nullable SettingsKeeper settings;
     private @Nullable ConnectViewModel servers;
@@ -121,12 +121,15 @@ public final class ConsoleApp extends Application {
                 InstantSource.system());
         audit = new AuditFile(file.auditPath());
         Story story = Story.valueOf(named().getOrDefault("story", Story.EVERYDAY.name()));
+        EmbeddedSandbox sandbox = Optional.ofNullable(named().get("port"))
+                .map(port -> new EmbeddedSandbox(story::start, Integer.parseInt(port), System.err::println))
+                .orElseGet(() -> new EmbeddedSandbox(story::start));
+        drills = new DrillRunner(sandbox.lab());
+        drills.results().keepIn(file.path().resolveSibling("drills"));
         runner = new IntentRunner(
                 store,
                 new TappedNetwork(new TcpNetwork(secrets.identity()), recorder.tap()),
-                Optional.ofNullable(named().get("port"))
-                        .map(port -> new EmbeddedSandbox(story::start, Integer.parseInt(port), System.err::println))
-                        .orElseGet(() -> new EmbeddedSandbox(story::start)),
+                sandbox,
                 nanoTime,
                 AuditTrail.ofThisProcess(audit, this::complainLater),
                 named().containsKey("read-only"));
@@ -153,7 +156,7 @@ public final class ConsoleApp extends Application {
                 worker,
                 reader,
                 nanoTime,
-                drills,
+                Objects.requireNonNull(drills),
                 Objects.requireNonNull(audit),
                 archive,
                 Objects.requireNonNull(servers));
@@ -251,7 +254,9 @@ public final class ConsoleApp extends Application {
         if (bridge != null) {
             bridge.close();
         }
-        drills.close();
+        if (drills != null) {
+            drills.close();
+        }
         if (runner != null) {
             runner.close();
         }

@@ -9,6 +9,7 @@ import io.ticketing.protocol.HostPort;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -24,6 +25,8 @@ public final class Drill {
     private final DrillPlan plan;
     private final Consumer<DrillMoment> progress;
     private final NodesSeen nodes = new NodesSeen();
+    private volatile DrillPhase phase = DrillPhase.LOAD;
+    private volatile Optional<Injection> begun = Optional.empty();
 
     /**
      * On a cluster that is running.
@@ -72,30 +75,31 @@ public final class Drill {
     }
 
     private DrillResult underLoad(Load load, QueueProbe queue) throws IOException, InterruptedException {
-        DrillProgress state = new DrillProgress(load.counts().startNanos(), load, nodes);
+
         Injection injection;
         QueueProbe.Order order;
         long undoneNanos;
         long endNanos;
         try (load;
-                RepeatingTask _ =
-                        new RepeatingTask(STEP_MILLIS, () -> progress.accept(state.moment(System.nanoTime())))) {
+                RepeatingTask _ = new RepeatingTask(
+                        STEP_MILLIS, () -> progress.accept(new DrillMoment(phase, load.grants(), begun)))) {
             load.start();
             pass(plan.before());
             queue.queueUp();
-            state.enter(plan.fault() == Fault.BY_HAND ? DrillPhase.WAITING : DrillPhase.FAULT);
+            phase = plan.fault() == Fault.BY_HAND ? DrillPhase.WAITING : DrillPhase.FAULT;
             injection = faults.inject(plan.fault(), nodes.leader());
-            state.begun(injection);
+            begun = Optional.of(injection);
+            phase = DrillPhase.FAULT;
             pass(plan.after());
             faults.repair();
             long repairedNanos = System.nanoTime();
             if (plan.fault().isUndone()) {
-                state.undone(repairedNanos);
+                phase = DrillPhase.UNDONE;
                 pass(plan.undone());
             }
             endNanos = System.nanoTime();
             undoneNanos = plan.fault().isUndone() ? repairedNanos : endNanos;
-            state.enter(DrillPhase.CHECKING);
+            phase = DrillPhase.CHECKING;
             order = queue.serve();
         }
         endIfStopped();

@@ -4,8 +4,8 @@ import io.ticketing.problem.Problem;
 
 /** How a drill that was ordered ended. */
 public sealed interface DrillEnd {
-    /** With this result. */
-    record Done(DrillResult result) implements DrillEnd {}
+    /** With a result, which is the newest in {@link Drills#results}. */
+    record Done() implements DrillEnd {}
 
     /** Somebody stopped it. */
     record Stopped() implements DrillEnd {}

@@ -1,45 +1,48 @@
 package io.ticketing.app.drill;
 
 import io.ticketing.app.state.Safeguards;
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.observer.ObserverToken;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * A drill that somebody wants.
+ * A drill that somebody wants, on a cluster that runs.
  *
  * @param afterSeconds between the fault and its end
+ * @param typedName the cluster's name as the operator typed it, which production asks for
  */
-public record DrillOrder(Place place, Fault fault, int workers, int keys, int afterSeconds) {
-    /** On which cluster. */
-    public sealed interface Place {}
-
+public record DrillOrder(Cluster cluster, Fault fault, int workers, int keys, int afterSeconds, String typedName) {
     /**
-     * On one of its own, on this machine.
+     * Where it is to run.
      *
-     * @param nodes 3 or 5
-     */
-    public record Own(int nodes) implements Place {}
-
-    /**
-     * On one that runs already, to which nothing is done but load, what somebody confirms, and what somebody does by hand.
-     *
+     * @param release of its servers
      * @param clients all its client addresses in slot order, and what they ask for
      * @param observers its observer ports in slot order
-     * @param safeguards how careful one has to be with it
      */
-    public record Running(
-            ClientOptions clients, List<HostPort> observers, ObserverToken observerToken, Safeguards safeguards)
-            implements Place {
-        /** Copies the list. */
-        public Running {
-            observers = List.copyOf(observers);
-        }
-    }
+    public record Cluster(
+            String name,
+            String release,
+            ClientOptions clients,
+            List<HostPort> observers,
+            ObserverToken observerToken,
+            Safeguards safeguards) {}
 
-    /** How it goes. */
-    DrillPlan plan() {
-        return DrillPlan.of(fault, workers, keys, afterSeconds);
+    /**
+     * Why it must not run.
+     *
+     * @param isLab whether its nodes were started by this process
+     */
+    public Optional<Problem> refusal(boolean isLab) {
+        if (cluster.safeguards.readOnly()) {
+            return Optional.of(AppProblem.of("drill.readonly"));
+        }
+        if (cluster.safeguards.production() && !typedName.equals(cluster.name)) {
+            return Optional.of(AppProblem.of("drill.production", cluster.name));
+        }
+        return isLab || !fault.isUndone() ? Optional.empty() : Optional.of(AppProblem.of("drill.theirs"));
     }
 }

@@ -5,13 +5,14 @@ import java.time.Duration;
 /**
  * How a drill goes.
  *
- * @param workers that acquire and release without pause
+ * @param workers that acquire and release
  * @param keys that they contend for
  * @param waitSeconds of every acquire
  * @param leaseSeconds of every acquire; what a lost reply may have locked is free again after it
  * @param before under load before the fault
  * @param after under load after it; longer than an election and a lease
  * @param undone under load after the fault was undone, to see a node come back
+ * @param hold how long a worker keeps a key; zero for as much load as there can be
  */
 public record DrillPlan(
         Fault fault,
@@ -21,12 +22,33 @@ public record DrillPlan(
         int leaseSeconds,
         Duration before,
         Duration after,
-        Duration undone) {
+        Duration undone,
+        Duration hold) {
     /** How long a drill waits after the fault, unless it is told otherwise. */
     public static final int AFTER_SECONDS = 8;
 
     private static final Duration BEFORE = Duration.ofSeconds(3);
     private static final Duration UNDONE = Duration.ofSeconds(4);
+
+    private static final Duration LIGHT_HOLD = Duration.ofMillis(50);
+
+    /** With workers that never pause. */
+    public DrillPlan(
+            Fault fault,
+            int workers,
+            int keys,
+            int waitSeconds,
+            int leaseSeconds,
+            Duration before,
+            Duration after,
+            Duration undone) {
+        this(fault, workers, keys, waitSeconds, leaseSeconds, before, after, undone, Duration.ZERO);
+    }
+
+    /** The same with at most twenty grants a second for each worker, which can go on for long. */
+    DrillPlan light() {
+        return new DrillPlan(fault, workers, keys, waitSeconds, leaseSeconds, before, after, undone, LIGHT_HOLD);
+    }
 
     /** Three seconds before the fault, and four after it was undone where it is. */
     public static DrillPlan of(Fault fault, int workers, int keys, int afterSeconds) {

@@ -9,7 +9,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /**
- * What a drill measured. Durations are in milliseconds, as clients on this machine saw it.
+ * What a drill measured. Durations are in milliseconds, as clients on this machine saw it. Stored as part of a {@link DrillRecord}.
  *
  * @param outageMillis the longest time without any grant that began before the fault was undone
  * @param undoneOutageMillis the longest time without any grant from that moment on; 0 where it is not undone

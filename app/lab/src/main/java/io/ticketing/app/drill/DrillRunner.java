@@ -1,16 +1,12 @@
 package io.ticketing.app.drill;
 
-import io.ticketing.app.localcluster.ClusterPlan;
-import io.ticketing.app.localcluster.TemporaryCluster;
+import io.ticketing.app.localcluster.LeaderWatch;
 import io.ticketing.app.localcluster.Transfers;
-import io.ticketing.app.state.Safeguards;
 import io.ticketing.app.words.AppProblem;
-import io.ticketing.client.ClientOptions;
-import io.ticketing.observer.ObserverToken;
 import io.ticketing.problem.Problem;
 import io.ticketing.problem.ProblemException;
-import io.ticketing.protocol.WireVersion;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -19,11 +15,24 @@ import org.jspecify.annotations.Nullable;
 public final class DrillRunner implements Drills {
     private static final long CLOSE_SECONDS = 15;
 
+    private final LocalLab lab;
     private final Semaphore signs = new Semaphore(0);
     private @Nullable Thread running;
 
     /** Nothing runs yet. */
-    public DrillRunner() {}
+    public DrillRunner(LocalLab lab) {
+        this.lab = lab;
+    }
+
+    @Override
+    public Lab lab() {
+        return lab;
+    }
+
+    @Override
+    public DrillResults results() {
+        return lab.results();
+    }
 
     @Override
     public synchronized void start(DrillOrder order, DrillListener listener) {
@@ -37,7 +46,8 @@ public final class DrillRunner implements Drills {
 
     private DrillEnd end(DrillOrder order, DrillListener listener) {
         try {
-            return new DrillEnd.Done(run(order, listener));
+            results().add(run(order, listener));
+            return new DrillEnd.Done();
         } catch (InterruptedException stopped) {
             return new DrillEnd.Stopped();
         } catch (IOException cannot) {
@@ -45,55 +55,69 @@ public final class DrillRunner implements Drills {
         }
     }
 
-    private DrillResult run(DrillOrder order, DrillListener listener) throws IOException, InterruptedException {
-        listener.at(DrillMoment.before(DrillPhase.STARTING));
-        return switch (order.place()) {
-            case DrillOrder.Own own -> onItsOwn(order, own, listener);
-            case DrillOrder.Running there -> onTheirs(order, there, listener);
-        };
+    private DrillRecord run(DrillOrder order, DrillListener listener) throws IOException, InterruptedException {
+        DrillOrder.Cluster cluster = order.cluster();
+        Optional<LabCluster> local = lab.at(cluster.observers());
+        Optional<Problem> refusal = order.refusal(local.isPresent());
+        if (refusal.isPresent()) {
+            throw new ProblemException(refusal.get());
+        }
+        DrillPlan full = DrillPlan.of(order.fault(), order.workers(), order.keys(), order.afterSeconds());
+        // A person takes minutes, and a cluster that is not ours has other work.
+        boolean isAutomatic = local.isPresent() && order.fault() != Fault.BY_HAND;
+        DrillPlan plan = isAutomatic ? full : full.light();
+        DrillResult result =
+                isAutomatic ? inLab(local.get(), cluster, plan, listener) : withOperator(cluster, plan, listener);
+        return new DrillRecord(
+                System.currentTimeMillis(),
+                cluster.release(),
+                DrillRecord.Setup.of(cluster.name(), cluster.observers().size(), plan),
+                false,
+                result);
     }
 
-    private DrillResult onItsOwn(DrillOrder order, DrillOrder.Own own, DrillListener listener)
+    private static DrillResult inLab(
+            LabCluster local, DrillOrder.Cluster cluster, DrillPlan plan, DrillListener listener)
             throws IOException, InterruptedException {
-        boolean cuttable = order.fault().isCut();
-        try (TemporaryCluster started = TemporaryCluster.start(own.nodes(), WireVersion.V0_4, cuttable)) {
-            started.awaitWhole();
-            ClusterPlan plan = started.cluster().plan();
-            ClientOptions clients = plan.clientOptions();
-            Transfers transfers = Transfers.in(plan);
-            FaultInjector faults = order.fault() == Fault.BY_HAND
-                    ? FaultInjector.byHand(leader -> awaitSign(leader, listener))
-                    : new LocalFaults(started.cluster(), transfers::awayFrom);
-            return new Drill(clients, plan.observers(), ObserverToken.NONE, faults, order.plan(), listener::at).run();
+        local.awaitWhole();
+        try {
+            return drill(cluster, local, plan, listener);
+        } finally {
+            // A drill that was stopped leaves no fault behind.
+            var _ = Thread.interrupted();
+            local.repair();
         }
     }
 
-    private DrillResult onTheirs(DrillOrder order, DrillOrder.Running there, DrillListener listener)
+    private DrillResult withOperator(DrillOrder.Cluster cluster, DrillPlan plan, DrillListener listener)
             throws IOException, InterruptedException {
-        if (!there.safeguards().equals(Safeguards.USUAL)) {
-            throw new ProblemException(AppProblem.of("drill.spared"));
+        if (plan.fault() == Fault.TRANSFER) {
+            Transfers transfers = Transfers.among(cluster.clients().addresses());
+            return drill(
+                    cluster,
+                    new TransferAsked(leader -> confirm(leader, listener), transfers::awayFrom),
+                    plan,
+                    listener);
         }
-        Transfers transfers = Transfers.among(there.clients().addresses());
-        FaultInjector faults =
-                switch (order.fault()) {
-                    case BY_HAND -> FaultInjector.byHand(leader -> awaitSign(leader, listener));
-                    case TRANSFER ->
-                        new TransferAsked(
-                                leader -> {
-                                    awaitSign(leader, listener);
-                                    return true;
-                                },
-                                transfers::awayFrom);
-                    case SIGTERM, SIGKILL, PAUSE, CUT, CUT_PEERS, CUT_SENDING, CUT_HEARING, CUT_CLIENTS ->
-                        throw new ProblemException(AppProblem.of("drill.theirs"));
-                };
-        return new Drill(there.clients(), there.observers(), there.observerToken(), faults, order.plan(), listener::at)
+        ManualPlan manual = new ManualPlan(listener::asks, signs);
+        try (LeaderWatch _ = LeaderWatch.open(
+                cluster.observers(), cluster.observerToken(), cluster.clients().tls(), manual)) {
+            return drill(cluster, manual, plan, listener);
+        }
+    }
+
+    private static DrillResult drill(
+            DrillOrder.Cluster cluster, FaultInjector faults, DrillPlan plan, DrillListener listener)
+            throws IOException, InterruptedException {
+        return new Drill(cluster.clients(), cluster.observers(), cluster.observerToken(), faults, plan, listener::at)
                 .run();
     }
 
-    private void awaitSign(int leaderSlot, DrillListener listener) throws InterruptedException {
-        listener.asks(leaderSlot);
+    private boolean confirm(int leaderSlot, DrillListener listener) throws InterruptedException {
+        listener.asks(Optional.of(new DrillStep(DrillStep.Kind.HAND_OVER, leaderSlot)));
         signs.acquire();
+        listener.asks(Optional.empty());
+        return true;
     }
 
     @Override

@@ -2,7 +2,7 @@ package io.ticketing.app.drill;
 
 import io.ticketing.app.words.Texts;
 
-/** What a drill does to the leader. */
+/** What a drill does to the leader, or a click in the console to any node. */
 public enum Fault {
     /** Leadership is handed over as planned. */
     TRANSFER("transfer"),
@@ -22,6 +22,10 @@ public enum Fault {
     CUT_HEARING("cut-hearing"),
     /** Clients do not reach the leader; the nodes reach each other. */
     CUT_CLIENTS("cut-clients"),
+    /** Each flush of the leader takes 300 ms longer. */
+    SLOW_DISK("slow-disk"),
+    /** Each write of the leader fails. */
+    FULL_DISK("full-disk"),
     /** Somebody else does something. */
     BY_HAND("by-hand");
 
@@ -35,14 +39,20 @@ public enum Fault {
     public boolean isCut() {
         return switch (this) {
             case CUT, CUT_PEERS, CUT_SENDING, CUT_HEARING, CUT_CLIENTS -> true;
-            case TRANSFER, SIGTERM, SIGKILL, PAUSE, BY_HAND -> false;
+            case TRANSFER, SIGTERM, SIGKILL, PAUSE, SLOW_DISK, FULL_DISK, BY_HAND -> false;
         };
+    }
+
+    /** Whether it takes disks that can fail. */
+    public boolean isOfDisk() {
+        return this == SLOW_DISK || this == FULL_DISK;
     }
 
     /** Whether the drill undoes it after a while. */
     public boolean isUndone() {
         return switch (this) {
-            case SIGTERM, SIGKILL, PAUSE, CUT, CUT_PEERS, CUT_SENDING, CUT_HEARING, CUT_CLIENTS -> true;
+            case SIGTERM, SIGKILL, PAUSE, SLOW_DISK, FULL_DISK, CUT, CUT_PEERS, CUT_SENDING, CUT_HEARING, CUT_CLIENTS ->
+                true;
             case TRANSFER, BY_HAND -> false;
         };
     }

@@ -12,7 +12,7 @@ public interface FaultInjector {
     Injection inject(Fault fault, int leaderSlot) throws IOException, InterruptedException;
 
     /** Lets a node that was paused or ended be there again. */
-    default void repair() throws IOException {}
+    default void repair() throws IOException, InterruptedException {}
 
     /** Waits for the operator. */
     @FunctionalInterface

@@ -5,5 +5,11 @@ package io.ticketing.app.drill;
  *
  * @param slot the node that it was done to; -1 where nobody knows
  * @param atNanos when it began
+ * @param onLeader whether that node led
  */
-public record Injection(Fault fault, int slot, long atNanos) {}
+public record Injection(Fault fault, int slot, long atNanos, boolean onLeader) {
+    /** Done to the leader. */
+    public Injection(Fault fault, int slot, long atNanos) {
+        this(fault, slot, atNanos, true);
+    }
+}

@@ -9,6 +9,7 @@ import io.ticketing.client.TicketingClient;
 import io.ticketing.history.BoundedHistory;
 import io.ticketing.history.History;
 import io.ticketing.history.HistoryRecorder;
+import io.ticketing.history.Operation;
 import io.ticketing.history.Outcome;
 import io.ticketing.history.Request;
 import io.ticketing.protocol.Key;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 /**
  * Workers that acquire and release, and write down every attempt: nothing is sent a second time behind their back, so what
@@ -35,6 +37,7 @@ final class Load implements AutoCloseable {
     private static final int FRESH_KEY_WORKERS = 2;
 
     private final DrillPlan plan;
+    private final String keyTag;
     private final TicketingClient client;
     private final OwnerSource owners;
     private final BoundedHistory kept = new BoundedHistory(KEPT_OPERATIONS);
@@ -46,19 +49,29 @@ final class Load implements AutoCloseable {
 
     /** @param client that sends nothing again by itself */
     Load(DrillPlan plan, TicketingClient client, Random random) {
+        this(plan, client, random, "", _ -> {});
+    }
+
+    /**
+     * @param keyTag part of each key's name, for loads that overlap in time and are checked one by one
+     * @param watcher told each operation when it is called and when it returns
+     */
+    Load(DrillPlan plan, TicketingClient client, Random random, String keyTag, Consumer<Operation> watcher) {
+        this.keyTag = keyTag;
         this.plan = plan;
         this.client = client;
         this.owners = new OwnerSource(random);
         this.counts = new OperationCounts(System.nanoTime(), plan.keys());
-        this.recorder = new HistoryRecorder(System::nanoTime, kept.andThen(counts));
+        this.recorder =
+                new HistoryRecorder(System::nanoTime, kept.andThen(counts).andThen(watcher));
     }
 
     void start() {
         for (int i = 0; i < plan.workers(); i++) {
-            work(i, (worker, turn) -> "drill-" + (worker + turn) % plan.keys());
+            work(i, (worker, turn) -> "drill-" + keyTag + (worker + turn) % plan.keys());
         }
         for (int i = 0; i < FRESH_KEY_WORKERS; i++) {
-            work(plan.workers() + i, (worker, turn) -> FRESH_KEYS + worker + "-" + turn);
+            work(plan.workers() + i, (worker, turn) -> FRESH_KEYS + keyTag + worker + "-" + turn);
         }
     }
 
@@ -108,6 +121,7 @@ final class Load implements AutoCloseable {
 
     /** Until somebody says that it is given back, or is not held any more. */
     private void giveBack(int worker, KeySet keys, long token) {
+        pause(plan.hold().toMillis());
         Outcome outcome = release(worker, keys, token);
         while (!ending && (outcome instanceof Outcome.Unknown || outcome instanceof Outcome.NothingDone)) {
             outcome = release(worker, keys, token);
@@ -135,11 +149,15 @@ final class Load implements AutoCloseable {
 
     private static void pauseUnlessServed(Outcome outcome) {
         if (outcome instanceof Outcome.Unknown || outcome instanceof Outcome.NothingDone) {
-            try {
-                TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
-            } catch (InterruptedException ending) {
-                Thread.currentThread().interrupt();
-            }
+            pause(PAUSE_MILLIS);
+        }
+    }
+
+    private static void pause(long millis) {
+        try {
+            TimeUnit.MILLISECONDS.sleep(millis);
+        } catch (InterruptedException ending) {
+            Thread.currentThread().interrupt();
         }
     }
 

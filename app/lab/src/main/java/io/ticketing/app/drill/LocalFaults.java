@@ -1,17 +1,21 @@
 package io.ticketing.app.drill;
 
+import io.ticketing.app.localcluster.FaultyDisk;
 import io.ticketing.app.localcluster.LocalCluster;
 import io.ticketing.app.localcluster.LocalNetwork;
 import io.ticketing.app.localcluster.LocalNode;
 import java.io.IOException;
-import org.jspecify.annotations.Nullable;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
 
-/** Faults of a cluster of processes on this machine. Used by one thread. */
+/** Faults of a cluster of processes on this machine. Used by one thread at a time. */
 public final class LocalFaults implements FaultInjector {
+    private static final long END_SECONDS = 10;
+
     private final LocalCluster cluster;
     private final Transfer transfer;
-    private @Nullable LocalNode hit;
-    private @Nullable LocalNode paused;
+    private final List<Set<Fault>> active;
 
     /** Hands leadership over. */
     @FunctionalInterface
@@ -28,12 +32,24 @@ public final class LocalFaults implements FaultInjector {
     public LocalFaults(LocalCluster cluster, Transfer transfer) {
         this.cluster = cluster;
         this.transfer = transfer;
+        this.active = cluster.plan()
+                .slots()
+                .<Set<Fault>>mapToObj(_ -> EnumSet.noneOf(Fault.class))
+                .toList();
     }
 
     @Override
-    public Injection inject(Fault fault, int leaderSlot) throws IOException {
-        hit = cluster.node(leaderSlot);
-        return new Injection(fault, leaderSlot, begin(fault, hit));
+    public Injection inject(Fault fault, int slot) throws IOException {
+        long atNanos = begin(fault, cluster.node(slot));
+        if (fault.isUndone()) {
+            active.get(slot).add(fault);
+        }
+        return new Injection(fault, slot, atNanos);
+    }
+
+    /** What was done to this node and not undone. */
+    Set<Fault> of(int slot) {
+        return Set.copyOf(active.get(slot));
     }
 
     private long begin(Fault fault, LocalNode node) throws IOException {
@@ -42,10 +58,7 @@ public final class LocalFaults implements FaultInjector {
             case TRANSFER -> atNanos = transfer.from(node.slot());
             case SIGTERM -> node.stop();
             case SIGKILL -> node.kill();
-            case PAUSE -> {
-                node.pause();
-                paused = node;
-            }
+            case PAUSE -> node.pause();
             case CUT -> {
                 network().cutFromPeers(node.slot());
                 network().cutFromClients(node.slot());
@@ -54,6 +67,8 @@ public final class LocalFaults implements FaultInjector {
             case CUT_SENDING -> network().cutSending(node.slot());
             case CUT_HEARING -> network().cutHearing(node.slot());
             case CUT_CLIENTS -> network().cutFromClients(node.slot());
+            case SLOW_DISK -> disk(node).setSlow(true);
+            case FULL_DISK -> disk(node).setFull(true);
             case BY_HAND -> throw new IOException("What is done by hand is not done here.");
         }
         return atNanos;
@@ -63,14 +78,49 @@ public final class LocalFaults implements FaultInjector {
         return cluster.network().orElseThrow(() -> new IOException("This cluster's network is not one to cut."));
     }
 
-    @Override
-    public void repair() throws IOException {
-        cluster.network().ifPresent(LocalNetwork::heal);
-        if (paused != null) {
-            paused.resume();
+    private static FaultyDisk disk(LocalNode node) throws IOException {
+        return node.disk().orElseThrow(() -> new IOException("This node's disk is not one that can fail."));
+    }
+
+    /** Ends one fault, if the node has it. A node that it has ended is started again. */
+    void undo(Fault fault, int slot) throws IOException, InterruptedException {
+        if (!active.get(slot).remove(fault)) {
+            return;
         }
-        if (hit != null) {
-            hit.start();
+        LocalNode node = cluster.node(slot);
+        switch (fault) {
+            case SIGTERM, SIGKILL -> {
+                var _ = node.awaitEnd(END_SECONDS);
+                node.start();
+            }
+            case PAUSE -> node.resume();
+            case CUT -> {
+                network().healPeers(slot);
+                network().healClients(slot);
+            }
+            case CUT_PEERS, CUT_SENDING, CUT_HEARING -> network().healPeers(slot);
+            case CUT_CLIENTS -> network().healClients(slot);
+            case SLOW_DISK -> disk(node).setSlow(false);
+            case FULL_DISK -> {
+                disk(node).setFull(false);
+                node.start();
+            }
+            case TRANSFER, BY_HAND -> {}
+        }
+    }
+
+    /** Ends all faults of this node. */
+    void repair(int slot) throws IOException, InterruptedException {
+        // In reverse, so that the disk is sound and the process awake before it is waited for and started.
+        for (Fault fault : List.copyOf(active.get(slot)).reversed()) {
+            undo(fault, slot);
+        }
+    }
+
+    @Override
+    public void repair() throws IOException, InterruptedException {
+        for (int slot = 0; slot < active.size(); slot++) {
+            repair(slot);
         }
     }
 }

@@ -1,24 +1,36 @@
 package io.ticketing.app.drill;
 
-import io.ticketing.history.OperationText;
+import io.ticketing.app.words.Texts;
 import io.ticketing.history.Violation;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 
 /** Results for people, as a page that needs nothing else. */
 public final class ReportHtml {
     private static final int BAR_WIDTH = 6;
     private static final int STRIP_HEIGHT = 120;
 
-    private ReportHtml() {}
+    private final ReportText words;
+    private final Texts texts;
 
-    /** Of all runs, in order. */
-    public static String of(List<DrillResult> results, Instant now) {
-        StringBuilder page = new StringBuilder();
+    private ReportHtml(ReportText words) {
+        this.words = words;
+        this.texts = words.texts();
+    }
+
+    /** Of all runs, in order, in the language of these words. */
+    public static String of(List<DrillResult> results, Instant when, ReportText words) {
+        return new ReportHtml(words).page(results, when);
+    }
+
+    private String page(List<DrillResult> results, Instant when) {
+        StringBuilder page =
+                new StringBuilder("<!doctype html><html lang=\"%s\"><meta charset=\"utf-8\"><title>%s</title>\n"
+                        .formatted(texts.text("language"), texts.text("page.title")));
         page.append(
                 """
-                <!doctype html><html lang="en"><meta charset="utf-8"><title>Failover drill</title>
                 <style>
                 :root { color-scheme: light dark; font: 15px/1.5 system-ui, sans-serif }
                 body { max-width: 60rem; margin: 2rem auto; padding: 0 1rem }
@@ -27,30 +39,25 @@ public final class ReportHtml {
                 rect.grants { fill: #0969da } rect.fault { fill: #cf222e } rect.undone { fill: #1a7f37 }
                 </style>
                 """);
-        page.append("<h1>Failover drill</h1><p>").append(now).append("</p>");
-        page.append(verdict(Soundness.of(results)));
-        table(ReportText.ENGLISH.summary(results), page);
+        Soundness soundness = Soundness.of(results);
+        page.append("<h1>%s</h1><p>%s</p><p class=\"%s\">%s</p>"
+                .formatted(
+                        texts.text("page.title"),
+                        when,
+                        soundness.name().toLowerCase(Locale.ROOT),
+                        words.verdict(soundness)));
+        table(words.summary(results), page);
         results.forEach(result -> append(result, page));
-        page.append("<h2>Method</h2><p>")
-                .append(escaped(ReportText.ENGLISH.method()))
+        page.append("<h2>%s</h2><p>".formatted(texts.text("page.method")))
+                .append(escaped(words.method()))
                 .append("</p></html>\n");
         return page.toString();
     }
 
-    private static String verdict(Soundness soundness) {
-        return switch (soundness) {
-            case SOUND -> "<p class=\"sound\">Nothing was wrong.</p>";
-            case UNCHECKED ->
-                "<p class=\"unchecked\">No violation was found, but not everything could be checked; see the operations"
-                        + " checked. A shorter drill or fewer workers leave less to check.</p>";
-            case WRONG -> "<p class=\"wrong\">Something was wrong; see the violations.</p>";
-        };
-    }
-
-    private static void append(DrillResult result, StringBuilder page) {
-        page.append("<h2>").append(escaped(result.injection().fault().words())).append("</h2>");
+    private void append(DrillResult result, StringBuilder page) {
+        page.append("<h2>").append(escaped(words.fault(result.injection()))).append("</h2>");
         strip(result, page);
-        table(ReportText.ENGLISH.lines(result), page);
+        table(words.lines(result), page);
         result.violations().forEach(violation -> append(violation, page));
     }
 
@@ -63,21 +70,21 @@ public final class ReportHtml {
     }
 
     /** Grants in each tenth of a second, and where the fault began. */
-    private static void strip(DrillResult result, StringBuilder page) {
+    private void strip(DrillResult result, StringBuilder page) {
         List<Integer> grants = result.grantsPerTenth();
         int most = Math.max(1, Collections.max(grants));
-        page.append("<svg role=\"img\" aria-label=\"grants in each tenth of a second\" width=\"%s\" height=\"%s\">"
-                .formatted(grants.size() * BAR_WIDTH, STRIP_HEIGHT));
+        page.append(
+                "<svg role=\"img\" aria-label=\"%s\" width=\"100%%\" height=\"%3$s\" viewBox=\"0 0 %2$s %3$s\" preserveAspectRatio=\"none\">"
+                        .formatted(texts.text("page.strip", most), grants.size() * BAR_WIDTH, STRIP_HEIGHT));
         bar(result.faultTenth(), STRIP_HEIGHT, "fault", page);
         result.undoneTenth().ifPresent(tenth -> bar(tenth, STRIP_HEIGHT, "undone", page));
         for (int i = 0; i < grants.size(); i++) {
             bar(i, grants.get(i) * (STRIP_HEIGHT - 10) / most, "grants", page);
         }
-        page.append("</svg><p>Grants in each tenth of a second, ")
-                .append(most)
-                .append(" at most; the fault began at the red line")
-                .append(result.undoneTenth().isPresent() ? ", and was undone at the green one" : "")
-                .append(".</p>");
+        page.append("</svg><p>%s %s</p>"
+                .formatted(
+                        texts.text("page.strip", most),
+                        texts.text(result.undoneTenth().isPresent() ? "page.undone" : "page.fault")));
     }
 
     private static void bar(int tenth, int height, String kind, StringBuilder page) {
@@ -85,16 +92,14 @@ public final class ReportHtml {
                 .formatted(kind, tenth * BAR_WIDTH, STRIP_HEIGHT - height, BAR_WIDTH - 1, height));
     }
 
-    private static void append(Violation violation, StringBuilder page) {
-        long origin = violation.evidence().getFirst().callNanos();
+    private void append(Violation violation, StringBuilder page) {
+
         page.append("<h3 class=\"wrong\">")
-                .append(escaped(violation.rule().title()))
+                .append(escaped(words.said(violation.rule().problem())))
                 .append("</h3><p>")
-                .append(escaped(violation.sentence()))
+                .append(escaped(words.said(violation.problem())))
                 .append("</p><pre>");
-        violation.evidence().forEach(operation -> page.append(escaped(OperationText.line(operation, origin)))
-                .append('\n'));
-        page.append("</pre>");
+        page.append(escaped(words.evidence(violation))).append("</pre>");
     }
 
     private static String escaped(String text) {

@@ -1,16 +1,20 @@
 package io.ticketing.app.drill;
 
 import io.ticketing.app.words.Texts;
+import io.ticketing.history.OperationText;
+import io.ticketing.history.Violation;
 import io.ticketing.history.Violation.Rule;
+import io.ticketing.problem.Problem;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
 /** A result in words: figures with their names, in the order in which somebody asks for them. */
 public final class ReportText {
-    /** For the command line and for files. */
+    /** For the command line and for files that programs read. */
     public static final ReportText ENGLISH =
             new ReportText(Texts.beside(ReportText.class).inEnglish());
 
@@ -43,8 +47,7 @@ public final class ReportText {
     /** All of them. */
     public List<Line> lines(DrillResult result) {
         List<Line> lines = new ArrayList<>();
-        lines.add(line(
-                "fault", fault(result.injection().fault(), result.injection().slot())));
+        lines.add(line("fault", fault(result.injection())));
         lines.add(line("outage", millis(result.outageMillis())));
         lines.add(line("keyoutage", millis(result.worstKeyOutageMillis())));
         lines.add(line("leader", millis(result.newLeaderMillis())));
@@ -60,13 +63,16 @@ public final class ReportText {
         lines.add(wrongs("releaseslost", result, Rule.HELD_BY_NOBODY));
         lines.add(wrongs("others", result, Rule.RELEASED_UNGRANTED, Rule.RELEASED_TWICE, Rule.NO_ORDER));
         lines.add(line("checked", checked(result)));
-        lines.add(line("before", String.join(", ", result.queueBefore())));
-        lines.add(line("after", order(result)));
+        // A fault by a click comes without warning, so that no queue was set up for it.
+        if (!result.queueBefore().isEmpty()) {
+            lines.add(line("before", owners(result.queueBefore())));
+            lines.add(line("after", order(result)));
+        }
         return lines;
     }
 
     private String order(DrillResult result) {
-        return result.isOrderKnown() ? String.join(", ", result.queueAfter()) : texts.text("order.unknown");
+        return result.isOrderKnown() ? owners(result.queueAfter()) : texts.text("order.unknown");
     }
 
     /** Several runs in one: the middle of each time, between the shortest and the longest. Empty for a single run. */
@@ -92,16 +98,56 @@ public final class ReportText {
         return new Line(id, texts.text("figure." + id), value);
     }
 
-    private String fault(Fault fault, int slot) {
-        String what = texts.text("fault." + fault.label());
-        return slot < 0 ? what : texts.text("at.node", what, slot);
+    /** What was done to which node. */
+    public String fault(Injection injection) {
+        if (!injection.onLeader()) {
+            return texts.text("at.follower", action(injection.fault()), injection.slot());
+        }
+        String what = texts.text("fault." + injection.fault().label());
+        return injection.slot() < 0 ? what : texts.text("at.node", what, injection.slot());
     }
 
-    private String millis(double millis) {
+    /** In a word or three, as on a button. */
+    public String action(Fault fault) {
+        return texts.text("action." + fault.label());
+    }
+
+    /** Whether something was wrong, in a sentence. */
+    public String verdict(Soundness soundness) {
+        return texts.text("verdict." + soundness);
+    }
+
+    Texts texts() {
+        return texts;
+    }
+
+    String said(Problem problem) {
+        return texts.text("problem", problem);
+    }
+
+    /** The operations that show a violation, a line for each. */
+    public String evidence(Violation violation) {
+        long origin = violation.evidence().getFirst().callNanos();
+        Locale language = Locale.of(texts.text("language"));
+        return violation.evidence().stream()
+                .map(operation -> OperationText.line(operation, origin, language))
+                .collect(Collectors.joining("\n"));
+    }
+
+    /** Results have them as "owner 1", which JSON promises. */
+    private String owners(List<String> queue) {
+        return queue.stream()
+                .map(owner -> owner.replace("owner", texts.text("owner")))
+                .collect(Collectors.joining(", "));
+    }
+
+    /** Whole milliseconds with their unit. */
+    public String millis(double millis) {
         return Double.isInfinite(millis) ? texts.text("never") : texts.text("millis", Math.round(millis));
     }
 
-    private String millis(OptionalLong millis) {
+    /** The same, or "never". */
+    public String millis(OptionalLong millis) {
         return millis(Median.orNever(millis));
     }
 

@@ -63,6 +63,13 @@ public final class LocalCluster implements AutoCloseable {
         }
     }
 
+    /** Gives each node a disk that can be made slow or full; before the start. */
+    public void useFaultyDisks() throws IOException {
+        for (LocalNode node : nodes) {
+            node.useFaultyDisk();
+        }
+    }
+
     private void layNetwork() throws IOException {
         LocalNetwork laid = LocalNetwork.of(plan);
         network = Optional.of(laid);

@@ -7,10 +7,10 @@ import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 
 /**
  * What lies between the nodes of a local cluster, and between them and their clients, where it can be cut. Each node reaches
@@ -26,6 +26,9 @@ public final class LocalNetwork implements AutoCloseable {
 
     private final Map<Integer, List<HostPort>> detoursOf = new HashMap<>();
     private final Map<Integer, List<ProxiedLink>> clients = new HashMap<>();
+
+    private final BitSet unheard = new BitSet();
+    private final BitSet deaf = new BitSet();
 
     private record Pair(int from, int to) {}
 
@@ -82,22 +85,37 @@ public final class LocalNetwork implements AutoCloseable {
     }
 
     /** What the node sends to the other nodes does not arrive; what they send does. */
-    public void cutSending(int slot) {
-        cut(slot, ProxiedLink::there, ProxiedLink::back);
+    public synchronized void cutSending(int slot) {
+        unheard.set(slot);
+        applyCuts();
     }
 
     /** What the other nodes send to the node does not arrive; what it sends does. */
-    public void cutHearing(int slot) {
-        cut(slot, ProxiedLink::back, ProxiedLink::there);
+    public synchronized void cutHearing(int slot) {
+        deaf.set(slot);
+        applyCuts();
     }
 
-    private void cut(
-            int slot, Function<ProxiedLink, LinkDirection> outgoing, Function<ProxiedLink, LinkDirection> incoming) {
+    /** The node reaches the other nodes again, except those that are cut off themselves. */
+    public synchronized void healPeers(int slot) {
+        unheard.clear(slot);
+        deaf.clear(slot);
+        applyCuts();
+    }
+
+    private void applyCuts() {
         peers.forEach((pair, link) -> {
-            if (pair.from() == slot || pair.to() == slot) {
-                (pair.from() == slot ? outgoing : incoming).apply(link).cut();
-            }
+            applyCut(link.there(), pair.from(), pair.to());
+            applyCut(link.back(), pair.to(), pair.from());
         });
+    }
+
+    private void applyCut(LinkDirection direction, int sender, int receiver) {
+        if (unheard.get(sender) || deaf.get(receiver)) {
+            direction.cut();
+        } else if (!direction.isOpen()) {
+            direction.heal();
+        }
     }
 
     /** The node and its clients hear nothing of each other any more. */
@@ -105,10 +123,17 @@ public final class LocalNetwork implements AutoCloseable {
         clients.getOrDefault(slot, List.of()).forEach(ProxiedLink::cut);
     }
 
+    /** Its clients reach the node again. */
+    public void healClients(int slot) {
+        clients.getOrDefault(slot, List.of()).forEach(ProxiedLink::heal);
+    }
+
     /** Everything passes again. */
     public void heal() {
-        peers.values().forEach(ProxiedLink::heal);
-        clients.values().forEach(links -> links.forEach(ProxiedLink::heal));
+        for (int slot : clients.keySet()) {
+            healPeers(slot);
+            healClients(slot);
+        }
     }
 
     @Override

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,8 @@ public final class LocalNode {
     private final NodeEvents events;
     private final Signals signals;
     private List<HostPort> detours = List.of();
+    private List<String> javaFlags = List.of();
+    private Optional<FaultyDisk> disk = Optional.empty();
     private @Nullable Process process;
 
     LocalNode(ClusterPlan plan, int slot, NodeEvents events, Signals signals) {
@@ -45,12 +48,24 @@ public final class LocalNode {
         detours = addresses;
     }
 
+    synchronized void useFaultyDisk() throws IOException {
+        FaultyDisk faulty = new FaultyDisk(plan.directory().resolve("disk-" + slot));
+        javaFlags = List.of(faulty.prepare());
+        disk = Optional.of(faulty);
+    }
+
+    /** Empty unless its cluster was told {@link LocalCluster#useFaultyDisks}. */
+    public synchronized Optional<FaultyDisk> disk() {
+        return disk;
+    }
+
     /** Starts it; does nothing while it runs. */
     public synchronized void start() throws IOException {
         if (isRunning()) {
             return;
         }
         ProcessBuilder builder = Program.with(plan.arguments(slot));
+        builder.command().addAll(1, javaFlags);
         builder.environment()
                 .put(IdentityFingerprint.VARIABLE, plan.fingerprint().toString());
         if (!detours.isEmpty()) {
@@ -149,7 +164,7 @@ public final class LocalNode {
     }
 
     /** Whether it ended within the time. */
-    boolean awaitEnd(long seconds) throws InterruptedException {
+    public boolean awaitEnd(long seconds) throws InterruptedException {
         Process waitedFor;
         synchronized (this) {
             waitedFor = process;

@@ -5,6 +5,7 @@ import io.ticketing.observer.ObserverToken;
 import io.ticketing.problem.ProblemException;
 import io.ticketing.protocol.IdentityFingerprint;
 import io.ticketing.protocol.WireVersion;
+import io.ticketing.server.TicketingServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +14,8 @@ import java.util.List;
 
 /** A local cluster on ports that are free, whose data goes with it. */
 public final class TemporaryCluster implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration ROUND = Duration.ofSeconds(10);
+    private static final int ROUNDS = 9;
     private static final int FIRST_PORT = 15_225;
     private static final int LAST_PORT = 20_000;
     private static final int PORTS = 10;
@@ -26,15 +28,16 @@ public final class TemporaryCluster implements AutoCloseable {
     }
 
     /**
-     * Starts one of this wire; clients of wire 0.3 need not know its identity.
+     * Starts one of this wire, whose network and disks can fail; clients of wire 0.3 need not know its identity.
      *
      * @throws IOException with a sentence for people; nothing runs then
      */
-    public static TemporaryCluster start(int size, WireVersion wire, boolean cuttable) throws IOException {
-        ClusterPlan plan = freePlan(size, wire, cuttable, Files.createTempDirectory("ticketing-cluster-"));
+    public static TemporaryCluster start(int size, WireVersion wire) throws IOException {
+        ClusterPlan plan = freePlan(size, wire, true, Files.createTempDirectory("ticketing-cluster-"));
         TemporaryCluster started = new TemporaryCluster(new LocalCluster(plan, new NodeEvents() {}));
         Runtime.getRuntime().addShutdownHook(started.atExit);
         try {
+            started.cluster.useFaultyDisks();
             started.cluster.start();
             return started;
         } catch (IOException cannot) {
@@ -62,6 +65,11 @@ public final class TemporaryCluster implements AutoCloseable {
         throw new ProblemException(AppProblem.of("cluster.noports", FIRST_PORT, LAST_PORT));
     }
 
+    /** Of its nodes, which run this very program. */
+    public String release() {
+        return TicketingServer.version();
+    }
+
     /** Its nodes. */
     public LocalCluster cluster() {
         return cluster;
@@ -70,10 +78,21 @@ public final class TemporaryCluster implements AutoCloseable {
     /**
      * Waits until all nodes follow one leader.
      *
-     * @throws IOException with a sentence for people, if they do not within a minute and a half
+     * @throws IOException with a sentence for people, if they do not within a minute and a half, or one of them has ended
      */
     public void awaitWhole() throws IOException, InterruptedException {
-        cluster.awaitWhole(ObserverToken.NONE, PATIENCE);
+        for (int round = 1; ; round++) {
+            try {
+                cluster.awaitWhole(ObserverToken.NONE, ROUND);
+                return;
+            } catch (IOException late) {
+                if (round == ROUNDS
+                        || !cluster.plan().slots().allMatch(slot -> cluster.node(slot)
+                                .isRunning())) {
+                    throw late;
+                }
+            }
+        }
     }
 
     /** Stops its nodes and removes its data; waits for that. */

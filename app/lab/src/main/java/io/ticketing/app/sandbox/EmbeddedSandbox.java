@@ -1,11 +1,9 @@
 package io.ticketing.app.sandbox;
 
+import io.ticketing.app.drill.DrillResults;
+import io.ticketing.app.drill.LocalLab;
 import io.ticketing.app.intent.Sandbox;
-import io.ticketing.app.localcluster.ClusterPlan;
-import io.ticketing.app.localcluster.TemporaryCluster;
-import io.ticketing.app.state.Endpoint;
 import io.ticketing.app.state.Target;
-import io.ticketing.app.state.Tokens;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.HostPort;
@@ -33,11 +31,11 @@ public final class EmbeddedSandbox implements Sandbox {
     private static final LockLimits LIMITS = new LockLimits(64, 4_096, 1_000_000, 1_000, 1_024);
 
     private final Function<HostPort, AutoCloseable> load;
+    private final LocalLab lab = new LocalLab(new DrillResults());
     private final HostPort wanted;
     private final Consumer<String> announce;
     private @Nullable TicketingServer server;
     private @Nullable AutoCloseable running;
-    private @Nullable TemporaryCluster cluster;
 
     /**
      * A sandbox for free ports that does not run yet.
@@ -125,11 +123,7 @@ public final class EmbeddedSandbox implements Sandbox {
     @Override
     public Start startCluster(int nodes) {
         try {
-            TemporaryCluster started =
-                    cluster == null ? TemporaryCluster.start(nodes, WireVersion.V0_3, false) : cluster;
-            cluster = started;
-            started.awaitWhole();
-            return new Start.Running(targetOf(started.cluster().plan()));
+            return new Start.Running(lab.start(nodes));
         } catch (IOException cannot) {
             return new Start.Failed(Problem.from(cannot));
         } catch (InterruptedException closing) {
@@ -138,21 +132,18 @@ public final class EmbeddedSandbox implements Sandbox {
         }
     }
 
-    private static Target targetOf(ClusterPlan plan) {
-        List<Endpoint> endpoints = plan.slots()
-                .mapToObj(slot -> new Endpoint(plan.client(slot), plan.observer(slot)))
-                .toList();
-        return new Target("Local cluster", endpoints, Tokens.NONE);
+    /** What runs its cluster. */
+    public LocalLab lab() {
+        return lab;
     }
 
     @Override
     public void close() {
         closeQuietly(running);
         closeQuietly(server);
-        closeQuietly(cluster);
+        lab.close();
         running = null;
         server = null;
-        cluster = null;
     }
 
     private static void closeQuietly(@Nullable AutoCloseable closeable) {

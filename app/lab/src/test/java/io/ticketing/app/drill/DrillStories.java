@@ -4,7 +4,6 @@ import io.ticketing.history.Operation;
 import io.ticketing.history.Outcome;
 import io.ticketing.history.Request;
 import io.ticketing.history.Violation;
-import io.ticketing.observer.proto.Role;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
@@ -20,49 +19,25 @@ public final class DrillStories {
     /** When the fault began, in tenths of a second. */
     public static final int FAULT_TENTH = 30;
 
-    private static final int SERVED_AGAIN_TENTH = 40;
     private static final int UNDONE_TENTH = 110;
     private static final int LAST_TENTH = 150;
 
     private DrillStories() {}
 
-    /** This far, one tenth of a second after another; a killed leader is silent from the fault on. */
-    public static List<DrillMoment> moments(int tenths) {
-        List<DrillMoment> moments = new ArrayList<>();
-        long grants = 0;
-        for (int tenth = 0; tenth < tenths; tenth++) {
-            grants += grantsIn(tenth);
-            moments.add(moment(tenth, grants));
-        }
-        return moments;
-    }
-
-    private static int grantsIn(int tenth) {
-        boolean served = tenth < FAULT_TENTH || tenth >= SERVED_AGAIN_TENTH;
+    private static int grantsIn(int tenth, int outageMillis) {
+        boolean served = tenth < FAULT_TENTH || tenth >= FAULT_TENTH + outageMillis / 100;
         return served ? 40 + tenth * 7 % 23 : 0;
     }
 
-    private static DrillMoment moment(int tenth, long grants) {
-        long now = tenth * 100L;
-        boolean broken = tenth >= FAULT_TENTH;
-        boolean led = tenth >= SERVED_AGAIN_TENTH - 1;
-        DrillPhase phase = tenth >= UNDONE_TENTH ? DrillPhase.UNDONE : broken ? DrillPhase.FAULT : DrillPhase.LOAD;
-        return new DrillMoment(
-                phase,
-                now,
-                grants,
-                broken ? OptionalLong.of(FAULT_TENTH * 100L) : OptionalLong.empty(),
-                tenth >= UNDONE_TENTH ? OptionalLong.of(UNDONE_TENTH * 100L) : OptionalLong.empty(),
-                led ? OptionalLong.of((SERVED_AGAIN_TENTH - 1) * 100L) : OptionalLong.empty(),
-                nodes(now, broken, led));
+    /** A kill on the lab with an outage of this length, as it is kept. */
+    public static DrillRecord kept(long wallMillis, long faultNanos, int outageMillis) {
+        return kept(wallMillis, result(List.of(), "", faultNanos, outageMillis));
     }
 
-    private static List<NodePart> nodes(long nowMillis, boolean broken, boolean led) {
-        return List.of(
-                new NodePart(0, Role.ROLE_LEADER, 4, broken ? nowMillis - FAULT_TENTH * 100L : 20),
-                new NodePart(
-                        1, led ? Role.ROLE_LEADER : broken ? Role.ROLE_CANDIDATE : Role.ROLE_FOLLOWER, led ? 5 : 4, 30),
-                new NodePart(2, Role.ROLE_FOLLOWER, led ? 5 : 4, 10));
+    /** Any result as it is kept. */
+    public static DrillRecord kept(long wallMillis, DrillResult result) {
+        return new DrillRecord(
+                wallMillis, "0.1.0", DrillRecord.Setup.of(LocalLab.NAME, 3, SteadyLoad.PLAN), false, result);
     }
 
     /** A kill after which nothing was wrong. */
@@ -82,7 +57,7 @@ public final class DrillStories {
         return result(
                 List.of(new Violation(
                         Violation.Rule.TWO_HOLDERS,
-                        "drill-3 was granted with token 812 while the lease of token 811 ran and nobody had released it.",
+                        Problem.of("check.holders", 812, "drill-3", 811),
                         List.of(first, second))),
                 "");
     }
@@ -98,18 +73,22 @@ public final class DrillStories {
     }
 
     private static DrillResult result(List<Violation> violations, String unchecked) {
+        return result(violations, unchecked, 0, 1_012);
+    }
+
+    private static DrillResult result(List<Violation> violations, String unchecked, long faultNanos, int outageMillis) {
         List<Integer> grants = new ArrayList<>();
         for (int tenth = 0; tenth < LAST_TENTH; tenth++) {
-            grants.add(grantsIn(tenth));
+            grants.add(grantsIn(tenth, outageMillis));
         }
         List<String> queue = List.of("owner 1", "owner 2", "owner 3", "owner 4", "owner 5");
         return new DrillResult(
-                new Injection(Fault.SIGKILL, 0, FAULT_TENTH * 100_000_000L),
-                1_012,
+                new Injection(Fault.SIGKILL, 0, faultNanos),
+                outageMillis,
                 31,
                 Map.of("drill-0", 1_180.0, "drill-1", 3_340.0),
-                OptionalLong.of(930),
-                OptionalLong.of(1_004),
+                OptionalLong.of(outageMillis - 82),
+                OptionalLong.of(outageMillis - 8),
                 Map.of("granted", 6_120L),
                 Map.of("released", 6_104L),
                 queue,

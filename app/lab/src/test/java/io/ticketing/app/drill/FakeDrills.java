@@ -2,6 +2,7 @@ package io.ticketing.app.drill;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Drills that go as a test lets them. Used by one thread at a time. */
 public final class FakeDrills implements Drills {
@@ -13,12 +14,16 @@ public final class FakeDrills implements Drills {
         public void at(DrillMoment moment) {}
 
         @Override
-        public void asks(int leaderSlot) {}
+        public void asks(Optional<DrillStep> step) {}
 
         @Override
         public void ended(DrillEnd end) {}
     };
 
+    /** Without a cluster at first. */
+    public final FakeLab lab = new FakeLab();
+
+    private final DrillResults results = new DrillResults();
     private int signs;
     private int stops;
 
@@ -29,6 +34,16 @@ public final class FakeDrills implements Drills {
     public void start(DrillOrder order, DrillListener heard) {
         orders.add(order);
         listener = heard;
+    }
+
+    @Override
+    public Lab lab() {
+        return lab;
+    }
+
+    @Override
+    public DrillResults results() {
+        return results;
     }
 
     /** Who listens to the drill that was ordered last. */

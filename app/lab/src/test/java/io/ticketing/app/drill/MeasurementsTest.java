@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 final class MeasurementsTest {
     private static final long MILLI = 1_000_000L;
     private static final long LEASE_NANOS = 3_000 * MILLI;
-    private static final QueueProbe.Order NO_QUEUE = new QueueProbe.Order(List.of(), List.of());
+    private static final QueueProbe.Order LOST_QUEUE = new QueueProbe.Order(List.of("owner 1"), List.of());
 
     private final List<Operation> operations = new ArrayList<>();
     private final List<LeaderSeen> leaders = new ArrayList<>();
@@ -141,7 +141,8 @@ final class MeasurementsTest {
 
         assertThat(result.soundness()).isEqualTo(Soundness.WRONG);
         assertThat(result.count(Rule.TOKEN_TWICE)).isPositive();
-        assertThat(ReportHtml.of(List.of(result), Instant.EPOCH)).contains("A token used twice", "token 1");
+        assertThat(ReportHtml.of(List.of(result), Instant.EPOCH, ReportText.ENGLISH))
+                .contains("A token used twice", "token 1");
         assertThat(ReportJson.of(List.of(result))).contains("token_twice", "\"sound\" : false");
     }
 
@@ -164,7 +165,7 @@ final class MeasurementsTest {
         assertThat(result.acquires()).containsEntry("granted", 200L);
         assertThat(result.soundness()).isEqualTo(Soundness.UNCHECKED);
         assertThat(ReportText.ENGLISH.lines(result)).noneMatch(ReportText.Line::isBad);
-        assertThat(ReportHtml.of(List.of(result), Instant.EPOCH))
+        assertThat(ReportHtml.of(List.of(result), Instant.EPOCH, ReportText.ENGLISH))
                 .contains("not everything could be checked", "5; 395 later operations were not kept")
                 .doesNotContain("Something was wrong");
         assertThat(ReportJson.of(List.of(result))).contains("\"sound\" : false", "\"verdict\" : \"unchecked\"");
@@ -194,7 +195,8 @@ final class MeasurementsTest {
         held("a", 900);
         List<DrillResult> results = List.of(resultOfAFaultAt(1_000));
 
-        assertThat(ReportHtml.of(results, Instant.EPOCH)).contains("Nothing was wrong.", "150 ms", "<svg");
+        assertThat(ReportHtml.of(results, Instant.EPOCH, ReportText.ENGLISH))
+                .contains("Nothing was wrong.", "150 ms", "<svg");
         assertThat(ReportJson.of(results)).contains("150 ms", "\"sound\" : true", "\"fault\" : \"sigkill\"");
     }
 
@@ -207,7 +209,7 @@ final class MeasurementsTest {
                         new ReportText.Line("runs", "runs", "3"),
                         new ReportText.Line("medianoutage", "median outage", "500 ms (400 ms to 900 ms)"),
                         new ReportText.Line("violations", "violations in all", "0"));
-        assertThat(ReportHtml.of(runs, Instant.EPOCH)).contains("500 ms (400 ms to 900 ms)");
+        assertThat(ReportHtml.of(runs, Instant.EPOCH, ReportText.ENGLISH)).contains("500 ms (400 ms to 900 ms)");
         assertThat(ReportJson.of(runs)).contains("\"median\" : 500.0");
     }
 
@@ -240,7 +242,7 @@ final class MeasurementsTest {
         Injection injection = new Injection(Fault.CUT, 0, 1_000 * MILLI);
         DrillResult result = new Measurements(
                         History.of(operations), counts(), 1_450 * MILLI, 2_000 * MILLI, injection, leaders)
-                .result(NO_QUEUE);
+                .result(LOST_QUEUE);
 
         assertThat(result.outageMillis()).isEqualTo(400);
         assertThat(result.undoneOutageMillis()).isEqualTo(400);
@@ -249,7 +251,8 @@ final class MeasurementsTest {
         assertThat(ReportText.ENGLISH.lines(result))
                 .contains(new ReportText.Line("undone", "outage once it was undone", "400 ms"));
         assertThat(ReportJson.of(List.of(result))).contains("\"undoneTenth\" : 14");
-        assertThat(ReportHtml.of(List.of(result), Instant.EPOCH)).contains("class=\"undone\"");
+        assertThat(ReportHtml.of(List.of(result), Instant.EPOCH, ReportText.ENGLISH))
+                .contains("class=\"undone\"");
     }
 
     @Test
@@ -266,7 +269,7 @@ final class MeasurementsTest {
                         2_000 * MILLI,
                         new Injection(Fault.CUT, 0, 1_000 * MILLI),
                         leaders)
-                .result(NO_QUEUE);
+                .result(LOST_QUEUE);
 
         assertThat(result.outageMillis()).isEqualTo(800);
         assertThat(result.undoneOutageMillis()).isEqualTo(100);
@@ -287,7 +290,7 @@ final class MeasurementsTest {
 
     private DrillResult resultOfAFaultAt(long millis, History history) {
         Injection injection = new Injection(Fault.SIGKILL, 0, millis * MILLI);
-        return new Measurements(history, counts(), 2_000 * MILLI, 2_000 * MILLI, injection, leaders).result(NO_QUEUE);
+        return new Measurements(history, counts(), 2_000 * MILLI, 2_000 * MILLI, injection, leaders).result(LOST_QUEUE);
     }
 
     private OperationCounts counts() {

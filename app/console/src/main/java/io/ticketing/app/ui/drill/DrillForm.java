@@ -10,24 +10,17 @@ import java.util.OptionalInt;
 /**
  * What was chosen and typed for a drill, and what it means. Immutable.
  *
- * @param place where it is to run
  * @param workers as typed
  * @param keys as typed
  * @param seconds as typed
+ * @param name of the cluster, as typed
  */
-record DrillForm(Place place, Fault fault, String workers, String keys, String seconds) {
-    static final DrillForm FIRST = new DrillForm(Place.OWN3, Fault.SIGKILL, "16", "8", "8");
+record DrillForm(Fault fault, String workers, String keys, String seconds, String name) {
+    static final DrillForm FIRST = new DrillForm(Fault.SIGKILL, "16", "8", "8", "");
 
     private static final int MAX_WORKERS = 512;
     private static final int MAX_KEYS = 1_024;
     private static final int MAX_SECONDS = 300;
-
-    /** Where a drill can run. */
-    enum Place {
-        OWN3,
-        OWN5,
-        RUNNING
-    }
 
     /** The number of workers, or empty when it is none. */
     OptionalInt workerCount() {
@@ -53,53 +46,27 @@ record DrillForm(Place place, Fault fault, String workers, String keys, String s
         }
     }
 
-    /**
-     * The name of the string that says what is wrong, or empty.
-     *
-     * @param there the cluster that is connected
-     */
-    Optional<String> problem(DrillTarget there) {
+    /** The name of the string that says what is wrong, or empty. */
+    Optional<String> problem() {
         if (workerCount().isEmpty()) {
             return Optional.of("problem.workers");
         }
         if (keyCount().isEmpty()) {
             return Optional.of("problem.keys");
         }
-        if (afterSeconds().isEmpty()) {
-            return Optional.of("problem.seconds");
-        }
-        return place == Place.RUNNING ? problemThere(there) : Optional.empty();
+        return afterSeconds().isEmpty() ? Optional.of("problem.seconds") : Optional.empty();
     }
 
-    private Optional<String> problemThere(DrillTarget there) {
-        return switch (there) {
-            case DrillTarget.Nothing _ -> Optional.of("problem.unconnected");
-            case DrillTarget.Single _ -> Optional.of("problem.single");
-            case DrillTarget.Cluster(DrillOrder.Running place)
-            when place.safeguards().readOnly() -> Optional.of("problem.readonly");
-            case DrillTarget.Cluster(DrillOrder.Running place)
-            when place.safeguards().production() -> Optional.of("problem.production");
-            case DrillTarget.Cluster _ ->
-                fault == Fault.TRANSFER || fault == Fault.BY_HAND ? Optional.empty() : Optional.of("problem.theirs");
-        };
-    }
-
-    /** What is wanted, or empty while something is wrong. */
-    Optional<DrillOrder> order(DrillTarget there) {
-        if (problem(there).isPresent()) {
-            return Optional.empty();
-        }
-        DrillOrder.Place chosen =
-                switch (place) {
-                    case OWN3 -> new DrillOrder.Own(3);
-                    case OWN5 -> new DrillOrder.Own(5);
-                    case RUNNING -> ((DrillTarget.Cluster) there).place();
-                };
-        return Optional.of(new DrillOrder(
-                chosen,
-                fault,
-                workerCount().getAsInt(),
-                keyCount().getAsInt(),
-                afterSeconds().getAsInt()));
+    /** What is wanted, or empty while a number is wrong. */
+    Optional<DrillOrder> order(DrillOrder.Cluster cluster) {
+        return problem().isPresent()
+                ? Optional.empty()
+                : Optional.of(new DrillOrder(
+                        cluster,
+                        fault,
+                        workerCount().getAsInt(),
+                        keyCount().getAsInt(),
+                        afterSeconds().getAsInt(),
+                        name.strip()));
     }
 }

@@ -1,16 +1,18 @@
 package io.ticketing.app.ui.drill;
 
 import io.ticketing.app.drill.Fault;
+import io.ticketing.app.drill.ReportText;
+import io.ticketing.app.state.Target;
 import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.Ems;
 import io.ticketing.app.ui.kit.FieldChecks;
 import io.ticketing.app.ui.kit.Inputs;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
-import io.ticketing.app.ui.kit.Retranslation;
+import io.ticketing.app.ui.kit.ShownLists;
 import io.ticketing.app.words.Texts;
 import java.util.List;
-import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
@@ -22,46 +24,48 @@ import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.FlowPane;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/** Where, what, how much and how long, the buttons, and what the fault means or why it cannot start. */
+/** What, how much and how long, the button, and what the fault means or why it cannot start. */
 final class DrillFormPane extends VBox {
     private static final double NUMBER_WIDTH = 56;
 
     private final Texts texts;
     private final DrillViewModel model;
     private final FieldChecks checks = new FieldChecks();
-    private final ComboBox<DrillForm.Place> place;
+
     private final ComboBox<Fault> fault;
     private final TextField workers = number("drill-workers", DrillForm.FIRST.workers());
     private final TextField keys = number("drill-keys", DrillForm.FIRST.keys());
     private final TextField seconds = number("drill-seconds", DrillForm.FIRST.seconds());
     private final Button start;
-    private final Button stop;
+    private final TextField name = new TextField();
+    private final Node naming;
+    private Optional<Target> target = Optional.empty();
     private final Label sentence = Labels.wrapped("");
 
     DrillFormPane(DrillViewModel model, Texts texts) {
         super(6);
         this.model = model;
         this.texts = texts;
-        this.start = Buttons.of("drill-start", texts.text("start"), model::start);
-        this.stop = Buttons.of("drill-stop", texts.text("stop"), model::stop);
-        start.setDefaultButton(true);
+        this.start = Buttons.of("drill-start", texts.text("start"), this::start);
+        name.setId("drill-name");
+        this.naming = named("name", name);
+        naming.managedProperty().bind(naming.visibleProperty());
         getStyleClass().add("drill-form");
-        this.place =
-                Inputs.list("drill-place", List.of(DrillForm.Place.values()), DrillForm.FIRST.place(), this::words);
-        this.fault = Inputs.list("drill-fault", List.of(Fault.values()), DrillForm.FIRST.fault(), this::words);
+
+        this.fault =
+                Inputs.list("drill-fault", List.of(Fault.values()), DrillForm.FIRST.fault(), ReportText.SPOKEN::action);
         FlowPane fields = new FlowPane(
                 14,
                 6,
-                named("place", place),
                 named("fault", fault),
                 named("workers", workers),
                 named("keys", keys),
                 named("seconds", seconds),
-                new HBox(6, start, stop));
+                naming,
+                start);
         sentence.setId("drill-sentence");
         sentence.setMinHeight(Region.USE_PREF_SIZE);
         getChildren().addAll(fields, sentence);
@@ -69,12 +73,11 @@ final class DrillFormPane extends VBox {
         check(keys, form -> form.keyCount(), "problem.keys");
         check(seconds, form -> form.afterSeconds(), "problem.seconds");
         seconds.setPromptText(texts.text("seconds.hint"));
-        List.of(workers, keys, seconds).forEach(field -> field.textProperty().addListener(_ -> typed()));
-        place.valueProperty().addListener(_ -> typed());
+        List.of(workers, keys, seconds, name)
+                .forEach(field -> field.textProperty().addListener(_ -> typed()));
+
         fault.valueProperty().addListener(_ -> typed());
-        model.connectedProperty().addListener(_ -> refresh());
-        model.shownProperty().addListener(_ -> refresh());
-        Retranslation.whenDone(this, this::refresh);
+        seconds.setTooltip(new Tooltip(texts.text("seconds.hint")));
         typed();
     }
 
@@ -85,16 +88,14 @@ final class DrillFormPane extends VBox {
         return field;
     }
 
-    private String words(DrillForm.Place value) {
-        return texts.text("place." + value.name().toLowerCase(Locale.ROOT));
+    /** Each drill on production wants the name anew. */
+    private void start() {
+        model.start();
+        name.clear();
     }
 
-    private String words(Fault value) {
-        return texts.text("fault." + value.label());
-    }
-
-    private Node named(String name, Control field) {
-        return Panes.row(6, Labels.naming(texts.text(name), field, "muted"), field);
+    private Node named(String title, Control field) {
+        return Panes.row(6, Labels.naming(texts.text(title), field, "muted"), field);
     }
 
     private void check(TextField field, Function<DrillForm, OptionalInt> value, String problem) {
@@ -102,27 +103,32 @@ final class DrillFormPane extends VBox {
     }
 
     private DrillForm form() {
-        return new DrillForm(place.getValue(), fault.getValue(), workers.getText(), keys.getText(), seconds.getText());
+        return new DrillForm(chosen(), workers.getText(), keys.getText(), seconds.getText(), name.getText());
     }
 
     private void typed() {
         model.type(form());
-        refresh();
     }
 
-    private void refresh() {
-        boolean running = model.shown().isRunning();
-        Optional<String> problem = model.problem();
-        List.of(place, fault, workers, keys, seconds).forEach(field -> field.setDisable(running));
-        start.setDisable(running || problem.isPresent());
-        stop.setDisable(model.shown().stage() != DrillShown.Stage.RUNNING);
-        sentence.setText(problem.map(texts::text).orElseGet(this::meaning));
-        sentence.getStyleClass().setAll("label", problem.isPresent() ? "problem" : "hint");
-        seconds.setTooltip(new Tooltip(texts.text("seconds.hint")));
+    /** The list has no value for a moment while its items are replaced. */
+    private Fault chosen() {
+        return Objects.requireNonNullElse(fault.getValue(), Fault.BY_HAND);
     }
 
-    private String meaning() {
-        String what = texts.text("what." + fault.getValue().label());
-        return place.getValue() == DrillForm.Place.RUNNING ? texts.text("load.hint", what) : what;
+    void refresh() {
+        if (!target.equals(model.target()) || !fault.getItems().equals(model.faults())) {
+            target = model.target();
+            name.clear();
+            fault.setValue(null);
+            fault.getItems().setAll(model.faults());
+            fault.setValue(model.faults().getFirst());
+        }
+        naming.setVisible(
+                target.filter(there -> there.safeguards().production()).isPresent());
+        setDisable(model.running().isPresent());
+        Optional<String> problem = model.problem().filter(_ -> !isDisable());
+        start.setDisable(problem.isPresent());
+        sentence.setText(problem.orElseGet(() -> texts.text("load.hint", texts.text("what." + chosen().label()))));
+        ShownLists.update(sentence.getStyleClass(), List.of("label", problem.isPresent() ? "warning-text" : "hint"));
     }
 }

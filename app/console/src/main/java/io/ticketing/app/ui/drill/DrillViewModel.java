@@ -4,37 +4,44 @@ import io.ticketing.app.drill.DrillEnd;
 import io.ticketing.app.drill.DrillListener;
 import io.ticketing.app.drill.DrillMoment;
 import io.ticketing.app.drill.DrillOrder;
-import io.ticketing.app.drill.DrillResult;
+import io.ticketing.app.drill.DrillPhase;
+import io.ticketing.app.drill.DrillRecord;
+import io.ticketing.app.drill.DrillStep;
 import io.ticketing.app.drill.Drills;
-import io.ticketing.app.drill.ReportHtml;
-import io.ticketing.app.drill.ReportJson;
-import io.ticketing.app.fx.Frame;
+import io.ticketing.app.drill.Fault;
+import io.ticketing.app.drill.Lab;
+import io.ticketing.app.state.ConsoleState;
+import io.ticketing.app.state.NodeState;
+import io.ticketing.app.state.Safeguards;
+import io.ticketing.app.state.Target;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.app.words.Texts;
 import io.ticketing.file.WholeFile;
 import io.ticketing.problem.Problem;
+import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.IdentityFingerprint;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.function.UnaryOperator;
-import javafx.beans.property.ReadOnlyObjectProperty;
-import javafx.beans.property.ReadOnlyObjectWrapper;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-/** The drill that is typed, the one that runs, and the one that ran last. On the JavaFX thread. */
+/** The drill that is typed and the one that runs, both on the connected cluster, and the kept results. On the JavaFX thread. */
 public final class DrillViewModel {
     private final Texts texts = Texts.beside(DrillViewModel.class);
     private final Drills drills;
     private final Optional<IdentityFingerprint> identity;
     private final Executor worker;
     private final Executor fx;
-    private final ReadOnlyObjectWrapper<DrillShown> shown = new ReadOnlyObjectWrapper<>(DrillShown.NOTHING);
-    private final ReadOnlyObjectWrapper<DrillTarget> connected = new ReadOnlyObjectWrapper<>(new DrillTarget.Nothing());
+    private ConsoleState state = ConsoleState.EMPTY;
     private DrillForm form = DrillForm.FIRST;
+    private Optional<DrillMoment> running = Optional.empty();
+    private Optional<DrillStep> asked = Optional.empty();
+    private boolean isStopping;
+    private Supplier<String> note = () -> "";
 
     /**
      * Before any drill.
@@ -50,83 +57,157 @@ public final class DrillViewModel {
         this.fx = fx;
     }
 
-    ReadOnlyObjectProperty<DrillShown> shownProperty() {
-        return shown.getReadOnlyProperty();
+    /** Takes the state of now. A drill does not go on unseen on a cluster that was left. */
+    public void accept(ConsoleState next) {
+        if (!next.target().equals(state.target())) {
+            stop();
+        }
+        state = next;
     }
 
-    DrillShown shown() {
-        return shown.get();
+    /** The lab, if its cluster is the connected one. */
+    public Optional<Lab> lab() {
+        return Optional.of(drills.lab())
+                .filter(lab ->
+                        state.nodes().isCluster() && lab.status().observers().equals(observers()));
     }
 
-    ReadOnlyObjectProperty<DrillTarget> connectedProperty() {
-        return connected.getReadOnlyProperty();
+    /** Newest first. */
+    public List<DrillRecord> results() {
+        return drills.results().all();
+    }
+
+    /** How far the drill is that runs. */
+    public Optional<DrillMoment> running() {
+        return running;
+    }
+
+    /** Whether the operator may do something to a node of the lab now: a drill that runs must have asked for it. */
+    public boolean allowsClicks() {
+        return (running.isEmpty() || asked.isPresent())
+                && state.target()
+                        .filter(target -> target.safeguards().equals(Safeguards.USUAL))
+                        .isPresent();
+    }
+
+    Optional<DrillStep> asked() {
+        return asked;
+    }
+
+    Optional<Target> target() {
+        return state.target();
+    }
+
+    private List<HostPort> observers() {
+        return state.nodes().all().stream().map(NodeState::id).toList();
+    }
+
+    private Optional<DrillOrder> order() {
+        return state.target()
+                .filter(_ -> state.nodes().isCluster())
+                .map(target -> new DrillOrder.Cluster(
+                        target.name(),
+                        state.facts().welcome().getServerVersion(),
+                        target.clientOptions()
+                                .withAddresses(state.clientAddresses())
+                                .withIdentity(lab().isPresent() ? Optional.empty() : identity),
+                        observers(),
+                        target.tokens().observer(),
+                        target.safeguards()))
+                .flatMap(form::order);
+    }
+
+    /** What can be done to the connected cluster, the usual one first. */
+    List<Fault> faults() {
+        return lab().isPresent()
+                ? Stream.concat(Stream.of(Fault.SIGKILL), Stream.of(Fault.values()))
+                        .distinct()
+                        .toList()
+                : List.of(Fault.TRANSFER, Fault.BY_HAND);
     }
 
     void type(DrillForm next) {
         form = next;
     }
 
-    /** The name of the string that says why it cannot start, or empty. */
+    /** Why what is typed cannot start. */
     Optional<String> problem() {
-        return form.problem(connected.get());
+        Optional<DrillOrder> order = order();
+        if (order.isEmpty()) {
+            return Optional.of(texts.text(form.problem().orElse("problem.unconnected")));
+        }
+        boolean isImpaired = running.isEmpty()
+                && lab().map(Lab::status)
+                        .filter(lab ->
+                                lab.isMeasuring() || !lab.faults().stream().allMatch(Set::isEmpty))
+                        .isPresent();
+        return isImpaired
+                ? Optional.of(texts.text("problem.impaired"))
+                : order.get().refusal(lab().isPresent()).map(Texts::said);
     }
 
-    /** Takes what happened since the last frame. */
-    public void accept(Frame frame) {
-        DrillTarget now = DrillTarget.of(frame.state(), identity);
-        if (!now.getClass().equals(connected.get().getClass()) || now instanceof DrillTarget.Cluster) {
-            connected.set(now);
+    /** What the drill does or asks for, or else how the last thing ended; may be empty. */
+    String course() {
+        if (running.isEmpty()) {
+            return note.get().isEmpty()
+                    ? drills.results().problem().map(Texts::said).orElse("")
+                    : note.get();
         }
+        if (isStopping) {
+            return texts.text("phase.stopping");
+        }
+        return asked.map(
+                        step -> texts.text("ask." + step.kind(), NodeState.nameOf(step.slot()), addressOf(step.slot())))
+                .orElseGet(() -> texts.text("phase." + running.orElseThrow().phase()));
+    }
+
+    private String addressOf(int slot) {
+        return state.clientAddresses().stream()
+                .skip(slot)
+                .findFirst()
+                .map(HostPort::toString)
+                .orElse("");
     }
 
     /** Starts what is typed, if it can be and none runs. */
     void start() {
-        if (!shown().isRunning()) {
-            form.order(connected.get()).ifPresent(this::start);
+        if (running.isEmpty() && problem().isEmpty()) {
+            running = Optional.of(new DrillMoment(DrillPhase.STARTING, 0, Optional.empty()));
+            drills.start(order().orElseThrow(), new ProgressListener());
         }
-    }
-
-    private void start(DrillOrder order) {
-        shown.set(DrillShown.begun(order));
-        drills.start(order, new ProgressListener());
     }
 
     /** What the drill waits for is done, or may be done. */
     void sign() {
-        change(now -> now.asking(OptionalInt.empty()));
-        drills.sign();
+        if (asked.isPresent()) {
+            asked = Optional.empty();
+            drills.sign();
+        }
     }
 
     /** Ends the drill that runs. */
     void stop() {
-        if (shown().stage() == DrillShown.Stage.RUNNING) {
-            change(now -> now.at(DrillShown.Stage.STOPPING, Optional.empty()));
+        if (running.isPresent() && !isStopping) {
+            isStopping = true;
+            asked = Optional.empty();
             drills.stop();
         }
     }
 
-    private void change(UnaryOperator<DrillShown> next) {
-        shown.set(next.apply(shown.get()));
+    /** Writes a result to this file. */
+    void save(DrillRecord kept, ReportFormat format, Path file) {
+        worker.execute(() -> {
+            Supplier<String> outcome = write(format.text(kept), file);
+            fx.execute(() -> note = outcome);
+        });
     }
 
-    /** Writes the last result to this file, as JSON if its name ends so, or as a page. */
-    void save(Path file, Instant now) {
-        shown().result()
-                .ifPresent(result -> worker.execute(() -> {
-                    String note = written(file, result, now);
-                    fx.execute(() -> change(then -> then.noting(note)));
-                }));
-    }
-
-    private String written(Path file, DrillResult result, Instant now) {
-        List<DrillResult> results = List.of(result);
-        boolean isJson = file.toString().endsWith(".json");
+    private Supplier<String> write(String report, Path file) {
         try {
-            WholeFile.writeDocument(
-                    file, WholeFile.Contents.of(isJson ? ReportJson.of(results) : ReportHtml.of(results, now)));
-            return texts.text("saved", file);
+            WholeFile.writeDocument(file, WholeFile.Contents.of(report));
+            return () -> texts.text("saved", file);
         } catch (IOException failed) {
-            return texts.text("saved.not", file, AppProblem.ofWriting(failed));
+            return () -> texts.text("saved.not", file, AppProblem.ofWriting(failed));
         }
     }
 
@@ -134,21 +215,26 @@ public final class DrillViewModel {
     private final class ProgressListener implements DrillListener {
         @Override
         public void at(DrillMoment moment) {
-            fx.execute(() -> change(now -> now.isRunning() ? now.with(moment) : now));
+            fx.execute(() -> running = running.map(_ -> moment));
         }
 
         @Override
-        public void asks(int leaderSlot) {
-            fx.execute(() -> change(now -> now.asking(OptionalInt.of(leaderSlot))));
+        public void asks(Optional<DrillStep> step) {
+            fx.execute(() -> asked = step);
         }
 
         @Override
         public void ended(DrillEnd end) {
-            fx.execute(() -> change(now -> switch (end) {
-                case DrillEnd.Done(DrillResult result) -> now.done(result);
-                case DrillEnd.Stopped _ -> now.at(DrillShown.Stage.STOPPED, Optional.empty());
-                case DrillEnd.Failed(Problem problem) -> now.at(DrillShown.Stage.FAILED, Optional.of(problem));
-            }));
+            fx.execute(() -> {
+                running = Optional.empty();
+                asked = Optional.empty();
+                isStopping = false;
+                note = () -> switch (end) {
+                    case DrillEnd.Done _ -> "";
+                    case DrillEnd.Stopped _ -> texts.text("phase.stopped");
+                    case DrillEnd.Failed(Problem problem) -> texts.text("phase.failed", problem);
+                };
+            });
         }
     }
 }

@@ -1,87 +1,122 @@
 package io.ticketing.app.ui.drill;
 
+import io.ticketing.app.drill.DrillRecord;
 import io.ticketing.app.drill.DrillResult;
 import io.ticketing.app.drill.ReportText;
 import io.ticketing.app.drill.Soundness;
-import io.ticketing.app.ui.kit.Buttons;
+import io.ticketing.app.ui.kit.DrawingPane;
+import io.ticketing.app.ui.kit.Ems;
 import io.ticketing.app.ui.kit.Icons;
+import io.ticketing.app.ui.kit.Inputs;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.words.Texts;
-import io.ticketing.history.OperationText;
 import io.ticketing.history.Violation;
+import java.io.File;
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.OptionalDouble;
+import java.util.stream.Stream;
 import javafx.scene.Node;
-import javafx.scene.control.Button;
+import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
 import javafx.scene.control.ScrollPane;
+import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.GridPane;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
+import javafx.stage.FileChooser;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
-/** What a drill came to: whether all was right, the figures, what was wrong, and how it was measured. */
+/** What a drill came to: its picture under another's, whether all was right, the figures, and how it was measured. */
 final class ResultPage extends ScrollPane {
-    private final Texts texts;
-    private final VBox page = Panes.column("drill-page", 10);
-    private final Label note = Labels.note("drill-note", "hint");
-    private final Button save;
-    private Optional<DrillResult> shown = Optional.empty();
+    private final Texts texts = Texts.beside(ResultPage.class);
+    private final ResultColumns columns = new ResultColumns();
+    private final DrillViewModel model;
+    private final ComboBox<Optional<DrillRecord>> other;
+    private final DrawingPane chart = new DrawingPane(sketch -> artist().draw(sketch));
+    private final Label regression = Labels.note("drill-regression", "drill-wrong");
+    private final VBox details = new VBox(8);
+    private Optional<DrillRecord> shown = Optional.empty();
 
-    /** @param saving asks where to, and saves */
-    ResultPage(Texts texts, Runnable saving) {
-        this.texts = texts;
-        save = Buttons.of("drill-save", texts.text("save"), saving);
-        setContent(page);
+    ResultPage(DrillViewModel model) {
+        this.model = model;
+        this.other =
+                Inputs.list("drill-other", List.of(Optional.<DrillRecord>empty()), Optional.empty(), kept -> kept.map(
+                                columns::summary)
+                        .orElseGet(() -> texts.text("compare.none")));
+        other.valueProperty().addListener(_ -> chart.draw());
+        Ems.prefWidth(other, 170);
+        Ems.prefHeight(chart, 120);
+        chart.setMinHeight(USE_PREF_SIZE);
+        MenuButton save = new MenuButton(texts.text("save"));
+        for (ReportFormat format : ReportFormat.values()) {
+            MenuItem item = new MenuItem(texts.text("save." + format));
+            item.setOnAction(_ -> shown.ifPresent(kept -> save(kept, format)));
+            save.getItems().add(item);
+        }
+        FlowPane tools = new FlowPane(8, 4, Labels.naming(texts.text("compare"), other, "muted"), other, save);
+        setContent(Panes.column("drill-page", 6, tools, regression, chart, details));
         setFitToWidth(true);
+        setVisible(false);
         getStyleClass().add("drill-result");
         Retranslation.whenDone(this, () -> shown.ifPresent(this::fill));
     }
 
-    void show(Optional<DrillResult> result, String noteText) {
-        note.setText(noteText);
-        setVisible(result.isPresent());
-        if (!result.equals(shown)) {
-            shown = result;
-            result.ifPresent(this::fill);
-            setVvalue(0);
-        }
+    void show(DrillRecord kept) {
+        shown = Optional.of(kept);
+        other.getSelectionModel().selectFirst();
+        other.getItems().remove(1, other.getItems().size());
+        other.getItems()
+                .addAll(model.results().stream()
+                        .filter(each -> !each.equals(kept))
+                        .map(Optional::of)
+                        .toList());
+
+        fill(kept);
+        setVisible(true);
+        setVvalue(0);
     }
 
-    private void fill(DrillResult result) {
-        page.getChildren().setAll(head(result));
-        result.violations().forEach(violation -> page.getChildren().add(violation(violation)));
-        page.getChildren()
+    OverlayArtist artist() {
+        return new OverlayArtist(
+                columns,
+                Stream.concat(
+                                shown.stream(),
+                                Stream.ofNullable(other.getValue()).flatMap(Optional::stream))
+                        .toList());
+    }
+
+    private void fill(DrillRecord kept) {
+        DrillResult result = kept.result();
+        OptionalDouble usual = kept.regressedFrom(model.results());
+        regression.setText(
+                usual.isEmpty() ? "" : texts.text("regression", ReportText.SPOKEN.millis(usual.getAsDouble())));
+        details.getChildren().setAll(verdict(result.soundness()));
+        result.violations().forEach(violation -> details.getChildren().add(violation(violation)));
+        details.getChildren()
                 .addAll(
                         figures(result),
-                        heading("result.method"),
+                        Labels.of(texts.text("result.method"), "details-heading"),
                         Labels.paragraph(ReportText.SPOKEN.method(), "hint"));
+        chart.draw();
     }
 
-    private Node head(DrillResult result) {
-        Label verdict = verdict(result.soundness());
+    private static Label verdict(Soundness soundness) {
+        Label verdict = Labels.paragraph(
+                ReportText.SPOKEN.verdict(soundness), soundness == Soundness.WRONG ? "drill-wrong" : "plain");
         verdict.setId("drill-verdict");
-        verdict.setWrapText(true);
-        verdict.setMinWidth(0);
-        return new VBox(4, new HBox(8, verdict, Panes.spacer(), save), note);
-    }
-
-    private Label verdict(Soundness soundness) {
-        return switch (soundness) {
-            case SOUND -> verdict("result.sound", Icons.of(MaterialDesignC.CHECK_CIRCLE, "mark-good"), "drill-sound");
-            case UNCHECKED ->
-                verdict("result.unchecked", Icons.of(MaterialDesignA.ALERT, "mark-warning"), "warning-text");
-            case WRONG -> verdict("result.wrong", Icons.of(MaterialDesignA.ALERT_OCTAGON, "mark-alarm"), "drill-wrong");
-        };
-    }
-
-    private Label verdict(String name, Node icon, String styleClass) {
-        Label verdict = new Label(texts.text(name), icon);
-        verdict.getStyleClass().add(styleClass);
+        verdict.setGraphic(
+                switch (soundness) {
+                    case SOUND -> Icons.of(MaterialDesignC.CHECK_CIRCLE, "mark-good");
+                    case UNCHECKED -> Icons.of(MaterialDesignA.ALERT, "mark-warning");
+                    case WRONG -> Icons.of(MaterialDesignA.ALERT_OCTAGON, "mark-alarm");
+                });
         return verdict;
     }
 
@@ -101,18 +136,21 @@ final class ResultPage extends ScrollPane {
         return grid;
     }
 
-    private Node violation(Violation violation) {
-        long origin = violation.evidence().getFirst().callNanos();
-        Label title = Labels.paragraph(Texts.said(violation.rule().problem()), "drill-wrong");
-        Label evidence = Labels.paragraph(
-                violation.evidence().stream()
-                        .map(operation -> OperationText.line(operation, origin))
-                        .collect(Collectors.joining("\n")),
-                "hex");
-        return new VBox(2, title, Labels.paragraph(Texts.said(violation.problem()), "plain"), evidence);
+    private static Node violation(Violation violation) {
+        return new VBox(
+                2,
+                Labels.paragraph(Texts.said(violation.rule().problem()), "drill-wrong"),
+                Labels.paragraph(Texts.said(violation.problem()), "plain"),
+                Labels.paragraph(ReportText.SPOKEN.evidence(violation), "hex"));
     }
 
-    private Label heading(String name) {
-        return Labels.of(texts.text(name), "details-heading");
+    private void save(DrillRecord kept, ReportFormat format) {
+        FileChooser chooser = new FileChooser();
+        chooser.setTitle(texts.text("save." + format));
+        chooser.setInitialFileName("drill." + format.name().toLowerCase(Locale.ROOT));
+        File chosen = chooser.showSaveDialog(getScene().getWindow());
+        if (chosen != null) {
+            model.save(kept, format, chosen.toPath());
+        }
     }
 }

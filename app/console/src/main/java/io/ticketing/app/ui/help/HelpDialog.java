@@ -23,7 +23,7 @@ public final class HelpDialog {
             case "blocking" -> "holder behind caused cycle gone heat";
             case "timeline" -> "holder queue lease force";
             case "events" -> "grant refusal row token owner";
-            case "cluster" -> "node leader term drill";
+            case "cluster" -> "node leader term away outage drill";
             case "actions" -> "wait lease token force audit";
             case "learn" -> "row key holder lease token queue";
             case "start" -> "key holder lease token queue sandbox";

@@ -16,7 +16,7 @@ import java.util.function.ToLongFunction;
  * @param isOfAnotherLeader whether it names another leader than the one that leads, or than others do where none leads
  * @param isOfAnotherTerm whether it is in an earlier term than others
  * @param differs whether its state was found to differ at an equal index
- * @param behind how many entries it is behind the highest commit that is known; empty where it has not said
+ * @param behind how many entries it is behind the highest commit that is known; empty unless it speaks now
  * @param seenByLeader what the leader says of it, at the leader itself nothing
  */
 public record NodeRow(
@@ -69,7 +69,7 @@ public record NodeRow(
     }
 
     private static OptionalLong behind(Nodes nodes, NodeState node) {
-        if (!node.hasFigures()) {
+        if (!speaks(node)) {
             return OptionalLong.empty();
         }
         long commit = highest(nodes, other -> other.facts().figures().getCommitIndex());

@@ -22,8 +22,9 @@ final class NodeWords {
     Lines role(NodeRow row) {
         Role role = figures(row).getRole();
         String name = role == Role.UNRECOGNIZED ? texts.text("unknown") : texts.text("role." + role);
-        Lines lines =
-                Lines.of(name, texts.text("term", Formats.unsigned(row.node().term())));
+        Lines lines = Lines.of(
+                row.node().isLive() ? name : texts.text("was", name),
+                texts.text("term", Formats.unsigned(row.node().term())));
         if (row.isOfAnotherTerm()) {
             return lines.marked(Lines.Mark.WARNING, texts.text("term.differs"));
         }
@@ -32,7 +33,9 @@ final class NodeWords {
 
     Lines leader(NodeRow row, long nowNanos) {
         int claimed = row.node().claimedLeader();
-        String since = Formats.duration(nowNanos - row.node().claimedSinceNanos());
+        String since = Formats.duration(
+                (row.node().isLive() ? nowNanos : row.node().facts().figuresNanos())
+                        - row.node().claimedSinceNanos());
         Lines lines = claimed < 0
                 ? Lines.of(texts.text("leader.none"), texts.text("leader.since", since))
                 : Lines.of(NodeState.nameOf(claimed), texts.text("leader.since", since));

@@ -12,21 +12,19 @@ import io.ticketing.app.ui.audit.AuditView;
 import io.ticketing.app.ui.audit.AuditViewModel;
 import io.ticketing.app.ui.blocking.BlockingRoutes;
 import io.ticketing.app.ui.blocking.BlockingView;
+import io.ticketing.app.ui.cluster.ClusterView;
 import io.ticketing.app.ui.connect.ConnectView;
-import io.ticketing.app.ui.drill.DrillView;
 import io.ticketing.app.ui.events.EventTabs;
 import io.ticketing.app.ui.events.EventsViewModel;
 import io.ticketing.app.ui.events.RecordedEventsView;
 import io.ticketing.app.ui.incident.IncidentFiles;
 import io.ticketing.app.ui.incident.SaveIncident;
 import io.ticketing.app.ui.kit.View;
-import io.ticketing.app.ui.kit.WindowClocks;
 import io.ticketing.app.ui.matrix.MatrixView;
 import io.ticketing.app.ui.matrix.MatrixViewModel;
 import io.ticketing.app.ui.matrix.ScenarioShelf;
 import io.ticketing.app.ui.names.NamesView;
 import io.ticketing.app.ui.names.NamesViewModel;
-import io.ticketing.app.ui.nodes.NodesView;
 import io.ticketing.app.ui.overview.Destinations;
 import io.ticketing.app.ui.overview.OverviewView;
 import io.ticketing.app.ui.overview.OverviewViewModel;
@@ -47,7 +45,6 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignK;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
-import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignR;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
@@ -73,7 +70,6 @@ final class FeatureMaker {
 
     /** All that have something to show, in the order of the rail; a view that has nothing is not made. Called once. */
     List<Feature> make(NamesViewModel names, Runnable beginTour, Consumer<String> say) {
-        WindowClocks clocks = services.clocks();
         Runnable connect = navigation.views()::openConnect;
 
         add(Views.OVERVIEW, MaterialDesignV.VIEW_DASHBOARD_OUTLINE, overview(say));
@@ -86,7 +82,15 @@ final class FeatureMaker {
         } else {
             add("events", MaterialDesignF.FORMAT_LIST_BULLETED, eventTabs());
         }
-        add("nodes", MaterialDesignS.SERVER_NETWORK, new NodesView(navigation.nodes(), clocks.shown(), connect));
+        add(
+                "cluster",
+                MaterialDesignS.SERVER_NETWORK,
+                new ClusterView(
+                        navigation.nodes(),
+                        Optional.of(services.drill()).filter(_ -> !services.isPast()),
+                        services::now,
+                        services.intents(),
+                        connect));
 
         if (!services.isPast()) {
             add("actions", MaterialDesignS.SWAP_HORIZONTAL, actions());
@@ -102,7 +106,6 @@ final class FeatureMaker {
     }
 
     private void addThoseOfThePresent(RecordingsViewModel recordings, NamesViewModel names, Runnable beginTour) {
-        add("drill", MaterialDesignP.PULSE, new DrillView(services.drill()));
 
         add("recordings", MaterialDesignR.RECORD_REC, new RecordingsView(recordings));
         ConnectView connect = new ConnectView(services.servers(), services.intents(), services.worker(), services.fx());

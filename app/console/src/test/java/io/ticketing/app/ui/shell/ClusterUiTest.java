@@ -75,7 +75,7 @@ class ClusterUiTest {
 
     @Test
     void whenTheLeaderDiesTheTableTheTimeLineAndTheKeysAreRightAgain() {
-        robot.clickOn("#rail-nodes");
+        robot.clickOn("#rail-cluster");
         network.say(observer(0), lost(0, System.nanoTime()));
         await().until(() -> isShown(robot, "lost"));
         await().untilAsserted(() ->
@@ -96,7 +96,7 @@ class ClusterUiTest {
         await().untilAsserted(
                         () -> assertThat(network.asked(observer(0)).keys()).isFalse());
 
-        robot.clickOn("#rail-nodes");
+        robot.clickOn("#rail-cluster");
         await().until(() -> isShown(robot, "n0 → n2"));
         assertThat(robot.lookup("#leader-changes").<ListView<?>>query().getItems())
                 .hasSize(2);
@@ -105,7 +105,7 @@ class ClusterUiTest {
 
     @Test
     void aClickOnAFollowerShowsHowItsReplicaDiffers() {
-        robot.clickOn("#rail-nodes");
+        robot.clickOn("#rail-cluster");
         robot.clickOn(client(1).toString());
         await().until(() -> network.asked(observer(1)).keys());
         assertThat(network.asked(observer(1)).events()).isFalse();

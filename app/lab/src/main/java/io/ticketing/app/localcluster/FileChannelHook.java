@@ -1,9 +1,5 @@
-package io.ticketing.app.drill;
+package io.ticketing.app.localcluster;
 
-import com.sun.tools.attach.AgentInitializationException;
-import com.sun.tools.attach.AgentLoadException;
-import com.sun.tools.attach.AttachNotSupportedException;
-import com.sun.tools.attach.VirtualMachine;
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassTransform;
@@ -24,11 +20,11 @@ import java.util.jar.Manifest;
 import org.jspecify.annotations.Nullable;
 
 /** Puts code at the start of a method of every {@link FileChannel}, in a process that runs. See {@link java.lang.instrument}. */
-final class FileChannelHook implements ClassFileTransformer {
-    static final String IMPLEMENTATION = "sun.nio.ch.FileChannelImpl";
+public final class FileChannelHook implements ClassFileTransformer {
+    public static final String IMPLEMENTATION = "sun.nio.ch.FileChannelImpl";
 
     /** Name and descriptor of the method that flushes. */
-    static final String FORCE = "force(Z)V";
+    public static final String FORCE = "force(Z)V";
 
     private final String method;
     private final Consumer<CodeBuilder> first;
@@ -38,29 +34,18 @@ final class FileChannelHook implements ClassFileTransformer {
         this.first = first;
     }
 
-    /** Calls {@code agentmain} of this class in that process, which has it on its own class path. */
-    static void loadAgent(long processId, Class<?> agent, String argument) throws IOException {
+    /** Writes a jar that only names this agent: the process that loads it has the class on its own class path. */
+    public static void writeAgentJar(Path jar, Class<?> agent) throws IOException {
         Manifest manifest = new Manifest();
         manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
+        manifest.getMainAttributes().putValue("Premain-Class", agent.getName());
         manifest.getMainAttributes().putValue("Agent-Class", agent.getName());
         manifest.getMainAttributes().putValue("Can-Retransform-Classes", "true");
-        Path jar = Files.createTempFile("agent", ".jar");
-        jar.toFile().deleteOnExit();
         new JarOutputStream(Files.newOutputStream(jar), manifest).close();
-        try {
-            VirtualMachine machine = VirtualMachine.attach(Long.toString(processId));
-            try {
-                machine.loadAgent(jar.toString(), argument);
-            } finally {
-                machine.detach();
-            }
-        } catch (AttachNotSupportedException | AgentLoadException | AgentInitializationException refused) {
-            throw new IOException("Process " + processId + " did not take " + agent.getSimpleName() + ".", refused);
-        }
     }
 
     /** For an agent: from now on the method of this name and descriptor begins with that code. */
-    static FileChannelHook install(Instrumentation process, String method, Consumer<CodeBuilder> first)
+    public static FileChannelHook install(Instrumentation process, String method, Consumer<CodeBuilder> first)
             throws ClassNotFoundException, UnmodifiableClassException {
         FileChannelHook hook = new FileChannelHook(method, first);
         process.addTransformer(hook, true);

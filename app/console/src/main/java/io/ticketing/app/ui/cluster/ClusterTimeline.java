@@ -1,0 +1,185 @@
+package io.ticketing.app.ui.cluster;
+
+import io.ticketing.app.drill.DrillResult;
+import io.ticketing.app.drill.Injection;
+import io.ticketing.app.fx.Frame;
+import io.ticketing.app.state.LeaderChange;
+import io.ticketing.app.state.NodeState;
+import io.ticketing.app.state.Nodes;
+import io.ticketing.app.state.ObservedLeadership;
+import io.ticketing.observer.ObservedEvent;
+import io.ticketing.protocol.HostPort;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** The last ten minutes of a cluster: a lane for each node, its grants, and its outages. Instants are of the local monotonic clock. */
+final class ClusterTimeline {
+    static final long TENTH_NANOS = 100_000_000L;
+
+    private static final long KEPT_NANOS = TimeUnit.MINUTES.toNanos(10);
+    private static final long PAUSE_NANOS = 4 * TENTH_NANOS;
+    /** Events come in batches, so that the newest grant is always a little old. */
+    private static final long OVERDUE_NANOS = 8 * TENTH_NANOS;
+    /** With fewer grants in the second before a pause, it may be that nobody asked. */
+    private static final int BUSY_GRANTS = 10;
+
+    private final Map<HostPort, NodeLane> lanes = new HashMap<>();
+    private final NavigableMap<Long, Integer> grantsByTenth = new TreeMap<>();
+    /** Between two grants of a busy cluster: outages only if the leader changed meanwhile. */
+    private final List<Outage> pauses = new ArrayList<>();
+    /** Between two grants under a load of our own, which never pauses. */
+    private final List<Outage> certain = new ArrayList<>();
+
+    private final Set<Injection> faults = new HashSet<>();
+    private Nodes nodes = Nodes.NONE;
+    private OptionalLong lastGrant = OptionalLong.empty();
+    private OptionalLong loadedSince = OptionalLong.empty();
+
+    /** Whether the lab or a drill keeps asking for keys from now on. */
+    void setLoaded(boolean isLoaded, long nowNanos) {
+        loadedSince = isLoaded ? OptionalLong.of(loadedSince.orElse(nowNanos)) : OptionalLong.empty();
+    }
+
+    void accept(Frame frame, long nowNanos) {
+        nodes = frame.state().nodes();
+        nodes.all().forEach(node -> lane(node).observe(node, nowNanos));
+        // What the console did not see may well have been granted.
+        boolean missed =
+                frame.missedEvents() > 0 && leaderless().noneMatch(time -> time.toNanos() > lastGrant.orElse(nowNanos));
+        if (missed || (loadedSince.isEmpty() && isBlind())) {
+            lastGrant = OptionalLong.empty();
+        }
+        for (ObservedEvent event : frame.events()) {
+            if (event.kind() == ObservedEvent.Kind.GRANTED) {
+                granted(event.atNanos());
+            }
+        }
+        long oldest = nowNanos - KEPT_NANOS;
+        grantsByTenth.headMap(tenthOf(oldest)).clear();
+        pauses.removeIf(pause -> pause.toNanos() < oldest);
+        certain.removeIf(outage -> outage.toNanos() < oldest);
+        faults.removeIf(fault -> fault.atNanos() < oldest);
+    }
+
+    private boolean isBlind() {
+        return nodes.all().stream().noneMatch(NodeState::isLive);
+    }
+
+    private void granted(long atNanos) {
+        long before = lastGrant.orElse(atNanos);
+        // A node that leads again tells its old events once more.
+        if (before - atNanos > PAUSE_NANOS) {
+            return;
+        }
+        if (atNanos - before > PAUSE_NANOS && (wasLoadedAt(before) || wasBusyAt(before))) {
+            (wasLoadedAt(before) ? certain : pauses).add(new Outage(Outage.Kind.GRANT, before, atNanos));
+        }
+        grantsByTenth.merge(tenthOf(atNanos), 1, Integer::sum);
+        lastGrant = OptionalLong.of(Math.max(before, atNanos));
+    }
+
+    private boolean wasLoadedAt(long nanos) {
+        return loadedSince.orElse(Long.MAX_VALUE) <= nanos;
+    }
+
+    private boolean wasBusyAt(long nanos) {
+        return grants(tenthOf(nanos) - 9, 10) >= BUSY_GRANTS;
+    }
+
+    static long tenthOf(long nanos) {
+        return Math.floorDiv(nanos, TENTH_NANOS);
+    }
+
+    /** In so many tenths of a second from this one on. */
+    int grants(long fromTenth, int tenths) {
+        return grantsByTenth.subMap(fromTenth, fromTenth + tenths).values().stream()
+                .reduce(0, Integer::sum);
+    }
+
+    /** What clients measured replaces what was worked out from the leaders' events. */
+    void measured(DrillResult result) {
+        result.firstGrantMillis().ifPresent(millis -> {
+            long endNanos = result.injection().atNanos() + TimeUnit.MILLISECONDS.toNanos(millis);
+            Outage outage = new Outage(Outage.Kind.GRANT, endNanos - Math.round(result.outageMillis() * 1e6), endNanos);
+            certain.removeIf(outage::overlaps);
+            certain.add(outage);
+        });
+    }
+
+    /** Those that are over, oldest first. */
+    List<Outage> outages(long nowNanos) {
+        List<Outage> all = new ArrayList<>(certain);
+        Optional<Outage> ongoing = ongoing(nowNanos);
+        leaderless()
+                .filter(time -> time.toNanos() > nowNanos - KEPT_NANOS
+                        && ongoing.filter(time::overlaps).isEmpty())
+                .forEach(time -> {
+                    if (all.stream().noneMatch(time::overlaps)) {
+                        all.add(pauses.stream()
+                                .filter(time::overlaps)
+                                .findFirst()
+                                .orElse(time));
+                    }
+                });
+        all.sort(Comparator.comparingLong(Outage::toNanos));
+        return all;
+    }
+
+    private Stream<Outage> leaderless() {
+        return nodes.leadership().changes().stream()
+                .filter(change -> change.withoutNanos() > 0)
+                .map(change ->
+                        new Outage(Outage.Kind.LEADER, change.atNanos() - change.withoutNanos(), change.atNanos()));
+    }
+
+    /** The one that lasts until now. */
+    Optional<Outage> ongoing(long nowNanos) {
+        ObservedLeadership leadership = nodes.leadership();
+        boolean isLeaderless = !leadership.hasLeader() && leadership.slot() != NodeState.NO_SLOT && !isBlind();
+        if (lastGrant.isPresent()) {
+            long last = lastGrant.getAsLong();
+            boolean endedWithLeader = isLeaderless && wasBusyAt(last) && leadership.seenNanos() - last < PAUSE_NANOS;
+            if (endedWithLeader || (wasLoadedAt(last) && nowNanos - last > OVERDUE_NANOS)) {
+                return Optional.of(new Outage(Outage.Kind.GRANT, last, nowNanos));
+            }
+        }
+        return isLeaderless
+                ? Optional.of(new Outage(Outage.Kind.LEADER, leadership.seenNanos(), nowNanos))
+                : Optional.empty();
+    }
+
+    /** Whether the old leader was not there to hand over. If it was, a transfer and an election look alike from outside. */
+    boolean wasElection(LeaderChange change) {
+        return nodes.all().stream()
+                .filter(node -> node.slot() == change.from())
+                .map(node -> lane(node).at(change.atNanos() - PAUSE_NANOS))
+                .anyMatch(then -> then != Standing.LEADS);
+    }
+
+    void mark(Injection fault) {
+        faults.add(fault);
+    }
+
+    Set<Injection> faults() {
+        return faults;
+    }
+
+    Nodes nodes() {
+        return nodes;
+    }
+
+    NodeLane lane(NodeState node) {
+        return lanes.computeIfAbsent(node.id(), _ -> new NodeLane());
+    }
+}

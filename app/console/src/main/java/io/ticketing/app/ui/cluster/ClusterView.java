@@ -1,0 +1,233 @@
+package io.ticketing.app.ui.cluster;
+
+import io.ticketing.app.drill.DrillMoment;
+import io.ticketing.app.drill.DrillPhase;
+import io.ticketing.app.drill.DrillRecord;
+import io.ticketing.app.drill.Lab;
+import io.ticketing.app.drill.LabStatus;
+import io.ticketing.app.export.Exportable;
+import io.ticketing.app.export.Instants;
+import io.ticketing.app.fx.Frame;
+import io.ticketing.app.intent.Intent;
+import io.ticketing.app.state.ConsoleState;
+import io.ticketing.app.state.NodeState;
+import io.ticketing.app.ui.drill.DrillBanner;
+import io.ticketing.app.ui.drill.DrillViewModel;
+import io.ticketing.app.ui.drill.DrillsPane;
+import io.ticketing.app.ui.kit.Buttons;
+import io.ticketing.app.ui.kit.EmptyView;
+import io.ticketing.app.ui.kit.Panes;
+import io.ticketing.app.ui.kit.Retranslation;
+import io.ticketing.app.ui.kit.View;
+import io.ticketing.app.ui.nodes.NodesPane;
+import io.ticketing.app.ui.nodes.NodesViewModel;
+import io.ticketing.app.words.Texts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javafx.geometry.Pos;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.control.Tab;
+import javafx.scene.control.TabPane;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
+
+/** Which node leads, and what do clients see when it goes? The lanes, the faults of local nodes, and below them nodes and drills. */
+public final class ClusterView extends BorderPane implements View {
+    /** A live node speaks four times a second; after a longer jump of the shown time, what lay between is not known. */
+    private static final long JUMP_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    private static final int TABS_EMS = 21;
+    private static final int NODE_ROW_EMS = 3;
+
+    private final Texts texts = Texts.beside(ClusterView.class);
+    private final NodesViewModel nodes;
+    private final Optional<DrillViewModel> drills;
+    private final Supplier<Instants> now;
+    private final Consumer<Intent> intents;
+    private final EmptyView nothing = new EmptyView(MaterialDesignS.SERVER_NETWORK, texts, "empty.none");
+    private final FlowPane starts = new FlowPane(8, 8);
+    private final Button stop = Buttons.of("lab-stop", texts.text("stop"), this::stopLab);
+    private final FaultButtons faults = new FaultButtons(this::lab);
+    private final LanesPane lanes;
+    private final Optional<DrillBanner> banner;
+    private final TabPane tabs = new TabPane();
+    private final List<View> parts = new ArrayList<>();
+    private ClusterTimeline timeline = new ClusterTimeline();
+    private ConsoleState state = ConsoleState.EMPTY;
+    private long frameNanos;
+    private Optional<DrillRecord> newest;
+
+    /**
+     * The room.
+     *
+     * @param drills empty where the past is shown, to which nothing can be done
+     * @param now the moment that is shown
+     * @param connect leads to where one connects
+     */
+    public ClusterView(
+            NodesViewModel nodes,
+            Optional<DrillViewModel> drills,
+            Supplier<Instants> now,
+            Consumer<Intent> intents,
+            Runnable connect) {
+        this.nodes = nodes;
+        this.drills = drills;
+        this.now = now;
+        this.intents = intents;
+        this.lanes = new LanesPane(nodes, now, stop);
+        this.banner = drills.map(DrillBanner::new);
+        this.newest = newestResult();
+        addTab("nodes", new NodesPane(nodes, () -> now.get().nowNanos()));
+        drills.ifPresent(model -> addTab("drill", new DrillsPane(model)));
+        tabs.setTabClosingPolicy(TabPane.TabClosingPolicy.UNAVAILABLE);
+        tabs.setAccessibleText(texts.text("tabs"));
+        // Their hidden buttons would keep the language that the console started in.
+        tabs.skinProperty().addListener((_, _, _) -> tabs.lookupAll(".tab-close-button")
+                .forEach(close -> close.setAccessibleText(null)));
+        offerStarts(connect);
+        VBox page = new VBox(nothing, lanes, faults, tabs);
+        tabs.setMinHeight(USE_PREF_SIZE);
+        nothing.setMinHeight(USE_PREF_SIZE);
+        List.of(nothing, lanes, tabs, stop, starts)
+                .forEach(part -> part.managedProperty().bind(part.visibleProperty()));
+        List.of(nothing, tabs).forEach(part -> VBox.setVgrow(part, Priority.ALWAYS));
+        ScrollPane scroll = Panes.scrolling(page);
+        scroll.setFitToHeight(true);
+        setCenter(scroll);
+        banner.ifPresent(this::setTop);
+        getStyleClass().add("cluster-view");
+        Retranslation.whenDone(this, () -> tick(now.get().nowNanos()));
+        tick(now.get().nowNanos());
+    }
+
+    private <P extends Node & View> void addTab(String id, P part) {
+        Tab tab = new Tab(texts.text("tab." + id), part);
+        tab.setId("tab-" + id);
+        tabs.getTabs().add(tab);
+        parts.add(part);
+    }
+
+    private void offerStarts(Runnable connect) {
+        for (int size : List.of(3, 5)) {
+            starts.getChildren()
+                    .add(Buttons.of(
+                            "lab-start-" + size,
+                            texts.text("start." + size),
+                            () -> intents.accept(new Intent.StartLocalCluster(size))));
+        }
+        starts.getChildren().getFirst().getStyleClass().add("accent");
+        starts.getChildren().add(Buttons.of("cluster-connect", texts.text("connect"), connect));
+        starts.setAlignment(Pos.CENTER);
+        nothing.getChildren().add(starts);
+    }
+
+    private Optional<Lab> lab() {
+        return drills.flatMap(DrillViewModel::lab);
+    }
+
+    private Optional<DrillRecord> newestResult() {
+        return drills.flatMap(model -> model.results().stream().findFirst());
+    }
+
+    private void stopLab() {
+        lab().ifPresent(Lab::stop);
+        intents.accept(new Intent.Disconnect());
+    }
+
+    @Override
+    public void showPart(String id) {
+        tabs.getTabs().stream()
+                .filter(tab -> tab.getId().equals("tab-" + id))
+                .forEach(tabs.getSelectionModel()::select);
+    }
+
+    @Override
+    public void accept(Frame frame) {
+        long nowNanos = now.get().nowNanos();
+        boolean isOther = !frame.state().target().equals(state.target());
+        if (isOther || frame.newServer() || nowNanos < frameNanos || nowNanos - frameNanos > JUMP_NANOS) {
+            timeline = new ClusterTimeline();
+        }
+        state = frame.state();
+        frameNanos = nowNanos;
+        nodes.accept(frame);
+        drills.ifPresent(model -> model.accept(state));
+        if (isOther) {
+            showPart(lab().isPresent() ? "drill" : "nodes");
+        }
+        if (nodes.isCluster()) {
+            timeline.accept(frame, nowNanos);
+            followDrills(nowNanos);
+        }
+    }
+
+    private void followDrills(long nowNanos) {
+        Optional<DrillMoment> drill = drills.flatMap(DrillViewModel::running);
+        timeline.setLoaded(
+                lab().isPresent()
+                        || drill.filter(moment -> moment.grants() > 0 && moment.phase() != DrillPhase.CHECKING)
+                                .isPresent(),
+                nowNanos);
+        drill.flatMap(DrillMoment::injection).ifPresent(timeline::mark);
+        lab().ifPresent(there -> there.status().injections().forEach(timeline::mark));
+        if (!newest.equals(newestResult())) {
+            newest = newestResult();
+            newest.map(DrillRecord::result)
+                    .filter(result -> timeline.faults().contains(result.injection()))
+                    .ifPresent(timeline::measured);
+        }
+    }
+
+    @Override
+    public void tick(long nowNanos) {
+        followDrills(nowNanos);
+        LabStatus status = lab().map(Lab::status).orElse(LabStatus.NONE);
+        arrange();
+        lanes.show(timeline, status, nowNanos);
+        faults.show(status, state.nodes().leader().map(NodeState::slot).orElse(NodeState.NO_SLOT));
+        banner.ifPresent(DrillBanner::refresh);
+        parts.forEach(part -> part.tick(nowNanos));
+    }
+
+    private void arrange() {
+        boolean isCluster = nodes.isCluster();
+        lanes.setVisible(isCluster);
+        nothing.setVisible(!isCluster);
+        tabs.setVisible(isCluster || newest.isPresent());
+        tabs.getTabs().getFirst().setDisable(!isCluster && tabs.isVisible());
+        // The table of nodes is as high as its rows, and has to leave room for the replica.
+        int rows = tabs.getSelectionModel().isSelected(0) ? nodes.lines().size() : 0;
+        tabs.setStyle("-fx-pref-height: " + (TABS_EMS + NODE_ROW_EMS * rows) + "em;");
+        starts.setVisible(drills.isPresent() && !state.isStarting());
+        stop.setVisible(lab().isPresent());
+        faults.setDisable(drills.filter(DrillViewModel::allowsClicks).isEmpty());
+        if (state.problem().isPresent()) {
+            nothing.say(texts.text("failed"), Texts.said(state.problem().get()));
+        } else if (state.isStarting()) {
+            nothing.say("empty.starting");
+        } else {
+            nothing.say(nodes.isConnected() ? "empty.single" : "empty.none");
+        }
+        if (!isCluster && tabs.isVisible()) {
+            showPart("drill");
+        }
+    }
+
+    @Override
+    public List<Exportable> exports(Supplier<Instants> moment) {
+        return Stream.concat(
+                        Stream.of(new Exportable.Chart("cluster-lanes", lanes::drawing)),
+                        parts.stream().flatMap(part -> part.exports(moment).stream()))
+                .toList();
+    }
+}

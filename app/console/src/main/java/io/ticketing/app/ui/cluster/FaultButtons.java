@@ -1,0 +1,88 @@
+package io.ticketing.app.ui.cluster;
+
+import io.ticketing.app.drill.Fault;
+import io.ticketing.app.drill.Lab;
+import io.ticketing.app.drill.LabStatus;
+import io.ticketing.app.drill.ReportText;
+import io.ticketing.app.state.NodeState;
+import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.Retranslation;
+import io.ticketing.app.words.Texts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import javafx.scene.Node;
+import javafx.scene.control.Label;
+import javafx.scene.control.ToggleButton;
+import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.VBox;
+
+/** A row of faults for each node of the lab. One that lasts stays pressed, and a second click undoes it. */
+final class FaultButtons extends VBox {
+    private static final List<Fault> OFFERED = List.of(
+            Fault.SIGKILL,
+            Fault.PAUSE,
+            Fault.SIGTERM,
+            Fault.TRANSFER,
+            Fault.CUT_PEERS,
+            Fault.CUT_CLIENTS,
+            Fault.SLOW_DISK,
+            Fault.FULL_DISK);
+
+    private final Texts texts = Texts.beside(FaultButtons.class);
+    private final List<FaultButton> buttons = new ArrayList<>();
+    private final Supplier<Optional<Lab>> lab;
+    private final Label problem = Labels.note("lab-problem", "problem");
+
+    private record FaultButton(Fault fault, int slot, ToggleButton button) {}
+
+    FaultButtons(Supplier<Optional<Lab>> lab) {
+        super(3);
+        this.lab = lab;
+        getStyleClass().addAll("filter-bar", "fault-buttons");
+        managedProperty().bind(visibleProperty());
+    }
+
+    void show(LabStatus status, int leaderSlot) {
+        int nodes = status.faults().size();
+        setVisible(nodes > 0);
+        if (buttons.size() != nodes * OFFERED.size()) {
+            buttons.clear();
+            getChildren().setAll(IntStream.range(0, nodes).mapToObj(this::row).toList());
+            getChildren().add(problem);
+        }
+        problem.setText(status.problem().map(Texts::said).orElse(""));
+        for (FaultButton each : buttons) {
+            Set<Fault> faults = status.faults().get(each.slot);
+            boolean isPossible = each.fault == Fault.TRANSFER
+                    ? each.slot == leaderSlot
+                    : each.fault == Fault.SIGTERM || !faults.contains(Fault.SIGKILL);
+            each.button.setSelected(each.fault != Fault.SIGKILL && faults.contains(each.fault));
+            each.button.setDisable(!isPossible && !each.button.isSelected());
+        }
+    }
+
+    private Node row(int slot) {
+        FlowPane row = new FlowPane(4, 3, Labels.uncut(NodeState.nameOf(slot), "strip-title"));
+        for (Fault fault : OFFERED) {
+            ToggleButton button = new ToggleButton(ReportText.SPOKEN.action(fault));
+            button.setId("fault-" + fault.label() + "-" + slot);
+            Retranslation.bind(
+                    button.accessibleTextProperty(),
+                    () -> texts.text("mark.fault", NodeState.nameOf(slot), ReportText.SPOKEN.action(fault)));
+            button.setOnAction(_ -> lab.get().ifPresent(there -> {
+                if (button.isSelected()) {
+                    there.inject(fault, slot);
+                } else {
+                    there.undo(fault, slot);
+                }
+            }));
+            buttons.add(new FaultButton(fault, slot, button));
+            row.getChildren().add(button);
+        }
+        return row;
+    }
+}

@@ -1,0 +1,270 @@
+package io.ticketing.app.ui.cluster;
+
+import io.ticketing.app.drawing.Ink;
+import io.ticketing.app.drawing.Sketch;
+import io.ticketing.app.drill.ClientSpans;
+import io.ticketing.app.drill.ReportText;
+import io.ticketing.app.export.Instants;
+import io.ticketing.app.state.NodeState;
+import io.ticketing.app.ui.nodes.NodeRow;
+import io.ticketing.app.words.Formats;
+import io.ticketing.app.words.Texts;
+import io.ticketing.observer.proto.NodeFigures;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Draws a cluster over time, from the top: marks, a lane for each node, grants, the lab's clients, and the axis. Used once. */
+final class LanesArtist {
+    /** Sizes in ems. */
+    private static final double MARKS = 2.7;
+
+    private static final double LANE = 2.9;
+    private static final double GRANTS = 4.2;
+    private static final double CLIENT = 0.65;
+    private static final double AXIS = 1.8;
+    private static final double FACTS = 26;
+
+    private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
+    private static final int BARS = 150;
+    private static final int AXIS_STEPS = 6;
+
+    private final Texts texts = Texts.beside(LanesArtist.class);
+    private final Sketch sketch;
+    private final ClusterTimeline timeline;
+    private final Instants now;
+    private final long spanNanos;
+    private final double em;
+    private final double left;
+    private final double right;
+    private final double bottom;
+
+    private record Marker(long atNanos, String words, Ink ink) {}
+
+    LanesArtist(Sketch sketch, ClusterTimeline timeline, Instants now, Duration span) {
+        this.sketch = sketch;
+        this.timeline = timeline;
+        this.now = now;
+        this.spanNanos = span.toNanos();
+        this.em = sketch.em();
+        this.left = Math.min(FACTS * em, sketch.width() * 0.5);
+        this.right = Math.max(left, sketch.width() - em);
+        this.bottom = sketch.height() - AXIS * em;
+    }
+
+    /** The height that it needs, in ems. */
+    static double height(int nodes, int clients) {
+        return MARKS + nodes * LANE + GRANTS + clients * CLIENT + AXIS;
+    }
+
+    void draw(List<NodeRow> rows, List<List<ClientSpans.Span>> clients) {
+        axis();
+        markers();
+        double y = MARKS * em;
+        for (NodeRow row : rows) {
+            facts(row, y);
+            lane(timeline.lane(row.node()), y + 0.55 * em);
+            y += LANE * em;
+        }
+        grants(y);
+        clients(clients, y + GRANTS * em);
+        outages(y + 0.7 * em);
+    }
+
+    private double x(long nanos) {
+        return Math.clamp(right - (right - left) * (now.nowNanos() - nanos) / spanNanos, left, right);
+    }
+
+    private void axis() {
+        for (int step = 0; step < AXIS_STEPS; step++) {
+            long agoNanos = spanNanos * step / AXIS_STEPS;
+            double x = x(now.nowNanos() - agoNanos);
+            String label = step == 0
+                    ? texts.text("axis.now")
+                    : texts.text("axis.ago", TimeUnit.NANOSECONDS.toSeconds(agoNanos));
+            sketch.line(x, MARKS * em, x, bottom, Ink.TRACK);
+            sketch.text(x - sketch.widthOf(label) / (step == 0 ? 1 : 2), bottom + AXIS * em / 2, label, Ink.MUTED);
+        }
+    }
+
+    private void caption(double y, String title, Ink ink, String detail) {
+        sketch.text(0.7 * em, y + 0.85 * em, title, ink, left - em);
+        sketch.text(0.7 * em, y + 2.05 * em, detail, Ink.MUTED, left - em);
+    }
+
+    private void facts(NodeRow row, double y) {
+        NodeState node = row.node();
+        NodeFigures figures = node.facts().figures();
+        String standing = texts.text("standing." + timeline.lane(node).standing());
+        String term = Formats.unsigned(node.term());
+        if (!node.hasFigures()) {
+            caption(y, node.name(), Ink.MUTED, standing);
+        } else if (node.isLive()) {
+            caption(
+                    y,
+                    texts.text("facts.title", node.name(), standing, term),
+                    row.leads() ? Ink.HELD : Ink.TEXT,
+                    texts.text(
+                            "facts.live", figures.getCommitIndex(), row.behind().orElse(0), figures.getConnections()));
+        } else {
+            long heardMillis = now.nowWallMillis()
+                    - TimeUnit.NANOSECONDS.toMillis(
+                            now.nowNanos() - node.facts().figuresNanos());
+            String heard = CLOCK.format(Instant.ofEpochMilli(heardMillis).atZone(ZoneId.systemDefault()));
+            caption(
+                    y,
+                    texts.text("facts.silent", node.name(), standing, heard),
+                    Ink.MUTED,
+                    texts.text("facts.last", term, figures.getCommitIndex()));
+        }
+    }
+
+    private void lane(NodeLane lane, double y) {
+        double height = 1.8 * em;
+        lane.changes().forEach((fromNanos, standing) -> {
+            double from = x(fromNanos);
+            double width = x(Objects.requireNonNullElse(lane.changes().higherKey(fromNanos), now.nowNanos())) - from;
+            if (width > 0) {
+                stretch(standing, from, y, width, height);
+            }
+        });
+    }
+
+    private void stretch(Standing standing, double x, double y, double width, double height) {
+        switch (standing) {
+            case LEADS -> sketch.box(x, y, width, height, Ink.HELD);
+            case FOLLOWS -> sketch.box(x, y, width, height, Ink.TRACK);
+            case CANDIDATE -> sketch.box(x, y, width, height, Ink.WAITING, 0.45);
+            case AWAY -> sketch.hatch(x, y, width, height, Ink.ALARM);
+            case UNSEEN -> sketch.outline(x, y, width, height, Ink.MUTED, true);
+        }
+        String word = texts.text("standing." + standing);
+        if (sketch.widthOf(word) + em < width) {
+            if (standing == Standing.AWAY) {
+                sketch.box(x, y, sketch.widthOf(word) + em, height, Ink.SURFACE);
+            }
+            sketch.text(x + em / 2, y + height / 2, word, standing == Standing.LEADS ? Ink.SURFACE : Ink.TEXT);
+        }
+    }
+
+    private void grants(double y) {
+        int tenths = (int) (spanNanos / ClusterTimeline.TENTH_NANOS / BARS);
+        // Bars keep their bounds in time, or they would flicker as they move.
+        long first = (Math.floorDiv(ClusterTimeline.tenthOf(now.nowNanos()), tenths) - BARS + 1) * tenths;
+        int[] counts = IntStream.range(0, BARS)
+                .map(bar -> timeline.grants(first + (long) bar * tenths, tenths))
+                .toArray();
+        int most = IntStream.of(counts).max().orElse(0);
+        double base = y + (GRANTS - 0.4) * em;
+        caption(
+                y + em,
+                texts.text("grants"),
+                Ink.TEXT,
+                most == 0 ? texts.text("grants.none") : texts.text("grants.most", Math.ceilDiv(most * 10L, tenths)));
+        sketch.line(left, base, right, base, Ink.LINE);
+        for (int bar = 0; bar < BARS; bar++) {
+            if (counts[bar] > 0) {
+                double height = Math.max(2, (GRANTS - 1.9) * em * counts[bar] / most);
+                sketch.box(
+                        x((first + (long) bar * tenths) * ClusterTimeline.TENTH_NANOS),
+                        base - height,
+                        0.75 * (right - left) / BARS,
+                        height,
+                        Ink.ACCENT,
+                        0.7);
+            }
+        }
+    }
+
+    private void clients(List<List<ClientSpans.Span>> clients, double y) {
+        if (!clients.isEmpty()) {
+            caption(y - 0.2 * em, texts.text("clients", clients.size()), Ink.TEXT, texts.text("clients.legend"));
+        }
+        for (int client = 0; client < clients.size(); client++) {
+            for (ClientSpans.Span span : clients.get(client)) {
+                double from = x(span.fromNanos());
+                double height = (span.isServed() ? 0.17 : 0.5) * em;
+                if (x(span.toNanos()) > left) {
+                    sketch.box(
+                            from,
+                            y + (client + 0.5) * CLIENT * em - height / 2,
+                            Math.max(2, x(span.toNanos()) - from),
+                            height,
+                            span.isServed() ? Ink.ACCENT : Ink.ALARM,
+                            0.7);
+                }
+            }
+        }
+    }
+
+    private void outages(double labelY) {
+        List<Outage> all = new ArrayList<>(timeline.outages(now.nowNanos()));
+        timeline.ongoing(now.nowNanos()).ifPresent(all::add);
+        double free = right;
+        for (Outage outage : all.reversed()) {
+            double from = x(outage.fromNanos());
+            double to = x(outage.toNanos());
+            double width = sketch.widthOf(outage.length()) + em;
+            double end = Math.min((from + to + width) / 2, right);
+            if (to > left) {
+                sketch.box(from, MARKS * em, Math.max(2, to - from), bottom - MARKS * em, Ink.ALARM, 0.14);
+            }
+            if (to > left && end <= free) {
+                sketch.box(end - width, labelY - 0.65 * em, width, 1.3 * em, Ink.ALARM);
+                sketch.text(end - width + 0.45 * em, labelY, outage.length(), Ink.SURFACE);
+                free = end - width - em;
+            }
+        }
+    }
+
+    private void markers() {
+        markers(
+                0,
+                timeline.faults().stream()
+                        .map(fault -> new Marker(
+                                fault.atNanos(),
+                                texts.text(
+                                        "mark.fault",
+                                        NodeState.nameOf(fault.slot()),
+                                        ReportText.SPOKEN.action(fault.fault())),
+                                Ink.ALARM)));
+        Stream<Marker> leaders = timeline.nodes().leadership().changes().stream()
+                .filter(change -> !change.isFirst())
+                .map(change -> new Marker(
+                        change.atNanos(),
+                        texts.text(
+                                timeline.wasElection(change) ? "mark.elected" : "mark.takeover",
+                                NodeState.nameOf(change.to())),
+                        Ink.HELD));
+        Stream<Marker> restarts = timeline.nodes().all().stream()
+                .flatMap(node -> timeline.lane(node).restarts().stream()
+                        .map(at -> new Marker(at, texts.text("mark.restart", node.name()), Ink.MUTED)));
+        markers(1, Stream.concat(leaders, restarts));
+    }
+
+    /** One row of them. Words stand to the right of their line, and give way to newer ones. */
+    private void markers(int row, Stream<Marker> markers) {
+        double y = (0.6 + 1.25 * row) * em;
+        double free = sketch.width();
+        for (Marker marker : markers.filter(each -> x(each.atNanos) > left)
+                .sorted(Comparator.comparingLong(Marker::atNanos).reversed())
+                .toList()) {
+            double x = x(marker.atNanos);
+            double start = Math.min(x, right - sketch.widthOf(marker.words));
+            sketch.line(x, (MARKS - 0.2) * em, x, bottom, marker.ink);
+            if (free - start > 2 * em) {
+                sketch.text(start, y, marker.words, marker.ink, free - start);
+                free = start;
+            }
+        }
+    }
+}

@@ -1,0 +1,112 @@
+package io.ticketing.app.ui.cluster;
+
+import io.ticketing.app.drawing.Drawing;
+import io.ticketing.app.drawing.Sketch;
+import io.ticketing.app.drill.LabStatus;
+import io.ticketing.app.export.Instants;
+import io.ticketing.app.state.NodeState;
+import io.ticketing.app.ui.kit.Charts;
+import io.ticketing.app.ui.kit.DrawingPane;
+import io.ticketing.app.ui.kit.Inputs;
+import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.LiveRow;
+import io.ticketing.app.ui.kit.Panes;
+import io.ticketing.app.ui.kit.ShownLists;
+import io.ticketing.app.ui.nodes.NodesViewModel;
+import io.ticketing.app.words.Formats;
+import io.ticketing.app.words.Texts;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import javafx.scene.AccessibleRole;
+import javafx.scene.Node;
+import javafx.scene.control.ComboBox;
+import javafx.scene.control.Label;
+import javafx.scene.layout.VBox;
+
+/** The cluster over time, under a sentence that says how it stands. */
+final class LanesPane extends VBox {
+    private static final List<Duration> SPANS =
+            List.of(Duration.ofSeconds(30), Duration.ofMinutes(2), Duration.ofMinutes(10));
+
+    private final Texts texts = Texts.beside(LanesPane.class);
+    private final NodesViewModel nodes;
+    private final Supplier<Instants> now;
+    private final Label headline = Labels.note("cluster-headline");
+    private final Label measuring = Labels.uncut(texts.text("measuring"), "muted");
+    private final ComboBox<Duration> span =
+            Inputs.list("cluster-span", SPANS, SPANS.getFirst(), each -> texts.text("span." + each.toSeconds()));
+    private final DrawingPane chart = new DrawingPane(this::draw);
+    private ClusterTimeline timeline = new ClusterTimeline();
+    private LabStatus lab = LabStatus.NONE;
+
+    /** @param tool stands at the end of its bar */
+    LanesPane(NodesViewModel nodes, Supplier<Instants> now, Node tool) {
+        this.nodes = nodes;
+        this.now = now;
+        span.setAccessibleText(texts.text("span"));
+        span.setMinWidth(USE_PREF_SIZE);
+        measuring.managedProperty().bind(measuring.visibleProperty());
+        chart.setId("cluster-lanes");
+        chart.setMinHeight(USE_PREF_SIZE);
+        chart.setAccessibleRole(AccessibleRole.IMAGE_VIEW);
+        getChildren().addAll(Panes.bar(headline, Panes.spacer(), measuring, span, tool), chart);
+    }
+
+    void show(ClusterTimeline shown, LabStatus status, long nowNanos) {
+        timeline = shown;
+        lab = status;
+        Optional<Outage> ongoing = timeline.ongoing(nowNanos);
+        headline.setText(ongoing.map(outage ->
+                        texts.text("ongoing." + outage.kind(), Formats.seconds(nowNanos - outage.fromNanos())))
+                .orElseGet(() -> calm(nowNanos)));
+        ShownLists.update(
+                headline.getStyleClass(),
+                List.of("label", "cluster-headline", ongoing.isPresent() ? "problem" : "plain"));
+        measuring.setVisible(lab.isMeasuring());
+        chart.setStyle(String.format(Locale.ROOT, "-fx-pref-height: %.2fem;", heightEms()));
+        chart.setAccessibleText(timeline.nodes().all().stream()
+                .map(node -> texts.text(
+                        "lane",
+                        node.name(),
+                        texts.text("standing." + timeline.lane(node).standing())))
+                .collect(Collectors.joining(", ")));
+        chart.draw();
+    }
+
+    private String calm(long nowNanos) {
+        List<NodeState> all = timeline.nodes().all();
+        long heard = all.stream().filter(NodeState::isLive).count();
+        String leader = timeline.nodes()
+                .leader()
+                .map(node -> texts.text("calm", node.name(), heard, all.size()))
+                .orElseGet(() -> texts.text("calm.leaderless", heard, all.size()));
+        List<Outage> outages = timeline.outages(nowNanos);
+        return outages.isEmpty()
+                ? leader
+                : texts.text(
+                        "last." + outages.getLast().kind(),
+                        leader,
+                        outages.getLast().length());
+    }
+
+    private double heightEms() {
+        return LanesArtist.height(nodes.lines().size(), lab.clients().size());
+    }
+
+    /** With text as large as the height allows, which is that of the labels around it. */
+    private void draw(Sketch sketch) {
+        Sketch sized = new Sketch(sketch.width(), sketch.height(), Math.max(1, sketch.height() / heightEms()));
+        new LanesArtist(sized, timeline, now.get(), span.getValue()).draw(LiveRow.values(nodes.lines()), lab.clients());
+        sketch.put(sized.done(), 0, 0);
+    }
+
+    /** As it is exported. */
+    Drawing drawing() {
+        return Charts.at(
+                headline.getText(), now.get().nowWallMillis(), Charts.WIDTH, heightEms() * Charts.EM, this::draw);
+    }
+}

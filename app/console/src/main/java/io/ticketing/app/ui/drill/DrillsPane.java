@@ -1,0 +1,90 @@
+package io.ticketing.app.ui.drill;
+
+import io.ticketing.app.drill.DrillRecord;
+import io.ticketing.app.drill.Soundness;
+import io.ticketing.app.export.Exportable;
+import io.ticketing.app.export.Instants;
+import io.ticketing.app.ui.kit.Charts;
+import io.ticketing.app.ui.kit.EmptyView;
+import io.ticketing.app.ui.kit.Ems;
+import io.ticketing.app.ui.kit.Icons;
+import io.ticketing.app.ui.kit.LiveTable;
+import io.ticketing.app.ui.kit.View;
+import io.ticketing.app.words.Texts;
+import java.util.List;
+import java.util.function.Supplier;
+import javafx.collections.FXCollections;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.StackPane;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
+
+/** The form for a drill, the list of those that ran, and the selected one's result. */
+public final class DrillsPane extends BorderPane implements View {
+    private final Texts texts = Texts.beside(DrillsPane.class);
+    private final ResultColumns columns = new ResultColumns();
+    private final LiveTable<DrillRecord> list =
+            new LiveTable<>("drill-list", columns, FXCollections.observableArrayList());
+    private final DrillViewModel model;
+    private final DrillFormPane form;
+    private final ResultPage result;
+
+    /** Of this model. */
+    public DrillsPane(DrillViewModel model) {
+        this.model = model;
+        this.form = new DrillFormPane(model, texts);
+        this.result = new ResultPage(model);
+        list.fillWidth(0.95);
+        list.setAccessibleText(texts.text("list"));
+        list.rowState("alarming", this::isAlarming);
+        list.decorate(
+                "GAP",
+                (cell, kept) -> cell.setGraphic(
+                        isAlarming(kept) ? Icons.of(MaterialDesignA.ALERT_OCTAGON, "mark-alarm") : null));
+        list.getSelectionModel().selectedItemProperty().addListener((_, _, kept) -> {
+            if (kept != null) {
+                result.show(kept);
+            }
+        });
+        HBox results = new HBox(list, result);
+        Ems.prefWidth(list, 700);
+        Ems.prefWidth(result, 440);
+        HBox.setHgrow(result, Priority.ALWAYS);
+        results.visibleProperty().bind(result.visibleProperty());
+        EmptyView nothing = new EmptyView(MaterialDesignP.PULSE, texts, "empty");
+        nothing.visibleProperty().bind(result.visibleProperty().not());
+        setTop(form);
+        setCenter(new StackPane(nothing, results));
+    }
+
+    private boolean isAlarming(DrillRecord kept) {
+        return kept.result().soundness() == Soundness.WRONG
+                || kept.regressedFrom(model.results()).isPresent();
+    }
+
+    @Override
+    public void tick(long nowNanos) {
+        form.refresh();
+        if (!model.results().equals(list.getItems())) {
+            list.getItems().setAll(model.results());
+            list.getSelectionModel().clearAndSelect(0);
+            list.scrollTo(0);
+        }
+    }
+
+    @Override
+    public List<Exportable> exports(Supplier<Instants> now) {
+        return List.of(
+                new Exportable.Table("drills", () -> columns.sheet(model.results(), now.get())),
+                new Exportable.Chart(
+                        "drill-strip",
+                        () -> Charts.at(
+                                texts.text("strip.title"),
+                                now.get().nowWallMillis(),
+                                Charts.WIDTH,
+                                Charts.WIDTH / 4,
+                                result.artist()::draw)));
+    }
+}

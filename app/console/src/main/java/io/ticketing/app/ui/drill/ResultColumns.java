@@ -1,0 +1,54 @@
+package io.ticketing.app.ui.drill;
+
+import io.ticketing.app.drill.DrillRecord;
+import io.ticketing.app.drill.Injection;
+import io.ticketing.app.drill.ReportText;
+import io.ticketing.app.export.Cell;
+import io.ticketing.app.table.Columns;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+
+/** The columns of the list of drills. */
+final class ResultColumns extends Columns<DrillRecord> {
+    private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm", Locale.ROOT);
+
+    ResultColumns() {
+        ReportText words = ReportText.SPOKEN;
+        field("time", kept -> new Cell.Time(kept.wallMillis())).shown("DATE", 140, (kept, _) -> date(kept));
+        field("fault", kept -> new Cell.Text(kept.result().injection().fault().label()))
+                .shown("FAULT", 126, (kept, _) -> fault(kept));
+        field("cluster", kept -> new Cell.Text(kept.setup().cluster())).shown("CLUSTER", 108);
+        field("release", kept -> new Cell.Text(kept.release())).shown("RELEASE", 106);
+        field("outageMillis", kept -> new Cell.Fraction(kept.result().outageMillis()))
+                .shown("GAP", 108, (kept, _) -> words.millis(kept.result().outageMillis()))
+                .figure()
+                .neverCut();
+        field("firstGrantMillis", kept -> Cell.whole(kept.result().firstGrantMillis()))
+                .shown("GRANT", 100, (kept, _) -> words.millis(kept.result().firstGrantMillis()))
+                .figure();
+    }
+
+    private static String date(DrillRecord kept) {
+        return DATE.format(Instant.ofEpochMilli(kept.wallMillis()).atZone(ZoneId.systemDefault()));
+    }
+
+    private String fault(DrillRecord kept) {
+        Injection injection = kept.result().injection();
+        String action = ReportText.SPOKEN.action(injection.fault());
+        if (kept.combined()) {
+            return texts().text("fault.combined", action);
+        }
+        return injection.onLeader() ? action : texts().text("fault.follower", action);
+    }
+
+    /** A row in one line. */
+    String summary(DrillRecord kept) {
+        return texts().text(
+                        "summary",
+                        date(kept),
+                        fault(kept),
+                        ReportText.SPOKEN.millis(kept.result().outageMillis()));
+    }
+}

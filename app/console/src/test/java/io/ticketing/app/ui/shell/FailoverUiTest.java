@@ -1,0 +1,261 @@
+package io.ticketing.app.ui.shell;
+
+import static io.ticketing.app.ui.shell.UiRobot.onFx;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.drawing.Mark;
+import io.ticketing.app.drill.ClientSpans;
+import io.ticketing.app.drill.DrillStories;
+import io.ticketing.app.drill.FakeDrills;
+import io.ticketing.app.drill.Fault;
+import io.ticketing.app.drill.Injection;
+import io.ticketing.app.drill.LabStatus;
+import io.ticketing.app.export.Exportable;
+import io.ticketing.app.export.Instants;
+import io.ticketing.app.fx.Frame;
+import io.ticketing.app.intent.Intent;
+import io.ticketing.app.settings.Settings;
+import io.ticketing.app.state.Action;
+import io.ticketing.app.state.ClusterObservations;
+import io.ticketing.app.state.Observations;
+import io.ticketing.app.state.Steps;
+import io.ticketing.app.state.Target;
+import io.ticketing.app.ui.cluster.ClusterView;
+import io.ticketing.app.ui.drill.DrillViewModel;
+import io.ticketing.app.ui.nodes.NodesViewModel;
+import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.proto.Role;
+import io.ticketing.protocol.Key;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import javafx.scene.Scene;
+import javafx.scene.control.ComboBox;
+import javafx.scene.control.Labeled;
+import javafx.stage.Stage;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.testfx.framework.junit5.Start;
+
+/** The Cluster room before a fake cluster, in virtual time. */
+@ExtendWith(UiRobot.class)
+class FailoverUiTest {
+    private static final long TENTH = 100_000_000L;
+    private static final long DAY_MILLIS = 86_400_000L;
+    private static final int NOBODY = -1;
+
+    private final UiRobot robot = new UiRobot();
+    private final Target target = ClusterObservations.cluster();
+    private final FakeDrills drills = new FakeDrills();
+    private final List<Intent> intents = new CopyOnWriteArrayList<>();
+    private final AtomicLong now = new AtomicLong(TENTH);
+    private final Steps steps = new Steps(now::get);
+    private ClusterView room;
+
+    @Start
+    void start(Stage stage) {
+        DrillViewModel model = new DrillViewModel(drills, Optional.empty(), Runnable::run, Runnable::run);
+        room = new ClusterView(
+                new NodesViewModel(_ -> {}),
+                Optional.of(model),
+                () -> new Instants(now.get(), ClusterObservations.NOON_MILLIS + now.get() / 1_000_000),
+                intents::add,
+                () -> {});
+        stage.setScene(new Scene(room, 1_154, 700));
+        Theming.apply(stage.getScene(), Settings.Theme.LIGHT, 100);
+        stage.show();
+    }
+
+    @Test
+    void aLeaderKilledFromTheViewChangesItsLaneAndItsOutageIsMeasuredAndListed() {
+        connectToLab();
+        robot.clickOn("#fault-sigkill-0");
+        assertThat(drills.lab.asked).containsExactly("sigkill 0");
+        long killed = killLeader();
+        assertThat(text("#cluster-headline")).isEqualTo("No grant seen for 1.2 s");
+        assertThat(robot.lookup("#fault-pause-0").query().isDisabled()).isTrue();
+
+        pass(40, 2, 5, 1, 2);
+        assertThat(robot.lookup("#cluster-lanes").query().getAccessibleText())
+                .isEqualTo("n0 away, n1 follows, n2 leads");
+        assertThat(drawn("cluster-lanes")).contains("1,300 ms", "n0: Kill", "n2 elected", "then: term 1 · commit 121");
+
+        keep(0, killed, 1_312);
+        assertThat(drawn("cluster-lanes")).contains("1,312 ms").doesNotContain("1,300 ms");
+        assertThat(robot.lookup("#drill-list .table-cell").<Labeled>queryAll())
+                .extracting(Labeled::getText)
+                .contains("Kill", "0.1.0", "1,312 ms");
+
+        restartFirstNode();
+        assertThat(drawn("cluster-lanes")).contains("n0 restarted");
+    }
+
+    @Test
+    void aFaultThatLastsIsUndoneByASecondClick() {
+        connectToLab();
+        lab(Set.of(Fault.SLOW_DISK), List.of(), List.of());
+        pass(1, 0, 5, 0, 1, 2);
+        robot.clickOn("#fault-slow-disk-0");
+        assertThat(drills.lab.asked).containsExactly("undo slow-disk 0");
+    }
+
+    @Test
+    void onARealClusterAPauseOfItsClientsIsNoOutageAndNoNodeCanBeKilled() {
+        connect();
+        pass(30, 0, 0, 0, 1, 2);
+        pass(1, 0, 1, 0, 1, 2);
+        pass(30, 0, 0, 0, 1, 2);
+        assertThat(text("#cluster-headline")).isEqualTo("n0 leads; 3 of 3 nodes are heard.");
+        assertThat(robot.lookup("#fault-sigkill-0").tryQuery()).isEmpty();
+
+        say(0, new ObserverSignal.Silent(now.get()));
+        pass(9, NOBODY, 0, 1, 2);
+        pass(1, 1, 0, 1, 2);
+        assertThat(text("#cluster-headline")).endsWith("1,000 ms without a leader.");
+        assertThat(robot.lookup("#cluster-lanes").query().getAccessibleText()).startsWith("n0 unseen");
+    }
+
+    @Test
+    void aRegressionStandsOutAndTwoDrillsLieOverEachOther() {
+        keep(1, 0, 900);
+        keep(0, 0, 2_400);
+        compare();
+        assertThat(text("#drill-regression")).endsWith("had 900 ms.");
+        assertThat(robot.lookup("#drill-list .mark-alarm").queryAll()).hasSize(1);
+        assertThat(drawn("drill-strip"))
+                .anyMatch(text -> text.endsWith("900 ms"))
+                .anyMatch(text -> text.endsWith("2,400 ms"));
+    }
+
+    @Test
+    void startingALocalClusterSaysThatItTakesAMoment() {
+        robot.clickOn("#lab-start-5");
+        assertThat(intents).containsExactly(new Intent.StartLocalCluster(5));
+        steps.reduce(new Action.SandboxStarting());
+        pass(1, NOBODY, 0);
+        assertThat(UiRobot.isShown(robot, "Starting on this machine…")).isTrue();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"LIGHT", "DARK"})
+    @Tag("pictures")
+    void aFailoverDraws(Settings.Theme theme) throws Exception {
+        robot.interact(() -> Theming.apply(room.getScene(), theme, 100));
+        keep(9, 0, 780);
+        keep(2, 0, 840);
+        connectToLab();
+        long killed = killLeader();
+        pass(90, 2, 5, 1, 2);
+        restartFirstNode();
+        lab(
+                Set.of(),
+                List.of(),
+                List.of(
+                        new ClientSpans.Span(0, killed, true),
+                        new ClientSpans.Span(killed, killed + 13 * TENTH, false),
+                        new ClientSpans.Span(killed + 13 * TENTH, now.get(), true)));
+        keep(0, killed, 1_312);
+        compare();
+        Screenshots.take("cluster-" + theme.name().toLowerCase(Locale.ROOT) + "-1240", room);
+    }
+
+    private void connect() {
+        steps.reduce(new Action.TargetChosen(target, false));
+        IntStream.range(0, 3).forEach(slot -> say(slot, ClusterObservations.connected(slot)));
+        pass(120, 0, 5, 0, 1, 2);
+    }
+
+    private void connectToLab() {
+        lab(Set.of(), List.of(), List.of());
+        connect();
+    }
+
+    private void lab(Set<Fault> ofFirstNode, List<Injection> injections, List<ClientSpans.Span> ofEachClient) {
+        drills.lab.status = new LabStatus(
+                target.observers(),
+                List.of(ofFirstNode, Set.of(), Set.of()),
+                injections,
+                Collections.nCopies(4, ofEachClient),
+                false,
+                Optional.empty());
+    }
+
+    private long killLeader() {
+        long killed = now.get();
+        lab(Set.of(Fault.SIGKILL), List.of(new Injection(Fault.SIGKILL, 0, killed)), List.of());
+        say(0, ClusterObservations.lost(0, killed));
+        pass(12, NOBODY, 0, 1, 2);
+        return killed;
+    }
+
+    private void restartFirstNode() {
+        say(0, new ObserverSignal.Connected(ClusterObservations.observer(0), ClusterObservations.welcome(0, "again")));
+        pass(80, 2, 5, 0, 1, 2);
+    }
+
+    private void keep(int daysAgo, long faultNanos, int outageMillis) {
+        drills.results()
+                .add(DrillStories.kept(
+                        ClusterObservations.NOON_MILLIS - daysAgo * DAY_MILLIS, faultNanos, outageMillis));
+        pass(0, NOBODY, 0);
+    }
+
+    private void compare() {
+        ComboBox<?> other = robot.lookup("#drill-other").query();
+        robot.interact(() -> other.getSelectionModel().select(1));
+    }
+
+    /** So many tenths of a second, in each of which these nodes speak and so many keys are granted. */
+    private void pass(int tenths, int leader, int grants, int... speaking) {
+        onFx(() -> {
+            for (int tenth = 0; tenth < tenths; tenth++) {
+                long at = now.addAndGet(TENTH);
+                for (int slot : speaking) {
+                    Role role = slot == leader ? Role.ROLE_LEADER : Role.ROLE_FOLLOWER;
+                    say(
+                            slot,
+                            ClusterObservations.says(
+                                    ClusterObservations.figures(role, leader, leader == 0 ? 1 : 2, at / TENTH)
+                                            .setConnections(2),
+                                    at));
+                }
+                room.accept(new Frame(
+                        steps.state(),
+                        false,
+                        false,
+                        Map.of(),
+                        Collections.nCopies(grants, Observations.granted(Key.of("k"), 1, 0, 1, at)),
+                        0));
+            }
+            room.tick(now.get());
+            return null;
+        });
+        UiRobot.settle();
+    }
+
+    private void say(int slot, ObserverSignal signal) {
+        steps.reduce(new Action.Observed(target, ClusterObservations.observer(slot), signal));
+    }
+
+    private String text(String id) {
+        return robot.lookup(id).<Labeled>query().getText();
+    }
+
+    private List<String> drawn(String chart) {
+        return onFx(() -> room.exports(() -> new Instants(0, 0)).stream()
+                .filter(each -> each.id().equals(chart))
+                .flatMap(each -> ((Exportable.Chart) each).drawing().get().marks().stream())
+                .filter(Mark.Text.class::isInstance)
+                .map(mark -> ((Mark.Text) mark).whole())
+                .toList());
+    }
+}

@@ -1,0 +1,72 @@
+package io.ticketing.app.drill;
+
+import io.ticketing.history.Operation;
+import io.ticketing.problem.Problem;
+import java.util.Map;
+import java.util.MissingResourceException;
+import java.util.function.Function;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
+
+/** A kept result as JSON, and back. Problems keep their codes, so that a report can be written later in any language. */
+final class DrillRecordJson {
+    private static final JsonMapper JSON = JsonMapper.builder()
+            .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
+            .addModule(stored(Problem.class, DrillRecordJson::fields, DrillRecordJson::problem))
+            .addModule(stored(Operation.class, HistoryJson::line, node -> HistoryJson.operation(node.asString())))
+            .build();
+
+    private DrillRecordJson() {}
+
+    static String text(DrillRecord kept) {
+        return JSON.writeValueAsString(kept);
+    }
+
+    /** @throws JacksonException if it is none */
+    static DrillRecord read(String text) {
+        return JSON.treeToValue(JSON.readTree(text).requireNonNull(), DrillRecord.class);
+    }
+
+    private static Map<String, Object> fields(Problem problem) {
+        return Map.of("code", problem.code(), "parts", problem.parts(), "english", problem.toString());
+    }
+
+    /** The checker's problems are the library's; one that this release does not know stays English. */
+    private static Problem problem(JsonNode node) {
+        Object[] parts = node.path("parts")
+                .valueStream()
+                .map(part -> part.isObject() ? problem(part) : part.asString())
+                .toArray();
+        Problem coded = Problem.of(node.path("code").asString(), parts);
+        try {
+            var _ = coded.toString();
+            return coded;
+        } catch (MissingResourceException unknown) {
+            return Problem.verbatim(node.path("english").asString());
+        }
+    }
+
+    private static <T> SimpleModule stored(Class<T> type, Function<T, Object> write, Function<JsonNode, T> read) {
+        return new SimpleModule(type.getName())
+                .addSerializer(type, new ValueSerializer<T>() {
+                    @Override
+                    public void serialize(T value, JsonGenerator out, SerializationContext context) {
+                        context.writeValue(out, write.apply(value));
+                    }
+                })
+                .addDeserializer(type, new ValueDeserializer<T>() {
+                    @Override
+                    public T deserialize(JsonParser in, DeserializationContext context) {
+                        return read.apply(context.readTree(in));
+                    }
+                });
+    }
+}

@@ -1,0 +1,155 @@
+package io.ticketing.app.drill;
+
+import io.ticketing.app.localcluster.ClusterPlan;
+import io.ticketing.app.localcluster.LeaderWatch;
+import io.ticketing.app.localcluster.LocalNode;
+import io.ticketing.app.localcluster.TemporaryCluster;
+import io.ticketing.app.localcluster.Transfers;
+import io.ticketing.client.NettyTicketingClient;
+import io.ticketing.observer.ObserverToken;
+import io.ticketing.problem.Problem;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** A running cluster of the lab, with its steady load and its faults. Thread-safe; all but {@link #status} may wait for seconds. */
+final class LabCluster implements FaultInjector, AutoCloseable {
+    private static final long TICK_MILLIS = 100;
+    private static final int KEPT_INJECTIONS = 200;
+
+    private final TemporaryCluster processes;
+    private final ClusterPlan plan;
+    private final LocalFaults faults;
+    private final NodesSeen nodes = new NodesSeen();
+    private final LeaderWatch watch;
+    private final SteadyLoad load;
+    private final RepeatingTask ticks;
+    private final ArrayDeque<Injection> injections = new ArrayDeque<>();
+    private Optional<Problem> problem = Optional.empty();
+    private boolean isClosed;
+    private volatile LabStatus status = LabStatus.NONE;
+
+    /** Puts load on nodes that serve, and ends them when it is closed. */
+    LabCluster(TemporaryCluster processes, DrillResults results) {
+        this.processes = processes;
+        this.plan = processes.cluster().plan();
+        this.faults = new LocalFaults(processes.cluster(), Transfers.in(plan)::awayFrom);
+        this.watch = LeaderWatch.open(plan.observers(), ObserverToken.NONE, plan.tls(), nodes);
+        DrillRecord.Setup setup = DrillRecord.Setup.of(LocalLab.NAME, plan.size(), SteadyLoad.PLAN);
+        this.load = new SteadyLoad(
+                NettyTicketingClient.open(plan.clientOptions().withoutRetry()),
+                nodes,
+                (result, combined) -> results.add(
+                        new DrillRecord(System.currentTimeMillis(), processes.release(), setup, combined, result)));
+        this.ticks = new RepeatingTask(TICK_MILLIS, this::tick);
+        tick();
+    }
+
+    ClusterPlan plan() {
+        return plan;
+    }
+
+    LabStatus status() {
+        return status;
+    }
+
+    void awaitWhole() throws IOException, InterruptedException {
+        processes.awaitWhole();
+    }
+
+    private synchronized void tick() {
+        if (!isClosed) {
+            load.tick(System.nanoTime());
+            status = new LabStatus(
+                    plan.observers(),
+                    plan.slots().mapToObj(this::faultsOf).toList(),
+                    List.copyOf(injections),
+                    load.spans().all(),
+                    load.isMeasuring(),
+                    problem);
+        }
+    }
+
+    private Set<Fault> faultsOf(int slot) {
+        Set<Fault> all = new HashSet<>(faults.of(slot));
+        if (!node(slot).isRunning()) {
+            all.add(Fault.SIGKILL);
+        }
+        return Set.copyOf(all);
+    }
+
+    private LocalNode node(int slot) {
+        return processes.cluster().node(slot);
+    }
+
+    /** For a drill, which measures by itself. */
+    @Override
+    public synchronized Injection inject(Fault fault, int slot) throws IOException, InterruptedException {
+        nodes.awaitLeader();
+        boolean leads = nodes.leader() == slot;
+        injections.add(new Injection(fault, slot, faults.inject(fault, slot).atNanos(), leads));
+        if (injections.size() > KEPT_INJECTIONS) {
+            injections.removeFirst();
+        }
+        return injections.getLast();
+    }
+
+    @Override
+    public synchronized void repair() throws IOException, InterruptedException {
+        if (!isClosed) {
+            faults.repair();
+        }
+    }
+
+    /** See {@link Lab#inject}. */
+    synchronized void injectAndMeasure(Fault fault, int slot) {
+        attempt(() -> {
+            if (!faultsOf(slot).contains(Fault.SIGKILL) && !faultsOf(slot).contains(fault)) {
+                boolean besideOthers =
+                        plan.slots().anyMatch(each -> !faultsOf(each).isEmpty());
+                load.measure(inject(fault, slot), besideOthers);
+                tick();
+            }
+            if (fault == Fault.SIGTERM) {
+                faults.repair(slot);
+                node(slot).start();
+            }
+        });
+    }
+
+    synchronized void undo(Fault fault, int slot) {
+        attempt(() -> faults.undo(fault, slot));
+    }
+
+    private interface Change {
+        void make() throws IOException, InterruptedException;
+    }
+
+    private void attempt(Change change) {
+        try {
+            problem = Optional.empty();
+            if (!isClosed) {
+                change.make();
+            }
+        } catch (IOException cannot) {
+            problem = Optional.of(Problem.from(cannot));
+        } catch (InterruptedException closing) {
+            Thread.currentThread().interrupt();
+        }
+        tick();
+    }
+
+    @Override
+    public void close() {
+        ticks.close();
+        synchronized (this) {
+            isClosed = true;
+            load.close();
+            watch.close();
+            processes.close();
+        }
+    }
+}

@@ -1,0 +1,78 @@
+package io.ticketing.app.drill;
+
+import io.ticketing.history.Violation;
+import java.io.StringWriter;
+import java.util.List;
+import java.util.Locale;
+import javax.xml.stream.XMLOutputFactory;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamWriter;
+
+/**
+ * Results for a pipeline, as JUnit XML: a test case for each run, whose time is the outage, so that the pipeline's trend of durations
+ * is that of the failover. A violation is a failure, and a run that could not be checked wholly is an error.
+ */
+public final class ReportJunit {
+    private static final String SUITE = "ticketing.drill";
+
+    private ReportJunit() {}
+
+    /** Of all runs, in order; to be written as UTF-8. */
+    public static String of(List<DrillResult> results) {
+        StringWriter text = new StringWriter();
+        try {
+            XMLStreamWriter xml = XMLOutputFactory.newDefaultFactory().createXMLStreamWriter(text);
+            xml.writeStartDocument("UTF-8", "1.0");
+            xml.writeStartElement("testsuite");
+            xml.writeAttribute("name", SUITE);
+            xml.writeAttribute("tests", Integer.toString(results.size()));
+            xml.writeAttribute("failures", count(results, Soundness.WRONG));
+            xml.writeAttribute("errors", count(results, Soundness.UNCHECKED));
+            xml.writeAttribute(
+                    "time",
+                    seconds(results.stream()
+                            .mapToDouble(DrillResult::outageMillis)
+                            .sum()));
+            for (int run = 0; run < results.size(); run++) {
+                testCase(results.get(run), run + 1, xml);
+            }
+            xml.writeEndDocument();
+            xml.close();
+        } catch (XMLStreamException impossible) {
+            throw new IllegalStateException("XML could not be written to memory.", impossible);
+        }
+        return text + "\n";
+    }
+
+    private static void testCase(DrillResult result, int run, XMLStreamWriter xml) throws XMLStreamException {
+        ReportText words = ReportText.ENGLISH;
+        xml.writeStartElement("testcase");
+        xml.writeAttribute("classname", SUITE);
+        xml.writeAttribute("name", result.injection().fault().label() + ", run " + run);
+        xml.writeAttribute("time", seconds(result.outageMillis()));
+        if (result.soundness() != Soundness.SOUND) {
+            xml.writeStartElement(result.soundness() == Soundness.WRONG ? "failure" : "error");
+            xml.writeAttribute("message", words.verdict(result.soundness()));
+            for (Violation violation : result.violations()) {
+                xml.writeCharacters(violation.sentence() + "\n" + words.evidence(violation) + "\n");
+            }
+            xml.writeEndElement();
+        }
+        xml.writeStartElement("system-out");
+        for (ReportText.Line line : words.lines(result)) {
+            xml.writeCharacters(line.name() + ": " + line.value() + "\n");
+        }
+        xml.writeEndElement();
+        xml.writeEndElement();
+    }
+
+    private static String count(List<DrillResult> results, Soundness soundness) {
+        return Long.toString(results.stream()
+                .filter(result -> result.soundness() == soundness)
+                .count());
+    }
+
+    private static String seconds(double millis) {
+        return String.format(Locale.ROOT, "%.3f", millis / 1_000);
+    }
+}

@@ -1,0 +1,101 @@
+package io.ticketing.app.drill;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.OptionalDouble;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class DrillResultsTest {
+    @TempDir
+    private Path folder;
+
+    private DrillResults opened() {
+        DrillResults results = new DrillResults();
+        results.keepIn(folder);
+        return results;
+    }
+
+    @Test
+    void resultsOfTwoConsolesAreThereAtTheNextStartAndADamagedOneIsNamed() throws IOException {
+        DrillRecord wrong = DrillStories.kept(1, DrillStories.wrong());
+        DrillRecord unchecked = DrillStories.kept(2, DrillStories.unchecked());
+        DrillResults second = opened();
+        opened().add(wrong);
+        second.add(unchecked);
+        Path damaged = Files.writeString(folder.resolve("drill-0000000000003.json"), "{}");
+
+        assertThat(opened().all()).containsExactly(unchecked, wrong);
+        assertThat(opened().problem()).get().asString().contains(damaged.toString());
+    }
+
+    @Test
+    void theOldestGoes() throws IOException {
+        for (int at = 1; at <= DrillResults.KEPT; at++) {
+            Files.writeString(
+                    folder.resolve("drill-%013d.json".formatted(at)),
+                    DrillRecordJson.text(DrillStories.kept(at, 0, 900)));
+        }
+        DrillResults results = opened();
+        results.add(DrillStories.kept(999, 0, 900));
+
+        assertThat(results.all()).hasSize(DrillResults.KEPT);
+        assertThat(folder.resolve("drill-0000000000001.json")).doesNotExist();
+    }
+
+    @Test
+    void aResultThatCannotBeWrittenIsStillListed() throws IOException {
+        DrillResults results = new DrillResults();
+        results.keepIn(Files.createFile(folder.resolve("file")));
+        results.add(DrillStories.kept(1, 0, 900));
+
+        assertThat(results.all()).hasSize(1);
+        assertThat(results.problem()).get().asString().contains("could not be kept");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1000, 1600, false, true",
+        "1000, 1400, false, false",
+        "50, 200, false, false",
+        "1000, 9000, true, false"
+    })
+    void aRegressionIsAMuchLongerOutageOfTheSameKind(int before, int now, boolean combined, boolean isRegression) {
+        DrillRecord earlier = DrillStories.kept(1, 0, before);
+        DrillRecord later = new DrillRecord(
+                2,
+                "0.2.0",
+                earlier.setup(),
+                combined,
+                DrillStories.kept(2, 0, now).result());
+
+        assertThat(later.regressedFrom(List.of(later, earlier)))
+                .isEqualTo(isRegression ? OptionalDouble.of(before) : OptionalDouble.empty());
+    }
+
+    @Test
+    void theGermanReportOfAKeptResultIsGermanDownToItsEvidence() {
+        opened().add(DrillStories.kept(1, DrillStories.wrong()));
+        Locale before = Locale.getDefault();
+        Locale.setDefault(Locale.GERMANY);
+        try {
+            String page = ReportHtml.of(List.of(opened().all().getFirst().result()), Instant.EPOCH, ReportText.SPOKEN);
+            assertThat(page)
+                    .contains(
+                            "lang=\"de\"",
+                            "drill-3 anfordern (Eigentümer 1, Wartezeit 10,000000 s",
+                            "Token 812 wurde auf drill-3 vergeben")
+                    .doesNotContain(" the ", "granted", "owner", "acquire", "Method", "Grants");
+        } finally {
+            Locale.setDefault(before);
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package io.ticketing.app.drill;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.state.Safeguards;
+import io.ticketing.client.ClientOptions;
+import io.ticketing.observer.ObserverToken;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.testing.TestPorts;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class DrillRunnerTest {
+    private final CompletableFuture<DrillEnd> end = new CompletableFuture<>();
+    private final DrillListener listener = new DrillListener() {
+        @Override
+        public void at(DrillMoment moment) {}
+
+        @Override
+        public void asks(Optional<DrillStep> step) {}
+
+        @Override
+        public void ended(DrillEnd how) {
+            end.complete(how);
+        }
+    };
+
+    @ParameterizedTest
+    @CsvSource({
+        "SIGKILL, false, false, drill.theirs",
+        "CUT, false, false, drill.theirs",
+        "SLOW_DISK, false, false, drill.theirs",
+        "FULL_DISK, false, false, drill.theirs",
+        "BY_HAND, false, true, drill.readonly",
+        "TRANSFER, true, false, drill.production"
+    })
+    void aClusterThatIsNotTheLabsIsSpared(Fault fault, boolean production, boolean readOnly, String code) {
+        HostPort nobody = TestPorts.next();
+        DrillOrder.Cluster theirs = new DrillOrder.Cluster(
+                LocalLab.NAME,
+                "",
+                ClientOptions.to(nobody),
+                List.of(nobody),
+                ObserverToken.NONE,
+                new Safeguards(production, readOnly));
+        try (DrillRunner runner = new DrillRunner(new LocalLab(new DrillResults()))) {
+            runner.start(new DrillOrder(theirs, fault, 2, 2, 1, "another name"), listener);
+
+            assertThat(end.join()).isInstanceOfSatisfying(DrillEnd.Failed.class, failed -> assertThat(
+                            failed.problem().code())
+                    .isEqualTo(code));
+        }
+    }
+}

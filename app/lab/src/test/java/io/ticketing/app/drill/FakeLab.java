@@ -1,0 +1,32 @@
+package io.ticketing.app.drill;
+
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** A lab that stands as a test says, and notes what it is asked. */
+public final class FakeLab implements Lab {
+    public final List<String> asked = new CopyOnWriteArrayList<>();
+    public volatile LabStatus status = LabStatus.NONE;
+
+    FakeLab() {}
+
+    @Override
+    public LabStatus status() {
+        return status;
+    }
+
+    @Override
+    public void inject(Fault fault, int slot) {
+        asked.add(fault.label() + " " + slot);
+    }
+
+    @Override
+    public void undo(Fault fault, int slot) {
+        asked.add("undo " + fault.label() + " " + slot);
+    }
+
+    @Override
+    public void stop() {
+        asked.add("stop");
+    }
+}
