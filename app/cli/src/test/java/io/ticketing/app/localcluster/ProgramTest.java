@@ -1,5 +1,6 @@
 package io.ticketing.app.localcluster;
 
+import io.ticketing.server.config.ServerSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -26,4 +27,9 @@ final class ProgramTest {
                         "-XX:+AutoCreateSharedArchive")))
                 .containsExactly("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow");
     }
+
+@Test
+void aChildIsNotToldTheDirectoriesOfAServerOfThisMachine() {
+assertThat(Program.NOT_INHERITED).contains(ServerSettings.DATA_DIRECTORY.variable(), ServerSettings.HISTORY.variable());
+}
 }
