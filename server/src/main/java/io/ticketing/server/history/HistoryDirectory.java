@@ -1,5 +1,6 @@
 package io.ticketing.server.history;
 
+import java.nio.file.attribute.FileAttribute;
 import com.google.protobuf.ByteString;
 import io.ticketing.problem.Problem;
 import java.io.IOException;
@@ -99,7 +100,7 @@ final class HistoryDirectory {
         files.clear();
         writingStartNanos = Long.MIN_VALUE;
         if (!Files.isDirectory(path)) {
-            create();
+            Files.createDirectories(path, withPermissions("rwx------"));
         }
         FileChannel channel =
                 FileChannel.open(path.resolve("history.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -119,12 +120,11 @@ final class HistoryDirectory {
         }
     }
 
-    /** For its owner alone: the files hold what the observer token protects. */
-    private void create() throws IOException {
-        Files.createDirectories(path);
-        if (path.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwx------"));
-        }
+    /** The files hold what the observer token protects, and a directory that was there before may be open to all. */
+    private FileAttribute<?>[] withPermissions(String permissions) {
+        return path.getFileSystem().supportedFileAttributeViews().contains("posix")
+                ? new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))}
+                : new FileAttribute<?>[0];
     }
 
     private static boolean tryLock(FileChannel channel) throws IOException {
@@ -160,9 +160,11 @@ final class HistoryDirectory {
         Path file =
                 path.resolve(NAME.format(Instant.ofEpochMilli(segment.header().startWallMillis())));
         files.put(segment.startNanos(), new SegmentFile(file, segment.bytes().size(), true));
-        try (OutputStream out = writtenBytes == 0
-                ? Files.newOutputStream(file)
-                : Files.newOutputStream(file, StandardOpenOption.APPEND)) {
+        if (writtenBytes == 0) {
+            Files.deleteIfExists(file);
+            Files.createFile(file, withPermissions("rw-------"));
+        }
+        try (OutputStream out = Files.newOutputStream(file, StandardOpenOption.APPEND)) {
             rest.writeTo(out);
         }
         writtenBytes = segment.bytes().size();

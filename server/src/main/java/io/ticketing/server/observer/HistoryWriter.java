@@ -1,5 +1,6 @@
 package io.ticketing.server.observer;
 
+import java.util.AbstractList;
 import io.netty.channel.Channel;
 import io.ticketing.observer.FrameReader;
 import io.ticketing.observer.ObservedKey;
@@ -159,11 +160,20 @@ final class HistoryWriter {
                 figures.getClock().getMonotonicNanos());
     }
 
+    /** Each is translated while it is written: all at once would be another copy of the table on the heap. */
     private List<ObservedKey> keys(List<KeySnapshot> rows, Clock clock) {
         FrameReader reader = reader(clock);
-        return rows.stream()
-                .map(row -> reader.key(states.translate(row, 0, clock.getMonotonicNanos())))
-                .toList();
+        return new AbstractList<>() {
+            @Override
+            public ObservedKey get(int index) {
+                return reader.key(states.translate(rows.get(index), 0, clock.getMonotonicNanos()));
+            }
+
+            @Override
+            public int size() {
+                return rows.size();
+            }
+        };
     }
 
     private static FrameReader reader(Clock clock) {

@@ -1,7 +1,10 @@
 package io.ticketing.server.history;
 
+import java.nio.file.attribute.PosixFilePermissions;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import com.google.protobuf.ByteString;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.proto.ReadHistory;
@@ -144,4 +147,13 @@ class ServerHistoryTest {
         assertThat(history.startNanos()).isEmpty();
         assertThat(history.wantsWhole(now)).isFalse();
     }
+
+@Test
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "Files have no POSIX permissions there.")
+void otherUsersCannotReadTheFilesInADirectoryThatIsOpenToThem() throws IOException {
+Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
+run(history(8_000, 80_000, 60), 2);
+
+assertThat(Files.getPosixFilePermissions(folder.resolve("history-20251201T120001.000Z.rec"))).isEqualTo(PosixFilePermissions.fromString("rw-------"));
+}
 }
