@@ -1,6 +1,5 @@
 package io.ticketing.server.history;
 
-import java.nio.file.attribute.FileAttribute;
 import com.google.protobuf.ByteString;
 import io.ticketing.problem.Problem;
 import java.io.IOException;
@@ -12,6 +11,7 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -123,7 +123,9 @@ final class HistoryDirectory {
     /** The files hold what the observer token protects, and a directory that was there before may be open to all. */
     private FileAttribute<?>[] withPermissions(String permissions) {
         return path.getFileSystem().supportedFileAttributeViews().contains("posix")
-                ? new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))}
+                ? new FileAttribute<?>[] {
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))
+                }
                 : new FileAttribute<?>[0];
     }
 

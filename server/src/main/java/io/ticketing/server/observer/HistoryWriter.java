@@ -1,6 +1,5 @@
 package io.ticketing.server.observer;
 
-import java.util.AbstractList;
 import io.netty.channel.Channel;
 import io.ticketing.observer.FrameReader;
 import io.ticketing.observer.ObservedKey;
@@ -12,6 +11,7 @@ import io.ticketing.recording.Block;
 import io.ticketing.recording.RecordedSignal;
 import io.ticketing.server.history.ServerHistory;
 import java.io.IOException;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

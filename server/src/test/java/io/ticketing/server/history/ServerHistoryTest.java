@@ -1,10 +1,7 @@
 package io.ticketing.server.history;
 
-import java.nio.file.attribute.PosixFilePermissions;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import com.google.protobuf.ByteString;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.proto.ReadHistory;
@@ -14,6 +11,7 @@ import io.ticketing.recording.RecordedSignal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +19,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class ServerHistoryTest {
@@ -148,12 +148,13 @@ class ServerHistoryTest {
         assertThat(history.wantsWhole(now)).isFalse();
     }
 
-@Test
-@DisabledOnOs(value = OS.WINDOWS, disabledReason = "Files have no POSIX permissions there.")
-void otherUsersCannotReadTheFilesInADirectoryThatIsOpenToThem() throws IOException {
-Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
-run(history(8_000, 80_000, 60), 2);
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Files have no POSIX permissions there.")
+    void otherUsersCannotReadTheFilesInADirectoryThatIsOpenToThem() throws IOException {
+        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
+        run(history(8_000, 80_000, 60), 2);
 
-assertThat(Files.getPosixFilePermissions(folder.resolve("history-20251201T120001.000Z.rec"))).isEqualTo(PosixFilePermissions.fromString("rw-------"));
-}
+        assertThat(Files.getPosixFilePermissions(folder.resolve("history-20251201T120001.000Z.rec")))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+    }
 }

@@ -1,8 +1,8 @@
 package io.ticketing.app.localcluster;
 
-import io.ticketing.server.config.ServerSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.server.config.ServerSettings;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -28,8 +28,9 @@ final class ProgramTest {
                 .containsExactly("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow");
     }
 
-@Test
-void aChildIsNotToldTheDirectoriesOfAServerOfThisMachine() {
-assertThat(Program.NOT_INHERITED).contains(ServerSettings.DATA_DIRECTORY.variable(), ServerSettings.HISTORY.variable());
-}
+    @Test
+    void aChildIsNotToldTheDirectoriesOfAServerOfThisMachine() {
+        assertThat(Program.NOT_INHERITED)
+                .contains(ServerSettings.DATA_DIRECTORY.variable(), ServerSettings.HISTORY.variable());
+    }
 }

@@ -36,7 +36,7 @@ final class Program {
             "server_port",
             "TICKETING_RAFT_VIA",
             "TICKETING_DATA_DIR",
-"TICKETING_HISTORY",
+            "TICKETING_HISTORY",
             "TICKETING_METRICS");
 
     private Program() {}
