@@ -111,6 +111,17 @@ public final class Insight {
         coverage.link(isHeard, nowNanos);
     }
 
+    /** Nothing will ever be told of the time since the server was last heard: it is a gap, and what was open ended with it. */
+    public void resumeAfterGap(long nowNanos) {
+        long heardNanos = coverage.heardNanos(nowNanos);
+        if (heardNanos < nowNanos) {
+            coverage.add(new Gap(heardNanos, nowNanos, 0));
+            List.copyOf(queues.all()).forEach(wait -> endUnseen(wait, heardNanos));
+            holds.values().forEach(grant -> addHold(Bar.from(grant, heardNanos, Bar.Ending.NOT_SEEN, 0)));
+            holds = new BoundedMap<>(limits.holds(), false);
+        }
+    }
+
     /** What this console asked for: its own forced releases need no guessing. */
     void ownRequests(List<RequestEntry> requests) {
         ownRequests = requests.stream()

@@ -6,6 +6,7 @@ import io.ticketing.app.insight.InsightQuery;
 import io.ticketing.app.insight.InsightSnapshot;
 import io.ticketing.app.state.Changes;
 import io.ticketing.app.state.ConsoleState;
+import io.ticketing.app.state.Link;
 import io.ticketing.app.threshold.AlarmFeed;
 import io.ticketing.app.threshold.AlarmsSnapshot;
 import io.ticketing.app.threshold.Moment;
@@ -28,6 +29,7 @@ public final class ReplayInsights {
     private final ReplayQueries queries;
     private final LongUnaryOperator wallMillis;
     private ThresholdMonitor monitor = new ThresholdMonitor(_ -> true);
+    private boolean lacksHistory;
     private long begunNanos;
     private long judgedNanos;
     private volatile InsightSnapshot snapshot = InsightSnapshot.NONE;
@@ -62,6 +64,13 @@ public final class ReplayInsights {
             monitor = new ThresholdMonitor(_ -> true);
             monitor.watch(queries.thresholds(), moment(nowNanos));
         }
+        if (lacksHistory && state.link().isLive()) {
+            insight.resumeAfterGap(nowNanos);
+        }
+        // Of a cluster the change of the source tells that.
+        lacksHistory = !state.nodes().isCluster()
+                && state.link() instanceof Link.Lost lost
+                && lost.reason().equals(Link.NO_HISTORY);
         insight.accept(changes, nowNanos);
         insight.pass(nowNanos);
         // What a recording begins with comes at one instant, and the server was heard before: no new connection.

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.EventScript;
 import io.ticketing.app.insight.Bar;
+import io.ticketing.app.insight.Series;
 import io.ticketing.app.insight.Subject;
 import io.ticketing.app.state.Action;
+import io.ticketing.app.state.Link;
 import io.ticketing.app.state.Store;
 import io.ticketing.app.state.Target;
 import io.ticketing.observer.ObserverSignal;
@@ -43,6 +45,23 @@ class ReplayInsightsTest {
 
         hear(new ObserverSignal.Snapshot(List.of(), 0, now));
         pass(5);
+        assertThat(outcomes()).containsExactly(Bar.Ending.NOT_SEEN);
+    }
+
+    @Test
+    void aTimeWithoutHistoryIsUnknownInTheChartsAndNoHoldLastsThroughIt() {
+        long stopped = now;
+        hear(new ObserverSignal.Snapshot(List.of(), 0, now));
+        hear(new ObserverSignal.Events(new EventScript(now).granted(1, 5, "k").take(), 0));
+        now += SECOND;
+        hear(new ObserverSignal.Lost(SERVER.observer(), Link.NO_HISTORY, now));
+        now += 90 * SECOND;
+        hear(new ObserverSignal.Snapshot(List.of(), 0, now));
+        pass(1);
+
+        Series held = insights.insight().activity().held();
+        assertThat(held.values().get((int) ((stopped + 45 * SECOND - held.fromNanos()) / held.slotNanos())))
+                .isNaN();
         assertThat(outcomes()).containsExactly(Bar.Ending.NOT_SEEN);
     }
 
