@@ -177,7 +177,12 @@ final class ConsoleFixture {
 
     /** Most tests begin at the keys. */
     private void connectAtKeys(Target target) {
-        FxBridge.later(() -> window.open("keys"));
+        FxBridge.later(() -> {
+            window.open("keys");
+            // Or the table would join the scene only with the next pulse, after a test has looked for it.
+            window.applyCss();
+            window.layout();
+        });
 
         runner.run(new Intent.Connect(target));
     }
