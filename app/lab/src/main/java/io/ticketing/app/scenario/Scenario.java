@@ -11,6 +11,7 @@ import java.util.Set;
  * @param source the file, for messages
  * @param rows of the matrix that it shows; each is expected by one of its steps at least
  * @param explanation may be empty
+ * @param summary what to remember, said at its end; may be empty
  * @param cluster whether expiry is committed by a leader, rather than found by the next request or the sweep
  * @param limits of the table
  * @param ownLimits whether the file sets limits
@@ -22,6 +23,7 @@ public record Scenario(
         String title,
         Set<MatrixRow> rows,
         String explanation,
+        String summary,
         boolean cluster,
         LockLimits limits,
         boolean ownLimits,
@@ -37,7 +39,8 @@ public record Scenario(
     public static Scenario open() {
         LockLimits usual = LockLimits.DEFAULT;
         LockLimits small = new LockLimits(2, 8, 8, usual.connections(), usual.pipelinedPerConnection());
-        return new Scenario("", "", Set.of(), "", false, small, true, List.of("ada", "ben", "cem", "dee"), List.of());
+        return new Scenario(
+                "", "", Set.of(), "", "", false, small, true, List.of("ada", "ben", "cem", "dee"), List.of());
     }
 
     /** Whether its steps are made up as it goes, so that nothing is expected of them. */

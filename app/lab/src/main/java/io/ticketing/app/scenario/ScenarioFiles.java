@@ -20,12 +20,22 @@ import java.util.stream.Stream;
 /** The scenarios that come with the program. */
 public final class ScenarioFiles {
     private static final String FOLDER = "io/ticketing/resources/scenarios/";
+    private static final String LESSON = "lesson-";
     private static final String ENDING = ".yaml";
 
     private ScenarioFiles() {}
 
-    /** Their names without the ending, in order. */
+    /** Their names without the ending, in order; lessons are not among them. */
     public static List<String> names() {
+        return allNames().stream().filter(name -> !name.startsWith(LESSON)).toList();
+    }
+
+    /** The lessons, in the order in which they are taught. */
+    public static List<Scenario> lessons() {
+        return readAll(allNames().stream().filter(name -> name.startsWith(LESSON)));
+    }
+
+    private static List<String> allNames() {
         URL folder = ScenarioFiles.class.getClassLoader().getResource(FOLDER);
         return folder == null ? List.of() : names(folder);
     }
@@ -89,8 +99,11 @@ public final class ScenarioFiles {
 
     /** Reads all of them that can be read, in order of their names. */
     public static List<Scenario> readable() {
-        return names().stream()
-                .map(ScenarioFiles::read)
+        return readAll(names().stream());
+    }
+
+    private static List<Scenario> readAll(Stream<String> names) {
+        return names.map(ScenarioFiles::read)
                 .filter(ReadOutcome.Readable.class::isInstance)
                 .map(outcome -> ((ReadOutcome.Readable) outcome).scenario())
                 .toList();

@@ -23,7 +23,7 @@ import org.snakeyaml.engine.v2.nodes.Node;
 /** Reads a scenario's file: YAML, strictly, every problem with its line. Source: {@code docs/scenarios.md}. */
 public final class ScenarioReader {
     private static final List<String> NAMES =
-            List.of("title", "rows", "explain", "server", "limits", "actors", "steps");
+            List.of("title", "rows", "explain", "summary", "server", "limits", "actors", "steps");
     private static final List<String> LIMITS = List.of("waiters-per-key", "waiters", "keys");
     private static final Pattern ACTOR = Pattern.compile("[a-z][a-z0-9-]{0,15}");
     private static final int MOST_BYTES = 256 * 1_024;
@@ -88,6 +88,7 @@ public final class ScenarioReader {
                 fields.required("title", AppProblem.of("scenario.is.title")),
                 rows(fields, steps),
                 fields.text("explain", AppProblem.of("scenario.is.text")).orElse(""),
+                fields.text("summary", AppProblem.of("scenario.is.text")).orElse(""),
                 fields.word("server", List.of("single", "cluster")).equals("cluster"),
                 limits(fields),
                 fields.has("limits"),

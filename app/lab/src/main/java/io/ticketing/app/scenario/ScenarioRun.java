@@ -4,6 +4,7 @@ import io.ticketing.app.words.AppProblem;
 import io.ticketing.problem.Problem;
 import io.ticketing.server.single.LockLoop;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -47,6 +48,16 @@ public final class ScenarioRun {
         return Optional.empty();
     }
 
+    /** What each step does, from the first to the last. */
+    public static List<StepReport> reportsOf(Scenario scenario) {
+        ScenarioRun run = new ScenarioRun(scenario);
+        List<StepReport> reports = new ArrayList<>();
+        while (!run.isOver()) {
+            reports.add(run.next());
+        }
+        return reports;
+    }
+
     /** Has one more step, behind all others. */
     public void add(Step step) {
         ahead.addLast(step);
@@ -62,11 +73,6 @@ public final class ScenarioRun {
         return ahead.getFirst();
     }
 
-    /** The registered keys as they stand. */
-    public List<KeyPicture> pictures() {
-        return server.pictures();
-    }
-
     /** How long the story has gone on. */
     public long nowNanos() {
         return server.nowNanos();
@@ -79,7 +85,8 @@ public final class ScenarioRun {
         Did did = act(step);
         List<StepEffect> happened = server.drain();
         Optional<Problem> mismatch = did.problem().or(() -> take(happened)).or(() -> compare(step, happened));
-        return new StepReport(step, server.nowNanos(), did.asked(), happened, before, server.pictures(), mismatch);
+        return new StepReport(
+                step, server.nowNanos(), did.asked(), did.written(), happened, before, server.pictures(), mismatch);
     }
 
     private Optional<Problem> compare(Step step, List<StepEffect> happened) {
@@ -87,15 +94,15 @@ public final class ScenarioRun {
     }
 
     /** What a step sent, and why it could not be done or did not go as written by itself. */
-    private record Did(@Nullable SentRequest asked, Optional<Problem> problem) {
-        static final Did WELL = new Did(null, Optional.empty());
+    private record Did(@Nullable SentRequest asked, @Nullable WriteResult written, Optional<Problem> problem) {
+        static final Did WELL = new Did(null, null, Optional.empty());
 
         static Did sent(SentRequest asked) {
-            return new Did(asked, Optional.empty());
+            return new Did(asked, null, Optional.empty());
         }
 
         static Did problem(Optional<Problem> problem) {
-            return new Did(null, problem);
+            return new Did(null, null, problem);
         }
     }
 
@@ -110,7 +117,7 @@ public final class ScenarioRun {
                 requests.forget(disconnect.actor());
                 yield Did.WELL;
             }
-            case Step.Write write -> Did.problem(resources.write(write, tokens));
+            case Step.Write write -> write(write);
             case Step.Check check -> Did.problem(ExpectationCheck.check(check, server.picture(check.key())));
         };
     }
@@ -130,6 +137,13 @@ public final class ScenarioRun {
         SentRequest.Release asked = requests.release(step, token.getAsLong());
         server.send(asked);
         return Did.sent(asked);
+    }
+
+    private Did write(Step.Write step) {
+        return resources
+                .write(step, tokens)
+                .map(written -> new Did(null, written, scenario.isOpen() ? Optional.empty() : written.mismatch()))
+                .orElse(Did.problem(Optional.of(GrantedTokens.NONE_YET)));
     }
 
     private Did pass(Step.Pass step) {

@@ -94,7 +94,8 @@ public final class ServerRun implements AutoCloseable {
                 arrived.stream().map(Told::effect).filter(Objects::nonNull).toList();
         Optional<Problem> mismatch =
                 problem.or(() -> firstProblem(arrived)).or(() -> ExpectationCheck.replies(step.expected(), happened));
-        return new StepReport(step, nanoTime.getAsLong() - startNanos, null, happened, List.of(), List.of(), mismatch);
+        return new StepReport(
+                step, nanoTime.getAsLong() - startNanos, null, null, happened, List.of(), List.of(), mismatch);
     }
 
     private static Optional<Problem> firstProblem(List<Told> arrived) {
@@ -113,7 +114,10 @@ public final class ServerRun implements AutoCloseable {
             }
             case Step.Disconnect disconnect -> disconnect(disconnect.actor());
             case Step.Write write -> {
-                return resources.write(write, tokens);
+                return resources
+                        .write(write, tokens)
+                        .map(WriteResult::mismatch)
+                        .orElse(Optional.of(GrantedTokens.NONE_YET));
             }
             case Step.Check _ -> {}
         }

@@ -18,9 +18,10 @@ public sealed interface Step {
      * What every step has.
      *
      * @param line in its file, from 1
+     * @param ask the question before it; may be empty
      * @param say the explanation; may be empty
      */
-    record Note(int line, String say) {}
+    record Note(int line, String ask, String say) {}
 
     /**
      * Asks for a lock.
@@ -49,8 +50,10 @@ public sealed interface Step {
      * Time goes by.
      *
      * @param lateTimers whether the server's timers have not fired yet at its end
+     * @param paused the actor whose program stands still from now until its next step
      */
-    record Pass(Note note, long millis, boolean lateTimers, List<Expectation> expected) implements Step {}
+    record Pass(Note note, long millis, boolean lateTimers, Optional<String> paused, List<Expectation> expected)
+            implements Step {}
 
     /** Time goes by until every request of the actor is answered. */
     record Await(Note note, String actor, List<Expectation> expected) implements Step {}
@@ -58,8 +61,9 @@ public sealed interface Step {
     /** The actor's connection closes; it may open another one. */
     record Disconnect(Note note, String actor, List<Expectation> expected) implements Step {}
 
-    /** A write to a resource that refuses every token lower than the highest it has seen. */
-    record Write(Note note, String actor, String resource, TokenChoice token, boolean accepted) implements Step {
+    /** A write to a resource, which with {@code fencing} refuses every token lower than the highest it has seen. */
+    record Write(Note note, String actor, String resource, TokenChoice token, boolean fencing, boolean accepted)
+            implements Step {
         @Override
         public List<Expectation> expected() {
             return List.of();

@@ -88,6 +88,7 @@ final class StepReader {
     private Step step(String kind, Fields fields) {
         Step.Note note = new Step.Note(
                 fields.line(),
+                fields.text("ask", AppProblem.of("scenario.is.text")).orElse(""),
                 fields.text("say", AppProblem.of("scenario.is.say")).orElse(""));
         return switch (kind) {
             case "acquire" -> acquire(note, fields);
@@ -102,7 +103,7 @@ final class StepReader {
     }
 
     private Step acquire(Step.Note note, Fields fields) {
-        fields.allowOnly(List.of("acquire", "by", "owner", "wait", "lease", "as", "expect", "say"));
+        fields.allowOnly(List.of("acquire", "by", "owner", "wait", "lease", "as", "expect", "ask", "say"));
         Optional<String> as = fields.text("as", AppProblem.of("scenario.is.as"));
         as.ifPresent(tokenNames::add);
         return new Step.Acquire(
@@ -117,28 +118,30 @@ final class StepReader {
     }
 
     private Step release(Step.Note note, Fields fields) {
-        fields.allowOnly(List.of("release", "by", "token", "expect", "say"));
+        fields.allowOnly(List.of("release", "by", "token", "expect", "ask", "say"));
         return new Step.Release(note, actor(fields, "by"), keys(fields, "release"), token(fields), expected(fields));
     }
 
     private Step pass(Step.Note note, Fields fields) {
-        fields.allowOnly(List.of("pass", "timers", "expect", "say"));
+        fields.allowOnly(List.of("pass", "timers", "paused", "expect", "ask", "say"));
         boolean late = fields.word("timers", List.of("on-time", "late")).equals("late");
-        return new Step.Pass(note, 1_000 * fields.seconds("pass", 1, Scenario.MOST_SECONDS, 1), late, expected(fields));
+        Optional<String> paused = fields.has("paused") ? Optional.of(actor(fields, "paused")) : Optional.empty();
+        return new Step.Pass(
+                note, 1_000 * fields.seconds("pass", 1, Scenario.MOST_SECONDS, 1), late, paused, expected(fields));
     }
 
     private Step await(Step.Note note, Fields fields) {
-        fields.allowOnly(List.of("await", "expect", "say"));
+        fields.allowOnly(List.of("await", "expect", "ask", "say"));
         return new Step.Await(note, actor(fields, "await"), expected(fields));
     }
 
     private Step disconnect(Step.Note note, Fields fields) {
-        fields.allowOnly(List.of("disconnect", "expect", "say"));
+        fields.allowOnly(List.of("disconnect", "expect", "ask", "say"));
         return new Step.Disconnect(note, actor(fields, "disconnect"), expected(fields));
     }
 
     private Step write(Step.Note note, Fields fields) {
-        fields.allowOnly(List.of("write", "by", "token", "expect", "say"));
+        fields.allowOnly(List.of("write", "by", "token", "fencing", "expect", "ask", "say"));
         boolean accepted =
                 fields.word("expect", List.of("accepted", "rejected")).equals("accepted");
         return new Step.Write(
@@ -146,11 +149,12 @@ final class StepReader {
                 actor(fields, "by"),
                 fields.required("write", AppProblem.of("scenario.is.resource")),
                 token(fields),
+                fields.word("fencing", List.of("on", "off")).equals("on"),
                 accepted);
     }
 
     private Step check(Step.Note note, Fields fields) {
-        fields.allowOnly(List.of("check", "holder", "waiters", "expired", "say"));
+        fields.allowOnly(List.of("check", "holder", "waiters", "expired", "ask", "say"));
         Optional<String> holder = fields.text("holder", AppProblem.of("scenario.is.holder", Step.Check.NOBODY));
         holder.filter(name -> !name.equals(Step.Check.NOBODY)).ifPresent(name -> known(fields, "holder", name));
         Optional<List<String>> waiters = fields.has("waiters")

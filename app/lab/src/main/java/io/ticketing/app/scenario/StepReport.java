@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param atNanos when it ended, from the scenario's beginning
  * @param asked the request that it sent; null when it sent none
+ * @param written what came of its write; null when it made none, and at a server that is asked as clients ask it
  * @param effects what came of it, in order; replies to earlier requests too
  * @param before the registered keys before it, in byte order; empty at a server that is asked as clients ask it
  * @param after the same behind it
@@ -19,6 +20,7 @@ public record StepReport(
         Step step,
         long atNanos,
         @Nullable SentRequest asked,
+        @Nullable WriteResult written,
         List<StepEffect> effects,
         List<KeyPicture> before,
         List<KeyPicture> after,

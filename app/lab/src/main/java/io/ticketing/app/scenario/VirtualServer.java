@@ -132,11 +132,11 @@ final class VirtualServer {
                 .toList();
         KeyView.HolderView holder = view.holder();
         if (holder == null) {
-            return new KeyPicture(view.key(), Step.Check.NOBODY, 0, 0, false, waiters);
+            return KeyPicture.unheld(view.key(), waiters);
         }
         long left = Math.max(0, holder.leaseEndNanos() - nowNanos);
         String actor = holders.getOrDefault(holder.fencingToken(), "");
-        return new KeyPicture(view.key(), actor, holder.fencingToken(), left, left == 0, waiters);
+        return new KeyPicture(view.key(), actor, holder.fencingToken(), holder.leaseNanos(), left, left == 0, waiters);
     }
 
     private String actorOf(Requester requester) {

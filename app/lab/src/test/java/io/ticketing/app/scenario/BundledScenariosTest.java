@@ -7,6 +7,7 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -23,6 +24,17 @@ class BundledScenariosTest {
                         ScenarioRun.firstMismatch(read.scenario())
                                 .map(report -> read.scenario().place(report.step()) + ": " + report.mismatch()))
                 .isEmpty());
+    }
+
+    @Test
+    void eightLessonsGoAsWrittenWithAQuestionBeforeEachStepAndASummary() {
+        assertThat(ScenarioFiles.lessons()).hasSize(8).allSatisfy(lesson -> {
+            assertThat(ScenarioRun.firstMismatch(lesson)).isEmpty();
+            assertThat(lesson.summary()).isNotEmpty();
+            assertThat(lesson.steps())
+                    .allMatch(step -> step.note().ask().endsWith("?")
+                            && !step.note().say().isEmpty());
+        });
     }
 
     @Test
@@ -50,10 +62,13 @@ class BundledScenariosTest {
     @Test
     void whatTheyTellIsToldInGermanTooAndNothingElseIs() {
         Set<String> told = new HashSet<>();
-        ScenarioFiles.readable().forEach(scenario -> {
-            told.addAll(List.of(scenario.title(), scenario.explanation()));
-            scenario.steps().forEach(step -> told.add(step.note().say()));
-        });
+        Stream.concat(ScenarioFiles.readable().stream(), ScenarioFiles.lessons().stream())
+                .forEach(scenario -> {
+                    told.addAll(List.of(scenario.title(), scenario.explanation(), scenario.summary()));
+                    scenario.steps()
+                            .forEach(step -> told.addAll(
+                                    List.of(step.note().ask(), step.note().say())));
+                });
         told.remove("");
 
         assertThat(ScenarioFiles.german().keySet()).isEqualTo(told);

@@ -14,4 +14,10 @@ public sealed interface Mark {
 
     /** A line of text that begins at {@code x} and whose middle is at the height {@code y}; {@code size} is its em, {@code whole} the text before it was cut. */
     record Text(double x, double y, String text, Ink ink, double size, String whole) implements Mark {}
+
+    /** A line of text with its middle at this place; {@code size} is its em. */
+    record CentredText(double x, double y, String text, Ink ink, double size, boolean isBold) implements Mark {}
+
+    /** A filled part of the circle around this place. Angles are turns, clockwise from the top; an extent of 1 is a disc. */
+    record Sector(double x, double y, double radius, double start, double extent, Ink ink) implements Mark {}
 }

@@ -47,6 +47,11 @@ public final class Sketch {
         return text.codePointCount(0, text.length()) * LETTER_EMS * em;
     }
 
+    /** Adds a mark as it is. */
+    public void add(Mark mark) {
+        marks.add(mark);
+    }
+
     /** Adds a filled rectangle. */
     public void box(double x, double y, double boxWidth, double boxHeight, Ink ink) {
         box(x, y, boxWidth, boxHeight, ink, 1);
@@ -148,6 +153,11 @@ public final class Sketch {
                         line.ink(),
                         line.width(),
                         line.opacity());
+            case Mark.CentredText text ->
+                new Mark.CentredText(text.x() + x, text.y() + y, text.text(), text.ink(), text.size(), text.isBold());
+            case Mark.Sector sector ->
+                new Mark.Sector(
+                        sector.x() + x, sector.y() + y, sector.radius(), sector.start(), sector.extent(), sector.ink());
             case Mark.Text text ->
                 new Mark.Text(text.x() + x, text.y() + y, text.text(), text.ink(), text.size(), text.whole());
         };

@@ -52,11 +52,30 @@ public final class Svg {
                         + attribute("y2", line.toY()) + colour("stroke", line.ink())
                         + attribute("stroke-width", line.width()) + attribute("stroke-opacity", line.opacity())
                         + "/>\n";
+            case Mark.Sector sector -> "<path d=\"" + path(sector) + "\"" + colour("fill", sector.ink()) + "/>\n";
+            case Mark.CentredText text ->
+                "<text" + attribute("x", text.x()) + attribute("y", text.y()) + attribute("font-size", text.size())
+                        + " dominant-baseline=\"central\" text-anchor=\"middle\""
+                        + (text.isBold() ? " font-weight=\"bold\"" : "") + colour("fill", text.ink()) + ">"
+                        + Markup.escaped(text.text()) + "</text>\n";
             case Mark.Text text ->
                 "<text" + attribute("x", text.x()) + attribute("y", text.y()) + attribute("font-size", text.size())
                         + " dominant-baseline=\"central\" xml:space=\"preserve\"" + colour("fill", text.ink()) + ">"
                         + Markup.escaped(text.text()) + "</text>\n";
         };
+    }
+
+    /** In two halves, since an arc that ends where it begins is not drawn. */
+    private static String path(Mark.Sector sector) {
+        String arc = " A" + number(sector.radius()) + " " + number(sector.radius()) + " 0 0 1 ";
+        return "M" + number(sector.x()) + " " + number(sector.y()) + " L" + onRim(sector, 0) + arc + onRim(sector, 0.5)
+                + arc + onRim(sector, 1) + " Z";
+    }
+
+    private static String onRim(Mark.Sector sector, double share) {
+        double angle = Math.TAU * (sector.start() + share * sector.extent());
+        return number(sector.x() + sector.radius() * Math.sin(angle)) + " "
+                + number(sector.y() - sector.radius() * Math.cos(angle));
     }
 
     private static String place(double x, double y, double width, double height) {

@@ -25,7 +25,7 @@ public final class HelpDialog {
             case "events" -> "grant refusal row token owner";
             case "cluster" -> "node leader term away outage drill";
             case "actions" -> "wait lease token force audit";
-            case "learn" -> "row key holder lease token queue";
+            case "learn" -> "key holder lease token queue resource row";
             case "start" -> "key holder lease token queue sandbox";
             case "connect" -> "observer access marks wire";
             case "recordings" -> "recording observer";

@@ -10,7 +10,10 @@ import javafx.scene.canvas.Canvas;
 import javafx.scene.canvas.GraphicsContext;
 import javafx.scene.image.PixelFormat;
 import javafx.scene.image.WritableImage;
+import javafx.scene.shape.ArcType;
 import javafx.scene.text.Font;
+import javafx.scene.text.FontWeight;
+import javafx.scene.text.TextAlignment;
 import javafx.scene.transform.Transform;
 
 /** Puts drawings on a canvas, mark by mark. On the JavaFX thread. */
@@ -64,6 +67,18 @@ public final class Painter {
             case Mark.Line line -> {
                 stroke(line.ink(), line.width(), line.opacity());
                 canvas.strokeLine(line.fromX(), line.fromY(), line.toX(), line.toY());
+            }
+            case Mark.Sector(double x, double y, double radius, double start, double extent, Ink ink) -> {
+                fill(ink, 1);
+                canvas.fillArc(
+                        x - radius, y - radius, 2 * radius, 2 * radius, 90 - 360 * start, -360 * extent, ArcType.ROUND);
+            }
+            case Mark.CentredText text -> {
+                fill(text.ink(), 1);
+                canvas.setFont(Font.font(null, text.isBold() ? FontWeight.BOLD : FontWeight.NORMAL, text.size()));
+                canvas.setTextAlign(TextAlignment.CENTER);
+                canvas.fillText(text.text(), text.x(), text.y());
+                canvas.setTextAlign(TextAlignment.LEFT);
             }
             case Mark.Text text -> {
                 fill(text.ink(), 1);

@@ -2,7 +2,6 @@ package io.ticketing.app.ui.shell;
 
 import io.ticketing.app.intent.Intent;
 import io.ticketing.app.names.NamedFields;
-import io.ticketing.app.scenario.ScenarioFiles;
 import io.ticketing.app.settings.SettingsKeeper;
 import io.ticketing.app.ui.actions.ActionsView;
 import io.ticketing.app.ui.alarms.AlarmsView;
@@ -20,9 +19,7 @@ import io.ticketing.app.ui.events.RecordedEventsView;
 import io.ticketing.app.ui.incident.IncidentFiles;
 import io.ticketing.app.ui.incident.SaveIncident;
 import io.ticketing.app.ui.kit.View;
-import io.ticketing.app.ui.matrix.MatrixView;
-import io.ticketing.app.ui.matrix.MatrixViewModel;
-import io.ticketing.app.ui.matrix.ScenarioShelf;
+import io.ticketing.app.ui.learn.LearnView;
 import io.ticketing.app.ui.names.NamesView;
 import io.ticketing.app.ui.names.NamesViewModel;
 import io.ticketing.app.ui.overview.Destinations;
@@ -47,7 +44,6 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignK;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignR;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
-import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignV;
 
 /** Makes the views that the rail leads to, with what each can export. */
@@ -95,8 +91,16 @@ final class FeatureMaker {
         if (!services.isPast()) {
             add("actions", MaterialDesignS.SWAP_HORIZONTAL, actions());
         }
-        ScenarioShelf shelf = new ScenarioShelf(ScenarioFiles.readable(), services.worker(), services.fx());
-        add("rows", MaterialDesignT.TABLE_CHECK, new MatrixView(new MatrixViewModel(), events, shelf));
+
+        add(
+                "learn",
+                MaterialDesignS.SCHOOL_OUTLINE,
+                new LearnView(
+                        events,
+                        services.worker(),
+                        services.fx(),
+                        services.clocks().pace(),
+                        dialogs.appearance()::isStill));
         switch (services.recordings()) {
             case RecordingsPart.OfPresent present -> addThoseOfThePresent(present.model(), names, beginTour);
             case RecordingsPart.OfPast past ->

@@ -67,13 +67,12 @@ class ScreenshotsTest {
             open(console, "rows");
             robot.clickOn("#row-A1");
             take("rows-" + suffix, console);
-            robot.clickOn("#row-A1").clickOn("#matrix-scenarios");
+            robot.clickOn("#row-A1").clickOn("#learn-scenarios").clickOn("#story-steps");
             for (int i = 0; i < 3; i++) {
-                robot.clickOn("#scenario-step");
+                robot.clickOn("#story-step");
             }
             take("scenario-" + suffix, console);
-            robot.clickOn("#scenario-predict").clickOn("#row-A1");
-            take("predict-" + suffix, console);
+
             open(console, "keys");
             robot.push(KeyCode.CONTROL, KeyCode.K);
             await().until(() -> robot.lookup("#palette-typed").tryQuery().isPresent());

@@ -40,7 +40,10 @@ final class ShownTexts {
     }
 
     private void take(Node root) {
-        nodes(root).forEach(this::takeOne);
+        // The toolkit names a close button for every tab, also where none is ever shown.
+        nodes(root)
+                .filter(node -> node.isVisible() || !node.getStyleClass().contains("tab-close-button"))
+                .forEach(this::takeOne);
     }
 
     private void takeOne(Node node) {

@@ -1,0 +1,180 @@
+package io.ticketing.app.interop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ticketing.app.drawing.Mark;
+import io.ticketing.app.drawing.Sketch;
+import io.ticketing.app.sandbox.ClassServer;
+import io.ticketing.app.scenario.KeyPicture;
+import io.ticketing.app.scenario.SentRequest;
+import io.ticketing.app.teaching.ClassRoster;
+import io.ticketing.app.teaching.ClientLanguage;
+import io.ticketing.app.teaching.StageState;
+import io.ticketing.app.ui.stage.StageDrawing;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeySet;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the Learn room gives learners to paste and to read is run as it stands. */
+@Tag("clients")
+class ClassInteropTest {
+    private static final int LEARNERS = 30;
+    private static final KeySet KEYS = KeySet.of(Key.of("a\"b\\c"));
+    private static final SentRequest ACQUIRE = new SentRequest.Acquire("ada", 1, KEYS, 1, 0, 600);
+    private static final SentRequest BRIEFLY = new SentRequest.Acquire("ada", 1, KEYS, 1, 0, 1);
+    private static final SentRequest WAITING = new SentRequest.Acquire("ada", 1, KEYS, 1, 60, 600);
+    private static final SentRequest RELEASE = new SentRequest.Release("ada", 1, KEYS, 1);
+
+    private final List<Process> processes = new ArrayList<>();
+    private ClassServer server;
+
+    @BeforeEach
+    void start() throws IOException {
+        server = ClassServer.start("127.0.0.1", System.nanoTime());
+    }
+
+    @AfterEach
+    void stop() {
+        processes.forEach(Process::destroyForcibly);
+        server.close();
+    }
+
+    @Test
+    void thirtyLearnersJoinWithTheLineAreReadableByNameAndTakeTurns() throws Exception {
+        PythonClient.install();
+        Map<String, Process> learners = join();
+        await().untilAsserted(() -> assertThat(inLine()).containsExactlyInAnyOrderElementsOf(learners.keySet()));
+        List<String> order = inLine();
+
+        // What a window of 1280 by 800 leaves for the stage.
+        Sketch sketch = new Sketch(1_190, 505, 11);
+        StageDrawing.draw(sketch, stage());
+        List<Mark> marks = sketch.done().marks();
+        assertThat(marks).as("few enough to draw at every tick").hasSizeLessThan(100);
+        for (int place = 1; place < LEARNERS; place++) {
+            String entry = place + ". " + order.get(place);
+            assertThat(marks)
+                    .as(entry)
+                    .anyMatch(mark -> mark instanceof Mark.Text text
+                            && text.text().equals(entry)
+                            && text.size() >= 18
+                            && text.y() < sketch.height());
+        }
+
+        for (String name : order) {
+            await().until(() -> stage().key().holder().equals(name));
+            long token = stage().key().fencingToken();
+            Process learner = Objects.requireNonNull(learners.get(name));
+            type(learner, "");
+            assertThat(learner.waitFor(1, TimeUnit.MINUTES)).isTrue();
+            assertThat(learner.getInputStream())
+                    .asString(StandardCharsets.UTF_8)
+                    .contains("token=" + token + ")True");
+        }
+        await().until(() -> stage().bystanders().size() == LEARNERS);
+    }
+
+    /** All have started before the first lease begins. */
+    private Map<String, Process> join() throws IOException {
+        Map<String, Process> learners = new LinkedHashMap<>();
+        for (int i = 1; i <= LEARNERS; i++) {
+            Process learner = new ProcessBuilder(
+                            PythonClient.PYTHON, "-X", "utf8", "-c", ClassRoster.joinLine(server.address()))
+                    .redirectErrorStream(true)
+                    .start();
+            processes.add(learner);
+            learners.put("Zoë " + i, learner);
+            assertThat(learner.getInputStream().readNBytes(6))
+                    .asString(StandardCharsets.UTF_8)
+                    .isEqualTo("Name: ");
+        }
+        for (Map.Entry<String, Process> learner : learners.entrySet()) {
+            type(learner.getValue(), learner.getKey());
+        }
+        return learners;
+    }
+
+    private static void type(Process learner, String line) throws IOException {
+        learner.outputWriter(StandardCharsets.UTF_8).append(line).append('\n').flush();
+    }
+
+    private StageState stage() {
+        return server.roster().stage(System.nanoTime());
+    }
+
+    private List<String> inLine() {
+        KeyPicture key = stage().key();
+        return Stream.concat(Stream.of(key.holder()), key.waiters().stream()).toList();
+    }
+
+    @Test
+    void thePythonLinesDoWhatTheirCommentsSay() throws Exception {
+        PythonClient.install();
+        ClientLanguage python = ClientLanguage.PYTHON;
+        String program = String.join(
+                "\n",
+                "from saro_ticketing import *",
+                "broker = TicketBroker.connect('" + server.address() + "')",
+                python.call(BRIEFLY),
+                "old = ticket",
+                python.call(WAITING),
+                "assert " + python.granted(2),
+                "try: " + python.call(ACQUIRE),
+                "except TicketError as e: print('TicketError:', e.kind)",
+                "for ticket in (old, ticket): print(" + python.call(RELEASE) + ")");
+
+        assertThat(Run.of(90, PythonClient.PYTHON, "-c", program).output().lines())
+                .containsExactly(python.timedOut(), python.released(false), python.released(true));
+    }
+
+    @Test
+    void theJavaLinesDoWhatTheirCommentsSay(@TempDir Path folder) throws Exception {
+        ClientLanguage java = ClientLanguage.JAVA;
+        String caught = " } catch (LockException e) { IO.println(\"LockException: \" + e.reason()); }";
+        Path program = Files.writeString(
+                folder.resolve("Lesson.java"),
+                String.join(
+                        "\n",
+                        "import io.ticketing.lock.*;",
+                        "import static java.time.Duration.ofSeconds;",
+                        "Locks locks = Locks.connect(\"" + server.address() + "\");",
+                        "void next() throws Exception { " + java.call(WAITING),
+                        "IO.println(" + java.granted(2) + "); }",
+                        "void main() throws Exception {",
+                        "try { " + java.call(BRIEFLY) + " next(); " + java.call(RELEASE) + caught,
+                        "try { " + java.call(ACQUIRE) + caught,
+                        "locks.close(); }"));
+
+        Run run = Run.of(
+                90,
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-cp",
+                System.getProperty("java.class.path"),
+                program.toString());
+        assertThat(run.output().lines()).containsSubsequence("true", java.released(false), java.timedOut());
+    }
+
+    @Test
+    void theRustLinesAreThoseOfTheProgramThatRunsAgainstTheServer() throws IOException {
+        ClientLanguage rust = ClientLanguage.RUST;
+        SentRequest acquire = new SentRequest.Acquire("ada", 1, KeySet.of(Key.of("once")), 1, 25, 30);
+        assertThat(Files.readString(Path.of("../../resources/demo/rust/src/once.rs")))
+                .containsIgnoringWhitespaces(rust.call(acquire), rust.granted(0), rust.call(RELEASE), rust.timedOut());
+    }
+}

@@ -1,0 +1,114 @@
+package io.ticketing.app.ui.classroom;
+
+import io.ticketing.app.teaching.ClassRoster;
+import io.ticketing.app.ui.kit.Buttons;
+import io.ticketing.app.ui.kit.Clipboards;
+import io.ticketing.app.ui.kit.Dialogs;
+import io.ticketing.app.ui.kit.Ems;
+import io.ticketing.app.ui.kit.Inputs;
+import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.Panes;
+import io.ticketing.app.ui.kit.View;
+import io.ticketing.app.ui.stage.StagePane;
+import io.ticketing.app.words.Texts;
+import io.ticketing.protocol.HostPort;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import javafx.event.EventHandler;
+import javafx.geometry.Insets;
+import javafx.scene.Scene;
+import javafx.scene.control.Button;
+import javafx.scene.control.ButtonBar;
+import javafx.scene.control.ButtonType;
+import javafx.scene.control.ComboBox;
+import javafx.scene.control.Dialog;
+import javafx.scene.control.DialogPane;
+import javafx.scene.control.Label;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.VBox;
+import javafx.stage.WindowEvent;
+
+/** The learners' own clients on the stage, and the line by which they join. Its server ends with the window. On the JavaFX thread. */
+public final class ClassView extends BorderPane implements View {
+    private static final String LOOPBACK = HostPort.DEFAULT.host();
+
+    private final Texts texts = Texts.beside(ClassView.class);
+    private final ClassViewModel model;
+    private final StagePane stage = new StagePane();
+    private final Label status = Labels.note("class-status", "class-status");
+    private final Label line = Labels.note("class-line", "client-code");
+    private final Button start;
+    private final Button stop;
+    private final Button copy = Buttons.of("class-copy", texts.text("copy"), () -> Clipboards.copy(line.getText()));
+
+    /**
+     * Without a server yet.
+     *
+     * @param fx brings results to the JavaFX thread
+     * @param networkHosts the addresses that the teacher may open the server on; asked off the JavaFX thread
+     */
+    public ClassView(Executor fx, LongSupplier nanoTime, Supplier<List<String>> networkHosts) {
+        model = new ClassViewModel(fx, nanoTime, networkHosts);
+        start = Buttons.of("class-start", texts.text("start"), () -> model.start(LOOPBACK));
+        stop = Buttons.of("class-stop", texts.text("stop"), model::stop);
+        Button open = Buttons.of("class-open", texts.text("open"), () -> model.findHosts(this::askToOpen));
+        // Like the stage they do not follow the size of the text: the whole line must fit below it.
+        Label how = Labels.paragraph(texts.text("how"), "hint");
+        status.setStyle("-fx-font-size: 20px;");
+        line.setStyle("-fx-font-size: 16px; -fx-padding: 4 8;");
+        how.setStyle("-fx-font-size: 13px;");
+        VBox joining = new VBox(4, status, line, how);
+        joining.setPadding(new Insets(0, 12, 0, 12));
+        setCenter(stage);
+        setBottom(new VBox(joining, Panes.flowingBar(start, open, stop, copy)));
+        EventHandler<WindowEvent> closed = _ -> model.stop();
+        sceneProperty().flatMap(Scene::windowProperty).addListener((_, _, window) -> {
+            if (window != null) {
+                window.addEventHandler(WindowEvent.WINDOW_HIDDEN, closed);
+            }
+        });
+    }
+
+    private void askToOpen(List<String> hosts) {
+        Dialog<ButtonType> dialog = new Dialog<>();
+        Dialogs.adopt(dialog, getScene() == null ? null : getScene().getWindow());
+        dialog.setTitle(texts.text("open.title"));
+        VBox content = new VBox(
+                10, Labels.paragraph(texts.text(hosts.isEmpty() ? "open.none" : "open.means"), "class-warning"));
+        Ems.prefWidth(content, 460);
+        DialogPane pane = dialog.getDialogPane();
+        pane.setContent(content);
+        pane.getButtonTypes().add(ButtonType.CANCEL);
+        if (!hosts.isEmpty()) {
+            ComboBox<String> host = Inputs.list("class-host", hosts, hosts.getFirst(), address -> address);
+            content.getChildren().add(Panes.row(8, Labels.naming(texts.text("open.host"), host), host));
+            // Not the default button: Enter alone opens nothing.
+            ButtonType confirm = new ButtonType(texts.text("open.confirm"), ButtonBar.ButtonData.OTHER);
+            pane.getButtonTypes().add(confirm);
+            pane.lookupButton(confirm).setId("class-confirm");
+            dialog.setOnHidden(_ -> {
+                if (confirm.equals(dialog.getResult())) {
+                    model.start(host.getValue());
+                }
+            });
+        }
+        dialog.show();
+    }
+
+    @Override
+    public void tick(long nowNanos) {
+        Optional<HostPort> address = model.address();
+        start.setDisable(address.isPresent());
+        stop.setDisable(address.isEmpty());
+        copy.setDisable(address.isEmpty());
+        line.setText(address.map(ClassRoster::joinLine).orElse(""));
+        line.setVisible(address.isPresent());
+        status.setText(address.map(at -> texts.text(at.host().equals(LOOPBACK) ? "local" : "opened", at))
+                .or(() -> model.problem().map(problem -> texts.text("failed", problem)))
+                .orElse(texts.text("stopped")));
+        stage.show(model.stage());
+    }
+}

@@ -1,0 +1,78 @@
+package io.ticketing.app.ui.classroom;
+
+import io.ticketing.app.sandbox.ClassServer;
+import io.ticketing.app.state.SerialExecutor;
+import io.ticketing.app.teaching.ClassRoster;
+import io.ticketing.app.teaching.StageState;
+import io.ticketing.problem.Problem;
+import io.ticketing.protocol.HostPort;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/** Starts and stops the server of a class, one at a time and off the JavaFX thread, on which it is used. */
+final class ClassViewModel {
+    private final Executor worker = new SerialExecutor("class-server");
+    private final Executor fx;
+    private final LongSupplier nanoTime;
+    private final Supplier<List<String>> networkHosts;
+    /** Written by the worker alone. */
+    private volatile Optional<ClassServer> server = Optional.empty();
+
+    private volatile Optional<Problem> problem = Optional.empty();
+
+    ClassViewModel(Executor fx, LongSupplier nanoTime, Supplier<List<String>> networkHosts) {
+        this.fx = fx;
+        this.nanoTime = nanoTime;
+        this.networkHosts = networkHosts;
+    }
+
+    /** Tells the addresses by which other machines may reach this one. */
+    void findHosts(Consumer<List<String>> found) {
+        worker.execute(() -> {
+            List<String> hosts = networkHosts.get();
+            fx.execute(() -> found.accept(hosts));
+        });
+    }
+
+    /** In the place of one that runs. */
+    void start(String host) {
+        stop();
+        worker.execute(() -> {
+            try {
+                server = Optional.of(ClassServer.start(host, nanoTime.getAsLong()));
+            } catch (IOException cannot) {
+                problem = Optional.of(Problem.from(cannot));
+            }
+        });
+    }
+
+    void stop() {
+        worker.execute(() -> {
+            server.ifPresent(ClassServer::close);
+            server = Optional.empty();
+            problem = Optional.empty();
+        });
+    }
+
+    /** Empty while no server runs. */
+    Optional<HostPort> address() {
+        return server.map(ClassServer::address);
+    }
+
+    /** Why the latest start failed. */
+    Optional<Problem> problem() {
+        return problem;
+    }
+
+    StageState stage() {
+        long now = nanoTime.getAsLong();
+        return server.map(ClassServer::roster)
+                .orElseGet(() -> new ClassRoster(now))
+                .stage(now);
+    }
+}

@@ -1,0 +1,32 @@
+package io.ticketing.app.ui.learn;
+
+import io.ticketing.app.scenario.StepReport;
+import io.ticketing.app.teaching.ClientLanguage;
+import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.words.Texts;
+import java.util.List;
+import javafx.scene.layout.VBox;
+
+/** The latest step in each language that has a client. */
+final class CodePane extends VBox {
+    private final Texts texts = Texts.beside(CodePane.class);
+
+    CodePane() {
+        super(3);
+        getStyleClass().add("scenario-steps");
+    }
+
+    void show(List<StepReport> done) {
+        getChildren().clear();
+        if (done.isEmpty()) {
+            getChildren().add(Labels.paragraph(texts.text("code.begin"), "hint"));
+            return;
+        }
+        for (ClientLanguage language : ClientLanguage.values()) {
+            getChildren()
+                    .addAll(
+                            Labels.paragraph(texts.text("code." + language), "exchange-part"),
+                            Labels.paragraph(new StepCode(language).of(done), "client-code"));
+        }
+    }
+}

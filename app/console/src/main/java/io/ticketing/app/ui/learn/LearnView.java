@@ -1,0 +1,153 @@
+package io.ticketing.app.ui.learn;
+
+import io.ticketing.app.fx.Frame;
+import io.ticketing.app.sandbox.ClassServer;
+import io.ticketing.app.scenario.ScenarioFiles;
+import io.ticketing.app.ui.classroom.ClassView;
+import io.ticketing.app.ui.events.EventsViewModel;
+import io.ticketing.app.ui.kit.Choice;
+import io.ticketing.app.ui.kit.Panes;
+import io.ticketing.app.ui.kit.Retranslation;
+import io.ticketing.app.ui.kit.View;
+import io.ticketing.app.words.Texts;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.event.EventHandler;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.TextInputControl;
+import javafx.scene.control.Toggle;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.StackPane;
+import org.jspecify.annotations.Nullable;
+
+/** The room for teaching: one of its parts at a time, each made when it is first chosen. On the JavaFX thread. */
+public final class LearnView extends BorderPane implements View {
+    private final Texts texts = Texts.beside(LearnView.class);
+    private final ObjectProperty<Mode> mode = new SimpleObjectProperty<>(Mode.LESSONS);
+    private final Map<Mode, Node> parts = new EnumMap<>(Mode.class);
+    private final MatrixView live;
+    /** Always holds the live rows, so that the columns of their table follow the size of the text. */
+    private final StackPane middle = new StackPane();
+
+    private final Executor worker;
+    private final Executor fx;
+    private final LongSupplier nanoTime;
+    private final BooleanSupplier isStill;
+
+    enum Mode {
+        LESSONS,
+        SCENARIOS,
+        OWN,
+        CLASS,
+        LIVE
+    }
+
+    /**
+     * With the first lesson.
+     *
+     * @param events filtered by a click on a live row
+     * @param worker reads and writes files
+     * @param fx brings its results to the JavaFX thread
+     * @param nanoTime the present, also while a recording stands still
+     * @param isStill whether nothing may move by itself
+     */
+    public LearnView(
+            EventsViewModel events, Executor worker, Executor fx, LongSupplier nanoTime, BooleanSupplier isStill) {
+        this.live = new MatrixView(events);
+        this.worker = worker;
+        this.fx = fx;
+        this.nanoTime = nanoTime;
+        this.isStill = isStill;
+        parts.put(Mode.LIVE, live);
+        getStyleClass().add("learn-view");
+        setMinSize(0, 0);
+        live.setMinSize(0, 0);
+        middle.getChildren().add(live);
+        setCenter(middle);
+        setTop(Panes.bar(new Choice<>("learn", one -> texts.text("mode." + one), mode)));
+        mode.addListener((_, _, _) -> showMode());
+        // On the scene, since the rail keeps the focus when it opens the room.
+        EventHandler<KeyEvent> keys = this::press;
+        sceneProperty().addListener((_, before, now) -> {
+            if (before != null) {
+                before.removeEventFilter(KeyEvent.KEY_PRESSED, keys);
+            }
+            if (now != null) {
+                now.addEventFilter(KeyEvent.KEY_PRESSED, keys);
+                showMode();
+            }
+        });
+        Retranslation.whenDone(this, () -> parts.values().forEach(Retranslation::of));
+    }
+
+    private void showMode() {
+        Node part = parts.computeIfAbsent(mode.get(), this::make);
+        live.setVisible(part.equals(live));
+        middle.getChildren().setAll(live.isVisible() ? List.of(live) : List.of(live, part));
+    }
+
+    private Node make(Mode part) {
+        return switch (part) {
+            case LESSONS -> new ScenarioPane(new ScenarioShelf(ScenarioFiles.lessons(), worker, fx), isStill);
+            case SCENARIOS -> new ScenarioPane(new ScenarioShelf(ScenarioFiles.readable(), worker, fx), isStill);
+            case OWN -> new OwnStepsPane(isStill);
+            case CLASS -> new ClassView(fx, nanoTime, ClassServer::networkHosts);
+            case LIVE -> live;
+        };
+    }
+
+    /** The page keys are what a presenter's remote control sends. */
+    private void press(KeyEvent event) {
+        KeyCode code = event.getCode();
+        boolean steps = code == KeyCode.SPACE || code == KeyCode.PAGE_DOWN || code == KeyCode.PAGE_UP;
+        if (steps
+                && !event.isShortcutDown()
+                && !event.isAltDown()
+                && !keepsKeys(getScene().getFocusOwner())
+                && parts.get(mode.get()) instanceof StoryPane story) {
+            story.move(code != KeyCode.PAGE_UP && !event.isShiftDown());
+            event.consume();
+        }
+    }
+
+    /** A field keeps them, a button outside the room, and what was reached with the Tab key, unless it is chosen already. */
+    private boolean keepsKeys(@Nullable Node focused) {
+        if (focused == null
+                || (focused instanceof Toggle toggle && toggle.isSelected() && toggle.getToggleGroup() != null)) {
+            return false;
+        }
+        boolean isInside =
+                Stream.iterate(focused, Objects::nonNull, Node::getParent).anyMatch(this::equals);
+        return focused instanceof TextInputControl
+                || focused.isFocusVisible()
+                || (focused instanceof Button && !isInside);
+    }
+
+    @Override
+    public void showPart(String formerId) {
+        mode.set(Mode.LIVE);
+    }
+
+    @Override
+    public void accept(Frame frame) {
+        live.accept(frame);
+    }
+
+    @Override
+    public void tick(long nowNanos) {
+        if (parts.get(mode.get()) instanceof View part) {
+            part.tick(nanoTime.getAsLong());
+        }
+    }
+}

@@ -1,0 +1,129 @@
+package io.ticketing.app.ui.learn;
+
+import io.ticketing.app.scenario.SentRequest;
+import io.ticketing.app.scenario.StepEffect;
+import io.ticketing.app.scenario.StepOutcome;
+import io.ticketing.app.scenario.WireBytes;
+import io.ticketing.app.state.RequestEntry.Frame;
+import io.ticketing.app.words.Formats;
+import io.ticketing.app.words.Texts;
+import io.ticketing.observer.ObservedEvent;
+import io.ticketing.protocol.KeySet;
+import io.ticketing.protocol.MatrixRow;
+import io.ticketing.protocol.WireVersion;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Explains a server's events, with the request that each belongs to where it was seen. Keeps a bounded number of those. */
+final class LiveExchanges {
+    private static final int MOST_REQUESTS = 2_048;
+
+    /** What an outcome has in common with its request; the number is the owner, of a release the token. */
+    private record Identity(long connection, KeySet keys, long number) {}
+
+    private final Texts texts = Texts.beside(LiveExchanges.class);
+    private final MatrixWords words = new MatrixWords();
+    private final Map<Identity, ObservedEvent> requests = new LinkedHashMap<>();
+
+    void clear() {
+        requests.clear();
+    }
+
+    /** Keeps a request until its outcome comes. */
+    void remember(ObservedEvent request) {
+        boolean release = request.kind() == ObservedEvent.Kind.RELEASE_REQUESTED;
+        requests.put(identity(request, release), request);
+        if (requests.size() > MOST_REQUESTS) {
+            requests.remove(requests.keySet().iterator().next());
+        }
+    }
+
+    private static Identity identity(ObservedEvent event, boolean release) {
+        return new Identity(
+                event.connection(), new KeySet(event.keys()), release ? event.fencingToken() : event.owner());
+    }
+
+    /** Which kept event an outcome belongs to; null when it is none of a request, or was not seen. */
+    @Nullable
+    ObservedEvent requestOf(ObservedEvent outcome) {
+        boolean release =
+                outcome.kind() == ObservedEvent.Kind.RELEASED || outcome.kind() == ObservedEvent.Kind.NOT_CURRENT;
+        Identity identity = identity(outcome, release);
+        return outcome.kind() == ObservedEvent.Kind.QUEUED ? requests.get(identity) : requests.remove(identity);
+    }
+
+    /** The explanation of an outcome. */
+    Exchange explain(ObservedEvent event, MatrixRow row, @Nullable ObservedEvent request) {
+        KeySet keys = new KeySet(event.keys());
+        Optional<SentRequest> asked = Optional.ofNullable(request).map(seen -> asked(seen, keys));
+        return new Exchange(
+                row,
+                words.keys(keys),
+                asked.map(words::request).orElse(texts.text("request.unseen")),
+                state("before.", event),
+                state("after.", event),
+                outcomeOf(event)
+                        .map(outcome -> words.reply(effect(event, row, outcome, keys)))
+                        .orElse(texts.text("reply.none")),
+                frames(event, row, keys, asked),
+                false);
+    }
+
+    private static SentRequest asked(ObservedEvent request, KeySet keys) {
+        return request.kind() == ObservedEvent.Kind.RELEASE_REQUESTED
+                ? new SentRequest.Release(request.address(), 0, keys, request.fencingToken())
+                : new SentRequest.Acquire(
+                        request.address(), 0, keys, request.owner(), request.waitSeconds(), request.leaseSeconds());
+    }
+
+    private List<Frame> frames(ObservedEvent event, MatrixRow row, KeySet keys, Optional<SentRequest> asked) {
+        List<Frame> frames = new ArrayList<>();
+        for (WireVersion wire : List.of(WireVersion.V0_3, WireVersion.V0_4)) {
+            asked.flatMap(request -> WireBytes.request(wire, request)).ifPresent(frames::add);
+            outcomeOf(event)
+                    .flatMap(outcome -> WireBytes.reply(wire, effect(event, row, outcome, keys), 0))
+                    .ifPresent(frames::add);
+        }
+        return List.copyOf(frames);
+    }
+
+    private static StepEffect effect(ObservedEvent event, MatrixRow row, StepOutcome outcome, KeySet keys) {
+        return new StepEffect(row, outcome, event.address(), null, keys, event.owner(), event.fencingToken());
+    }
+
+    private static Optional<StepOutcome> outcomeOf(ObservedEvent event) {
+        return switch (event.kind()) {
+            case QUEUED -> Optional.of(StepOutcome.QUEUED);
+            case GRANTED -> Optional.of(StepOutcome.GRANTED);
+            case TIMED_OUT -> Optional.of(StepOutcome.TIMED_OUT);
+            case BUSY -> Optional.of(StepOutcome.BUSY);
+            case RELEASED -> Optional.of(StepOutcome.RELEASED);
+            case NOT_CURRENT -> Optional.of(StepOutcome.NOT_CURRENT);
+            case EXPIRED -> Optional.of(StepOutcome.EXPIRED);
+            case WAITER_DROPPED -> Optional.of(StepOutcome.DROPPED);
+            case ACQUIRE_REQUESTED, RELEASE_REQUESTED, GRANT_RETURNED -> Optional.empty();
+        };
+    }
+
+    private String state(String when, ObservedEvent event) {
+        return texts.text(
+                when + caseOf(event),
+                Formats.unsigned(event.fencingToken()),
+                Formats.unsigned(event.previousToken()),
+                Formats.unsigned(event.owner()),
+                Formats.unsigned(event.currentToken()),
+                String.valueOf(event.leaseSeconds()),
+                String.valueOf(event.queuePosition()),
+                String.valueOf(event.cause()));
+    }
+
+    private static String caseOf(ObservedEvent event) {
+        String row = String.valueOf(event.row());
+        boolean several = event.row() == MatrixRow.A4 || event.row() == MatrixRow.DISCONNECT;
+        return several ? row + "." + event.kind() : row;
+    }
+}

@@ -1,0 +1,104 @@
+package io.ticketing.app.ui.learn;
+
+import io.ticketing.app.fx.Frame;
+import io.ticketing.app.ui.events.EventsView;
+import io.ticketing.app.ui.events.EventsViewModel;
+import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.Panes;
+import io.ticketing.app.ui.kit.Retranslation;
+import io.ticketing.app.ui.kit.View;
+import io.ticketing.app.words.Formats;
+import io.ticketing.app.words.Texts;
+import io.ticketing.protocol.MatrixRow;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import javafx.scene.control.Label;
+import javafx.scene.control.SplitPane;
+import javafx.scene.layout.BorderPane;
+
+/** Which row fired? The tables lit by what the server does. */
+final class MatrixView extends BorderPane implements View {
+    private static final long LIT_NANOS = 700_000_000L;
+    // As often as an explanation can be read at all; under load every frame would bring another one.
+    private static final long SHOW_EVERY_NANOS = 250_000_000L;
+
+    private final Texts texts = Texts.beside(MatrixView.class);
+    private final MatrixViewModel live = new MatrixViewModel();
+    private final EventsViewModel events;
+    private final MatrixGrid grid = new MatrixGrid(this::clicked);
+    private final ExchangePane exchange = new ExchangePane();
+
+    private final Label missed = Labels.paragraph("", "hint");
+    private final Map<MatrixRow, Long> litUntilNanos = new EnumMap<>(MatrixRow.class);
+    private final Set<MatrixRow> firedSinceTick = EnumSet.noneOf(MatrixRow.class);
+
+    private boolean changed;
+    private long nextShowNanos = Long.MIN_VALUE;
+
+    /** A click on a row filters {@code events}. */
+    MatrixView(EventsViewModel events) {
+        this.events = events;
+        SplitPane sides = new SplitPane(Panes.scrolling(grid), Panes.split(0.6, exchange, new EventsView(events)));
+        sides.setDividerPositions(0.36);
+        setCenter(sides);
+        setBottom(missed);
+        events.rowProperty().addListener((_, _, row) -> {
+            grid.choose(row);
+            showLiveExchange();
+        });
+        Retranslation.whenDone(this, () -> {
+            showLive();
+            showLiveExchange();
+        });
+    }
+
+    private void showLive() {
+        changed = false;
+        for (MatrixRow row : MatrixRow.values()) {
+            grid.count(row, live.count(row));
+        }
+        grid.choose(events.rowProperty().get());
+        missed.setText(live.missed() == 0 ? "" : texts.text("missed", Formats.count(live.missed())));
+        if (!events.pausedProperty().get()) {
+            showLiveExchange();
+        }
+    }
+
+    /** Of the chosen row, or of the one that fired last. */
+    private void showLiveExchange() {
+        Optional<MatrixRow> row =
+                Optional.ofNullable(events.rowProperty().get()).or(live::newest);
+        row.flatMap(live::lastOf)
+                .ifPresentOrElse(last -> exchange.show(List.of(last)), () -> exchange.say(texts.text("exchange.none")));
+    }
+
+    private void clicked(MatrixRow row) {
+        events.rowProperty().set(row == events.rowProperty().get() ? null : row);
+    }
+
+    /** Takes what happened since the last frame; {@link #tick} shows it. */
+    @Override
+    public void accept(Frame frame) {
+        live.accept(frame);
+        firedSinceTick.addAll(live.fired());
+        changed |=
+                frame.newServer() || frame.missedEvents() > 0 || !frame.events().isEmpty();
+    }
+
+    /** Shows what changed, and lets lit rows go dark. Called while the view is shown. */
+    @Override
+    public void tick(long nowNanos) {
+        firedSinceTick.forEach(row -> litUntilNanos.put(row, nowNanos + LIT_NANOS));
+        firedSinceTick.clear();
+        litUntilNanos.values().removeIf(until -> until < nowNanos);
+        grid.light(litUntilNanos.keySet());
+        if (changed && nowNanos >= nextShowNanos) {
+            nextShowNanos = nowNanos + SHOW_EVERY_NANOS;
+            showLive();
+        }
+    }
+}

@@ -1,0 +1,91 @@
+package io.ticketing.app.ui.learn;
+
+import io.ticketing.app.scenario.Step;
+import io.ticketing.app.scenario.TokenChoice;
+import io.ticketing.app.ui.requests.AcquireForm;
+import io.ticketing.app.ui.requests.ReleaseForm;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeySet;
+import io.ticketing.protocol.KeyText;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * What was typed to have somebody ask, and what it means. Immutable.
+ *
+ * @param token of a release or a write; blank for the one that the actor got last
+ */
+record OwnStepForm(String actor, Request request, String key, String waitSeconds, String leaseSeconds, String token) {
+    private static final Step.Note NO_NOTE = new Step.Note(1, "", "");
+
+    /** What is asked for. */
+    enum Request {
+        ACQUIRE,
+        RELEASE,
+        WRITE
+    }
+
+    boolean isKeyRight() {
+        return Key.problemOf(KeyText.ofField(key)).isEmpty();
+    }
+
+    boolean isWaitRight() {
+        return typed().waiting().isPresent();
+    }
+
+    boolean isLeaseRight() {
+        return typed().leasing().isPresent();
+    }
+
+    boolean isTokenRight() {
+        return token.isBlank() || new ReleaseForm(key, token).fencingToken().isPresent();
+    }
+
+    private AcquireForm typed() {
+        return new AcquireForm(key, waitSeconds, leaseSeconds, "");
+    }
+
+    /** The step, or empty while something is wrong. */
+    Optional<Step> step() {
+        return switch (request) {
+            case ACQUIRE -> isKeyRight() && isWaitRight() && isLeaseRight() ? Optional.of(acquire()) : Optional.empty();
+            case RELEASE -> isKeyRight() && isTokenRight() ? Optional.of(release()) : Optional.empty();
+            case WRITE ->
+                isTokenRight()
+                        ? Optional.of(new Step.Write(NO_NOTE, actor, "ledger", tokenChoice(), true, true))
+                        : Optional.empty();
+        };
+    }
+
+    private Step acquire() {
+        return new Step.Acquire(
+                NO_NOTE,
+                actor,
+                KeySet.of(Key.of(KeyText.ofField(key))),
+                OptionalLong.empty(),
+                typed().waiting().orElseThrow(),
+                typed().leasing().orElseThrow(),
+                Optional.empty(),
+                List.of());
+    }
+
+    private TokenChoice tokenChoice() {
+        OptionalLong typed = new ReleaseForm(key, token).fencingToken();
+        return typed.isPresent() ? new TokenChoice.Number(typed.getAsLong()) : new TokenChoice.Latest();
+    }
+
+    private Step release() {
+        return new Step.Release(NO_NOTE, actor, KeySet.of(Key.of(KeyText.ofField(key))), tokenChoice(), List.of());
+    }
+
+    /** Time goes by. */
+    static Step pass(long seconds) {
+        return new Step.Pass(NO_NOTE, 1_000 * seconds, false, Optional.empty(), List.of());
+    }
+
+    /** The actor's connection closes. */
+    Step disconnect() {
+        return new Step.Disconnect(NO_NOTE, actor, List.of());
+    }
+}

@@ -1,0 +1,47 @@
+package io.ticketing.app.ui.learn;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import javafx.scene.Node;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
+
+/** Pieces of text in two columns where there is room for them, otherwise in one. */
+final class PartsGrid extends HBox {
+    private static final double ROOM_FOR_TWO = 480;
+    private static final double GAP = 12;
+
+    private final List<? extends Node> parts;
+    private int columns;
+
+    /** As it is when it has this width at first. */
+    PartsGrid(double firstWidth, List<? extends Node> parts) {
+        super(GAP);
+        this.parts = List.copyOf(parts);
+        // Its own width alone: a listener at its place would keep every grid that ever stood there.
+        widthProperty().addListener((_, _, now) -> place(now.doubleValue()));
+        place(firstWidth);
+    }
+
+    private void place(double width) {
+        int wanted = width > ROOM_FOR_TWO ? 2 : 1;
+        if (wanted != columns) {
+            columns = wanted;
+            getChildren().clear();
+            getChildren()
+                    .setAll(IntStream.range(0, columns).mapToObj(this::column).toList());
+        }
+        double each = (width - GAP * (columns - 1)) / columns;
+        getChildren().forEach(column -> ((Region) column).setPrefWidth(Math.max(1, each)));
+    }
+
+    /** As high as its texts are when they have wrapped, which the rows of a grid are not. */
+    private VBox column(int number) {
+        VBox column = new VBox(6);
+        IntStream.iterate(number, i -> i < parts.size(), i -> i + columns)
+                .forEach(i -> column.getChildren().add(parts.get(i)));
+        column.setMinWidth(0);
+        return column;
+    }
+}

@@ -1,0 +1,51 @@
+package io.ticketing.app.ui.learn;
+
+import io.ticketing.app.scenario.Scenario;
+import io.ticketing.app.ui.kit.Retranslation;
+import io.ticketing.app.words.Texts;
+import io.ticketing.protocol.MatrixRow;
+import java.util.stream.Collectors;
+import javafx.scene.control.ComboBox;
+import javafx.scene.control.ListCell;
+import org.jspecify.annotations.Nullable;
+
+/** The scenarios by their titles; the list says the rows too, which the chosen one keeps to itself. */
+final class ScenarioBox extends ComboBox<Scenario> {
+    private final Texts texts = Texts.beside(ScenarioBox.class);
+
+    ScenarioBox(ScenarioShelf shelf) {
+        setId("scenario-choice");
+        setAccessibleText(texts.text("mode.SCENARIOS"));
+        setMaxWidth(Double.MAX_VALUE);
+        setMinWidth(0);
+        setItems(shelf.all());
+        setCellFactory(_ -> new Title(true));
+        setButtonCell(new Title(false));
+        valueProperty().bindBidirectional(shelf.chosenProperty());
+        Retranslation.whenDone(this, () -> setButtonCell(new Title(false)));
+    }
+
+    private final class Title extends ListCell<Scenario> {
+        private final boolean withRows;
+
+        Title(boolean withRows) {
+            this.withRows = withRows;
+        }
+
+        @Override
+        protected void updateItem(@Nullable Scenario scenario, boolean empty) {
+            super.updateItem(scenario, empty);
+            setText(scenario == null || empty ? null : title(scenario));
+        }
+
+        private String title(Scenario scenario) {
+            String title = ScenarioTexts.said(scenario.title());
+            String rows = scenario.rows().stream().map(this::name).collect(Collectors.joining(" "));
+            return withRows ? texts.text("scenario.title", title, rows) : title;
+        }
+
+        private String name(MatrixRow row) {
+            return texts.text("row." + row + ".id");
+        }
+    }
+}

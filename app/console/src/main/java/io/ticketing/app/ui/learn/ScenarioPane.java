@@ -1,0 +1,99 @@
+package io.ticketing.app.ui.learn;
+
+import io.ticketing.app.fx.Browser;
+import io.ticketing.app.ui.kit.Buttons;
+import io.ticketing.app.ui.kit.Inputs;
+import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.Panes;
+import io.ticketing.app.words.Texts;
+import io.ticketing.protocol.MatrixRow;
+import java.io.File;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.stage.FileChooser;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
+
+/** A story from a shelf of lessons or scenarios, or from a file of one's own. */
+final class ScenarioPane extends StoryPane {
+    private static final int MOST_PROBLEMS = 4;
+
+    private final ScenarioShelf shelf;
+
+    private final Label problems = Labels.note("scenario-problems", "problem");
+
+    ScenarioPane(ScenarioShelf shelf, BooleanSupplier isStill) {
+        super(shelf.chosenProperty().get(), isStill);
+        this.shelf = shelf;
+        ScenarioBox choice = new ScenarioBox(shelf);
+        Button print = Buttons.icon(
+                "scenario-print", texts.text("page.save"), MaterialDesignP.PRINTER_OUTLINE, this::savePage);
+        Button open = Buttons.icon(
+                "scenario-open", texts.text("scenario.open"), MaterialDesignF.FOLDER_OPEN_OUTLINE, this::chooseFile);
+        HBox.setHgrow(choice, Priority.ALWAYS);
+        BorderPane side = new BorderPane(details());
+        side.setTop(Panes.column("scenario-head", 6, Panes.row(6, choice, open, print), problems));
+        shelf.chosenProperty().addListener((_, _, chosen) -> act(() -> model.choose(chosen)));
+        shelf.problemsProperty().addListener(_ -> refresh());
+        Inputs.acceptFiles(this, files -> files.forEach(shelf::open));
+        layOut(side);
+    }
+
+    private void savePage() {
+        FileChooser chooser = new FileChooser();
+        chooser.setInitialFileName("ticketing-lessons.html");
+        File chosen = chooser.showSaveDialog(getScene().getWindow());
+        if (chosen != null) {
+            shelf.savePage(chosen.toPath(), () -> Browser.open(chosen.toPath().toUri()));
+        }
+    }
+
+    /** From the end of one story to the beginning of the next. */
+    @Override
+    void forward() {
+        if (model.isOver()) {
+            shelf.next().ifPresent(shelf.chosenProperty()::set);
+        } else {
+            super.forward();
+        }
+    }
+
+    @Override
+    boolean canGoForward() {
+        return model.isOver() ? shelf.next().isPresent() : super.canGoForward();
+    }
+
+    private void chooseFile() {
+        FileChooser chooser = new FileChooser();
+        chooser.getExtensionFilters()
+                .add(new FileChooser.ExtensionFilter(texts.text("scenario.files"), "*.yaml", "*.yml"));
+        File chosen = chooser.showOpenDialog(getScene().getWindow());
+        if (chosen != null) {
+            shelf.open(chosen.toPath());
+        }
+    }
+
+    /** Where nothing has begun, a row of the tables leads to a scenario that shows it. */
+    @Override
+    void clicked(MatrixRow row) {
+        if (model.isPredicting() || (!model.reports().isEmpty() && !model.isOver())) {
+            super.clicked(row);
+        } else {
+            shelf.chooseFor(row);
+        }
+    }
+
+    @Override
+    void refresh() {
+        problems.setText(shelf.problemsProperty().get().stream()
+                .limit(MOST_PROBLEMS)
+                .map(problem -> problem.place() + ": " + Texts.said(problem.problem()))
+                .collect(Collectors.joining("\n")));
+        super.refresh();
+    }
+}

@@ -1,0 +1,91 @@
+package io.ticketing.app.ui.learn;
+
+import io.ticketing.app.scenario.SentRequest;
+import io.ticketing.app.scenario.Step;
+import io.ticketing.app.scenario.StepEffect;
+import io.ticketing.app.scenario.StepOutcome;
+import io.ticketing.app.scenario.StepReport;
+import io.ticketing.app.scenario.WriteResult;
+import io.ticketing.app.teaching.ClientLanguage;
+import io.ticketing.app.words.Texts;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A step as the programs see it: the call that one of them makes, and in comments what comes back to each. */
+final class StepCode {
+    private final Texts texts = Texts.beside(StepCode.class);
+    private final ClientLanguage language;
+
+    StepCode(ClientLanguage language) {
+        this.language = language;
+    }
+
+    /** Of the last of these steps, which are a story's from its beginning. */
+    String of(List<StepReport> done) {
+        StepReport report = done.getLast();
+        SentRequest asked = report.asked();
+        WriteResult written = report.written();
+        List<String> lines = new ArrayList<>();
+        if (asked != null) {
+            if (!canBeSent(asked, done)) {
+                return language.comment(texts.text("code.cannot"));
+            }
+            lines.add(language.call(asked));
+        }
+        if (written != null) {
+            lines.add(language.write(written.step()));
+            lines.add(comment(
+                    written.step().actor(), texts.text(written.isAccepted() ? "code.returns" : "code.refused")));
+        }
+        report.effects().forEach(effect -> lines.add(comment(effect.actor(), seen(effect, report))));
+        return lines.isEmpty() ? language.comment(texts.text("code.nothing")) : String.join("\n", lines);
+    }
+
+    /** These clients ask for one key, choose the owner themselves, and release only what they got, once. */
+    private static boolean canBeSent(SentRequest asked, List<StepReport> done) {
+        if (asked.keys().keys().size() > 1) {
+            return false;
+        }
+        if (!(asked instanceof SentRequest.Release release)) {
+            return done.getLast().step() instanceof Step.Acquire acquire
+                    && acquire.owner().isEmpty();
+        }
+        return done.subList(0, done.size() - 1).stream()
+                .flatMap(report -> report.effects().stream())
+                .filter(effect -> effect.actor().equals(release.actor())
+                        && effect.keys().equals(release.keys())
+                        && effect.fencingToken() == release.fencingToken())
+                .map(StepEffect::outcome)
+                .filter(StepOutcome::isReply)
+                .toList()
+                .equals(List.of(StepOutcome.GRANTED));
+    }
+
+    private String seen(StepEffect effect, StepReport report) {
+        return switch (effect.outcome()) {
+            case QUEUED -> texts.text("code.blocks");
+            case GRANTED -> language.granted(effect.fencingToken());
+            case TIMED_OUT -> language.timedOut();
+            case BUSY -> orWords(language.busy(), "code.retries");
+            case RELEASED -> orWords(language.released(!noticesExpiry(effect, report)), "code.returns");
+            case NOT_CURRENT -> language.released(false);
+            case EXPIRED -> texts.text("code.untold");
+            case DROPPED -> texts.text("code.dropped");
+        };
+    }
+
+    /** The Java library counts the lease itself, and calls the lock lost even where the server still takes the release. */
+    private boolean noticesExpiry(StepEffect release, StepReport report) {
+        return language == ClientLanguage.JAVA
+                && report.before().stream()
+                        .anyMatch(key -> key.expired() && key.fencingToken() == release.fencingToken());
+    }
+
+    private String orWords(String code, String name) {
+        return code.isEmpty() ? texts.text(name) : code;
+    }
+
+    private String comment(String actor, String seen) {
+        return language.comment(actor + ": " + seen);
+    }
+}

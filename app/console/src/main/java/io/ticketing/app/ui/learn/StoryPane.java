@@ -1,0 +1,189 @@
+package io.ticketing.app.ui.learn;
+
+import io.ticketing.app.scenario.Scenario;
+import io.ticketing.app.scenario.StepReport;
+import io.ticketing.app.ui.kit.Buttons;
+import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.Panes;
+import io.ticketing.app.ui.kit.Retranslation;
+import io.ticketing.app.ui.kit.View;
+import io.ticketing.app.ui.stage.StagePane;
+import io.ticketing.app.words.Texts;
+import io.ticketing.protocol.MatrixRow;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.CheckBox;
+import javafx.scene.control.Label;
+import javafx.scene.control.Slider;
+import javafx.scene.control.SplitPane;
+import javafx.scene.control.Tab;
+import javafx.scene.control.TabPane;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignR;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
+
+/** A story on the stage, with its caption and controls below, and code, steps, rows and bytes beside it. */
+abstract class StoryPane extends BorderPane implements View {
+    /** The time for which the pane was hidden does not count. */
+    private static final long LONGEST_TICK_NANOS = 250_000_000L;
+
+    private static final double WIDTH_EMS = 50;
+
+    final Texts texts = Texts.beside(StoryPane.class);
+    final ScenarioViewModel model;
+    private final BooleanSupplier isStill;
+    private final StagePane stage = new StagePane();
+    private final Caption caption;
+    private final Label title = Labels.paragraph("", "story-title");
+    private final CodePane code = new CodePane();
+    private final StepList steps = new StepList();
+    private final MatrixGrid grid = new MatrixGrid(this::clicked);
+    private final ExchangePane exchange = new ExchangePane();
+    private final Label score = Labels.note("story-score");
+    private final Label position = Labels.uncut("");
+    private final Button back =
+            Buttons.icon("story-back", texts.text("scenario.back"), MaterialDesignS.SKIP_PREVIOUS, () -> move(false));
+    private final Button step =
+            Buttons.of("story-step", texts.text("scenario.step"), MaterialDesignS.SKIP_NEXT, () -> move(true));
+    private final Button play;
+    private long lastTickNanos;
+
+    StoryPane(Scenario first, BooleanSupplier isStill) {
+        this.model = new ScenarioViewModel(first);
+        this.isStill = isStill;
+        this.caption = new Caption(first.isOpen() ? 2 : 4);
+        this.play = Buttons.of(
+                "story-play", "", MaterialDesignP.PLAY_PAUSE, () -> act(() -> model.play(!model.isPlaying())));
+        Retranslation.whenDone(this, this::refresh);
+    }
+
+    /** Called once, with what stands beside the stage; the {@link #details} are to be part of it. */
+    final void layOut(Region side) {
+        side.setMinSize(0, 0);
+        BorderPane titled = new BorderPane(stage);
+        titled.setTop(title);
+        titled.setMinSize(0, 0);
+        SplitPane sides = new SplitPane(titled, side);
+        sides.setDividerPositions(0.68);
+        setCenter(sides);
+        setBottom(new VBox(caption, controls()));
+        setMinSize(0, 0);
+        widthProperty().addListener(_ -> fitLetters());
+        step.fontProperty().addListener(_ -> fitLetters());
+        refresh();
+    }
+
+    /** Title and caption grow with the window as the stage does, and are never smaller than the controls. */
+    private void fitLetters() {
+        long em = Math.round(Math.max(step.getFont().getSize(), getWidth() / WIDTH_EMS));
+        title.setStyle("-fx-font-size: " + em + "px;");
+        caption.fit(em);
+    }
+
+    final TabPane details() {
+        CheckBox predict = new CheckBox(texts.text("scenario.predict"));
+        predict.setId("story-predict");
+        predict.setWrapText(true);
+        predict.setMinHeight(USE_PREF_SIZE);
+        predict.setOnAction(_ -> act(() -> model.predict(predict.isSelected())));
+        Node rows = Panes.scrolling(new VBox(Panes.column("scenario-head", 4, predict, score), grid));
+        TabPane tabs = new TabPane(
+                tab("code", Panes.scrolling(code)), tab("steps", steps), tab("rows", rows), tab("bytes", exchange));
+        tabs.setTabClosingPolicy(TabPane.TabClosingPolicy.UNAVAILABLE);
+        tabs.setAccessibleText(texts.text("details"));
+        return tabs;
+    }
+
+    private Tab tab(String name, Node content) {
+        Tab tab = new Tab(texts.text("tab." + name), content);
+        tab.setId("story-" + name);
+        return tab;
+    }
+
+    private Node controls() {
+        // Each unit doubles the speed.
+        Slider speed = new Slider(-2, 3, 0);
+        speed.setId("story-speed");
+        speed.setBlockIncrement(0.5);
+        speed.valueProperty().addListener((_, _, now) -> model.speed(Math.pow(2, now.doubleValue())));
+        Button restart = Buttons.icon(
+                "story-restart", texts.text("scenario.restart"), MaterialDesignR.RESTART, () -> act(model::restart));
+        return Panes.flowingBar(
+                restart,
+                back,
+                step,
+                position,
+                play,
+                Panes.row(6, Labels.naming(texts.text("scenario.speed"), speed), speed));
+    }
+
+    /** A step forward or back. */
+    final void move(boolean forward) {
+        // A button that is disabled at the end would hand the focus, and the next Space, to its neighbour.
+        if (!back.isFocusVisible() && !step.isFocusVisible()) {
+            stage.requestFocus();
+        }
+        act(forward ? this::forward : model::back);
+    }
+
+    void forward() {
+        model.step();
+    }
+
+    boolean canGoForward() {
+        return !model.isOver() && !model.isGuessDue();
+    }
+
+    final void act(Runnable action) {
+        action.run();
+        refresh();
+    }
+
+    /** Somebody clicked this row of the tables: that is the guess, where one is due. */
+    void clicked(MatrixRow row) {
+        act(() -> model.guess(row));
+    }
+
+    @Override
+    public final void tick(long nowNanos) {
+        if (model.elapse(Math.clamp(nowNanos - lastTickNanos, 0, LONGEST_TICK_NANOS))) {
+            refresh();
+        }
+        lastTickNanos = nowNanos;
+        stage.show(isStill.getAsBoolean() ? model.stage() : model.movingStage());
+    }
+
+    /** Shows the model as it stands. */
+    void refresh() {
+        List<StepReport> done = model.reports();
+        caption.show(model);
+        code.show(done);
+        steps.show(model);
+        grid.light(model.fired());
+        List<Exchange> exchanges = model.exchanges();
+        if (exchanges.isEmpty()) {
+            exchange.say(texts.text(done.isEmpty() ? "exchange.begin" : "exchange.quiet"));
+        } else {
+            exchange.show(exchanges);
+        }
+        Scenario scenario = model.scenario();
+        title.setText(ScenarioTexts.said(scenario.title()));
+        boolean isAtEnd = model.isOver() && !scenario.isOpen();
+        score.setText(
+                model.guesses() == 0
+                        ? ""
+                        : texts.text(isAtEnd ? "score.end" : "score", model.rightGuesses(), model.guesses()));
+        position.setText(
+                scenario.isOpen() ? "" : done.size() + " / " + scenario.steps().size());
+        back.setDisable(done.isEmpty());
+        step.setDisable(!canGoForward());
+        step.setText(texts.text(isAtEnd && canGoForward() ? "scenario.next" : "scenario.step"));
+        play.setDisable(model.isOver());
+        play.setText(texts.text(model.isPlaying() ? "scenario.pause" : "scenario.play"));
+    }
+}

@@ -1,0 +1,247 @@
+package io.ticketing.app.ui.stage;
+
+import io.ticketing.app.drawing.Ink;
+import io.ticketing.app.drawing.Sketch;
+import io.ticketing.app.scenario.KeyPicture;
+import io.ticketing.app.scenario.WriteResult;
+import io.ticketing.app.teaching.Person;
+import io.ticketing.app.teaching.StageState;
+import io.ticketing.app.words.Formats;
+import io.ticketing.app.words.Texts;
+import io.ticketing.protocol.KeyText;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Draws the stage as large as there is room: the queue on the left, key and holder in the ring of the lease, the resource on the right,
+ * bystanders in the lower corners. Whoever and whatever has no place there is listed below.
+ */
+public final class StageDrawing {
+    private static final double HEIGHT = 450;
+    private static final double RING_Y = 215;
+    private static final double RING_RADIUS = 135;
+    private static final double SIDE_X = 315;
+    private static final double SIDE_WIDTH = 300;
+    private static final int DRAWN_WAITERS = 3;
+    private static final int DRAWN_BYSTANDERS = 4;
+    private static final double COLUMN = 192;
+    private static final double ROW = 32;
+    private static final int MOST_ENTRIES = 40;
+
+    private final Texts texts = Texts.beside(StageDrawing.class);
+    private final StageState state;
+    private final StageSketch sketch;
+    private final List<Entry> entries;
+    private final int columns;
+
+    private record Entry(String text, Ink ink) {}
+
+    private StageDrawing(Sketch target, StageState state) {
+        this.state = state;
+        this.entries = entries(state);
+        int count = entries.size();
+        this.columns = Collections.max(
+                List.of(5, 6, 7, 8),
+                Comparator.comparingDouble(tried -> StageSketch.scale(target, tried * COLUMN, height(count, tried))));
+        this.sketch = new StageSketch(target, columns * COLUMN, height(count, columns));
+    }
+
+    /** Fills the sketch with this state, in the language of the moment. On any thread. */
+    public static void draw(Sketch sketch, StageState state) {
+        StageDrawing stage = new StageDrawing(sketch, state);
+        stage.keyAndClock();
+        stage.holder();
+        stage.queue();
+        state.resource().ifPresent(stage::resource);
+        stage.bystanders();
+        stage.list();
+    }
+
+    private static double height(int entries, int columns) {
+        return HEIGHT + ROW * Math.ceilDiv(entries, columns);
+    }
+
+    private void keyAndClock() {
+        String name = KeyText.escaped(state.key().key());
+        double width = Math.min(270, 24.0 * name.length());
+        sketch.key(-width / 2 - 28, 40, Ink.ACCENT);
+        sketch.heading(28, 40, name, Ink.TEXT, 34, width);
+        sketch.note(-SIDE_X, 40, texts.text("clock", seconds(state.clockNanos())), Ink.MUTED, SIDE_WIDTH);
+    }
+
+    private static long seconds(long nanos) {
+        return Math.ceilDiv(nanos, TimeUnit.SECONDS.toNanos(1));
+    }
+
+    private void holder() {
+        KeyPicture key = state.key();
+        sketch.sector(0, RING_Y, RING_RADIUS, 0, 1, Ink.TRACK);
+        if (key.leaseLeftNanos() > 0) {
+            double left = (double) key.leaseLeftNanos() / key.leaseNanos();
+            sketch.sector(0, RING_Y, RING_RADIUS, 1 - left, left, Ink.HELD);
+        }
+        sketch.sector(0, RING_Y, RING_RADIUS - 16, 0, 1, Ink.SURFACE);
+        if (!key.hasHolder()) {
+            sketch.heading(0, RING_Y, texts.text(key.waiters().isEmpty() ? "free" : "reserved"), Ink.MUTED, 44, 210);
+            return;
+        }
+        Ink ink = key.expired() ? Ink.EXPIRED : Ink.HELD;
+        sketch.person(0, RING_Y - 50, ink);
+        sketch.heading(0, RING_Y - 28, key.holder(), Ink.TEXT, 32, 215);
+        sketch.heading(0, RING_Y + 35, Formats.unsigned(key.fencingToken()), ink, 96, 190);
+        sketch.note(0, RING_Y + 92, texts.text("token"), Ink.MUTED, 120);
+        sketch.heading(
+                0,
+                378,
+                key.expired() ? texts.text("expired") : texts.text("lease", seconds(key.leaseLeftNanos())),
+                ink,
+                26,
+                310);
+        sketch.note(0, 412, status(state.person(key.holder())), Ink.WAITING, SIDE_WIDTH);
+    }
+
+    private String status(Person person) {
+        return person.status() == Person.Status.NONE ? "" : texts.text("status." + person.status());
+    }
+
+    private void queue() {
+        List<String> waiters = state.key().waiters();
+        double floor = RING_Y;
+        sketch.note(-SIDE_X, 125, texts.text("queue", waiters.size()), Ink.MUTED, SIDE_WIDTH);
+        sketch.line(-465, floor, -152, floor, Ink.LINE, 4);
+        sketch.line(-164, floor - 10, -152, floor, Ink.LINE, 4);
+        sketch.line(-164, floor + 10, -152, floor, Ink.LINE, 4);
+        for (int place = 0; place < Math.min(DRAWN_WAITERS, waiters.size()); place++) {
+            double x = -210 - 105.0 * place;
+            sketch.person(x, floor - 5, Ink.WAITING);
+            sketch.heading(x, floor + 26, waiters.get(place), Ink.TEXT, 28, 103);
+        }
+    }
+
+    private void resource(StageState.Resource resource) {
+        Ink ink = resource.write()
+                .map(write -> write.isStale() ? Ink.ALARM : Ink.HELD)
+                .orElse(Ink.MUTED);
+        double left = SIDE_X - 135;
+        double width = 285;
+        double x = left + width / 2;
+        sketch.box(left, 20, width, 200, ink, 0.1);
+        sketch.box(left, 20, width, 5, ink, 1);
+        sketch.heading(x, 52, resource.name(), Ink.TEXT, 30, width);
+        sketch.note(x, 88, texts.text(resource.fencing() ? "highest" : "unfenced"), Ink.TEXT, width);
+        if (resource.fencing()) {
+            sketch.heading(
+                    x,
+                    138,
+                    resource.highestToken() == 0 ? "–" : Formats.unsigned(resource.highestToken()),
+                    Ink.TEXT,
+                    68,
+                    width);
+        }
+        resource.write().ifPresent(write -> {
+            sketch.heading(x, resource.fencing() ? 195 : 155, verdict(write), ink, 26, width);
+            arrow(write, ink);
+        });
+    }
+
+    private String verdict(WriteResult write) {
+        if (!write.step().fencing()) {
+            return texts.text(write.isStale() ? "overwritten" : "written");
+        }
+        return texts.text(
+                write.isAccepted() ? "accepted" : "refused",
+                Formats.unsigned(write.token()),
+                Formats.unsigned(write.highest()));
+    }
+
+    /** From the holder, or from the first bystander's place; one that is refused ends in a cross. */
+    private void arrow(WriteResult write, Ink ink) {
+        String writer = write.step().actor();
+        if (writer.equals(state.key().holder())) {
+            sketch.line(132, 160, 164, 160, ink, 6);
+            tip(write, 164, 160, 0.25, ink);
+        } else if (!state.key().waiters().contains(writer)) {
+            sketch.line(bystanderX(0), 282, bystanderX(0), 240, ink, 6);
+            tip(write, bystanderX(0), 240, 0, ink);
+        }
+    }
+
+    private void tip(WriteResult write, double x, double y, double turn, Ink ink) {
+        if (write.isAccepted()) {
+            sketch.sector(
+                    x + 14 * Math.sin(Math.TAU * turn), y - 14 * Math.cos(Math.TAU * turn), 26, turn + 0.41, 0.18, ink);
+        } else {
+            sketch.sector(x, y, 20, 0, 1, ink);
+            sketch.line(x - 7, y - 7, x + 7, y + 7, Ink.SURFACE, 4);
+            sketch.line(x - 7, y + 7, x + 7, y - 7, Ink.SURFACE, 4);
+        }
+    }
+
+    private static double bystanderX(int place) {
+        return (place < 2 ? 1 : -1) * (place % 2 == 0 ? 240 : 398);
+    }
+
+    /** Who writes comes first, to stand below the resource. */
+    private static List<Person> bystandersOf(StageState state) {
+        String writer = state.resource()
+                .flatMap(StageState.Resource::write)
+                .map(write -> write.step().actor())
+                .orElse("");
+        return state.bystanders().stream()
+                .sorted(Comparator.comparing(person -> !person.name().equals(writer)))
+                .toList();
+    }
+
+    private void bystanders() {
+        List<Person> people = bystandersOf(state);
+        for (int place = 0; place < Math.min(DRAWN_BYSTANDERS, people.size()); place++) {
+            Person person = people.get(place);
+            double x = bystanderX(place);
+            boolean isStale = person.staleToken() != 0;
+            sketch.person(x, 350, isStale ? Ink.EXPIRED : Ink.MUTED);
+            sketch.heading(x, 371, person.name(), Ink.TEXT, 28, 155);
+            if (isStale) {
+                sketch.note(x, 402, texts.text("stale", Formats.unsigned(person.staleToken())), Ink.EXPIRED, 180);
+            }
+            sketch.note(x, isStale ? 429 : 402, status(person), Ink.WAITING, 170);
+        }
+    }
+
+    private static List<Entry> entries(StageState state) {
+        List<Entry> all = new ArrayList<>();
+        List<String> waiters = state.key().waiters();
+        if (waiters.size() > DRAWN_WAITERS) {
+            waiters.forEach(name -> all.add(new Entry((all.size() + 1) + ". " + name, Ink.WAITING)));
+        }
+        state.otherKeys()
+                .forEach(key -> all.add(new Entry(
+                        KeyText.escaped(key.key()) + (key.hasHolder() ? ": " + key.holder() : ""),
+                        key.expired() ? Ink.EXPIRED : Ink.HELD)));
+        bystandersOf(state).stream()
+                .skip(DRAWN_BYSTANDERS)
+                .forEach(person -> all.add(new Entry(person.name(), Ink.MUTED)));
+        if (all.size() <= MOST_ENTRIES) {
+            return all;
+        }
+        all.set(MOST_ENTRIES - 1, new Entry("+" + (all.size() - MOST_ENTRIES + 1), Ink.MUTED));
+        return all.subList(0, MOST_ENTRIES);
+    }
+
+    private void list() {
+        // A few entries have the whole width to themselves.
+        double width = (columns * COLUMN - 16) / Math.clamp(entries.size(), 1, columns);
+        for (int i = 0; i < entries.size(); i++) {
+            int row = i / columns;
+            Entry entry = entries.get(i);
+            sketch.entry(
+                    16 - columns * COLUMN / 2 + (i % columns) * width,
+                    HEIGHT + 8 + row * ROW,
+                    entry.text(),
+                    entry.ink(),
+                    width - 8);
+        }
+    }
+}

@@ -1,0 +1,91 @@
+package io.ticketing.app.ui.stage;
+
+import io.ticketing.app.drawing.Ink;
+import io.ticketing.app.drawing.Mark;
+import io.ticketing.app.drawing.Sketch;
+
+/** The shapes of the stage in units of its own, scaled to fill a sketch: x counts from the middle, y from the top. */
+final class StageSketch {
+    /** No text is smaller, so that the last row reads it. */
+    static final double SMALL = 22;
+
+    private static final double LETTER_EMS = 0.58;
+    private static final double BOLD_LETTER_EMS = 0.7;
+
+    private final Sketch sketch;
+    private final double scale;
+    private final double top;
+
+    StageSketch(Sketch sketch, double width, double height) {
+        this.sketch = sketch;
+        this.scale = scale(sketch, width, height);
+        this.top = (sketch.height() - scale * height) / 2;
+    }
+
+    static double scale(Sketch sketch, double width, double height) {
+        return Math.min(sketch.width() / width, sketch.height() / height);
+    }
+
+    /** Small and centred. */
+    void note(double x, double y, String text, Ink ink, double room) {
+        sketch.add(new Mark.CentredText(
+                pixelX(x), pixelY(y), cut(text, room / (LETTER_EMS * SMALL)), ink, SMALL * scale, false));
+    }
+
+    /** Bold and centred; it shrinks before it is cut. */
+    void heading(double x, double y, String text, Ink ink, double size, double room) {
+        double fitting = Math.floor(room / (BOLD_LETTER_EMS * Math.max(1, text.length())));
+        if (fitting < SMALL) {
+            note(x, y, text, ink, room);
+        } else {
+            sketch.add(new Mark.CentredText(pixelX(x), pixelY(y), text, ink, Math.min(size, fitting) * scale, true));
+        }
+    }
+
+    /** Small, from this place on. */
+    void entry(double x, double y, String text, Ink ink, double room) {
+        sketch.add(
+                new Mark.Text(pixelX(x), pixelY(y), cut(text, room / (LETTER_EMS * SMALL)), ink, SMALL * scale, text));
+    }
+
+    private static String cut(String text, double letters) {
+        return text.codePointCount(0, text.length()) <= letters
+                ? text
+                : text.substring(0, text.offsetByCodePoints(0, (int) letters - 1)) + "…";
+    }
+
+    /** Head and shoulders, 56 high, standing on this place. */
+    void person(double x, double y, Ink ink) {
+        sector(x, y - 43, 13, 0, 1, ink);
+        sector(x, y, 27, 0.75, 0.5, ink);
+    }
+
+    /** A key, 44 wide, from this place on. */
+    void key(double x, double y, Ink ink) {
+        line(x + 20, y, x + 42, y, ink, 5);
+        line(x + 33, y, x + 33, y + 7, ink, 4);
+        line(x + 42, y, x + 42, y + 9, ink, 4);
+        sector(x + 11, y, 12, 0, 1, ink);
+        sector(x + 11, y, 5, 0, 1, Ink.SURFACE);
+    }
+
+    void sector(double x, double y, double radius, double start, double extent, Ink ink) {
+        sketch.add(new Mark.Sector(pixelX(x), pixelY(y), radius * scale, start, extent, ink));
+    }
+
+    void line(double fromX, double fromY, double toX, double toY, Ink ink, double width) {
+        sketch.line(pixelX(fromX), pixelY(fromY), pixelX(toX), pixelY(toY), ink, width * scale);
+    }
+
+    void box(double x, double y, double width, double height, Ink ink, double opacity) {
+        sketch.box(pixelX(x), pixelY(y), width * scale, height * scale, ink, opacity);
+    }
+
+    private double pixelX(double x) {
+        return sketch.width() / 2 + x * scale;
+    }
+
+    private double pixelY(double y) {
+        return top + y * scale;
+    }
+}

@@ -1,0 +1,5 @@
+/** The stage: a key with its holder, lease, queue and protected resource, drawn for a projector. */
+@NullMarked
+package io.ticketing.app.ui.stage;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,107 @@
+package io.ticketing.app.ui.learn;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.scenario.Scenario;
+import io.ticketing.app.scenario.ScenarioFiles;
+import io.ticketing.protocol.MatrixRow;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ScenarioShelfTest {
+    private static final String MINE =
+            "title: Mine\nrows: [A1]\nactors: [ada]\nsteps:\n- {acquire: k, by: ada, expect: A1 granted ada}\n";
+
+    @TempDir
+    Path folder;
+
+    private final ScenarioShelf shelf = new ScenarioShelf(ScenarioFiles.readable(), Runnable::run, Runnable::run);
+
+    private Path write(String name, String text) throws IOException {
+        return Files.writeString(folder.resolve(name), text);
+    }
+
+    @Test
+    void aFileThatIsOpenedIsChosenAndStaysAmongTheOthers() throws IOException {
+        int before = shelf.all().size();
+        shelf.open(write("mine.yaml", MINE));
+
+        assertThat(shelf.chosenProperty().get().title()).isEqualTo("Mine");
+        assertThat(shelf.all()).hasSize(before + 1);
+        shelf.open(write("mine.yaml", MINE.replace("Mine", "Mine, better")));
+        assertThat(shelf.chosenProperty().get().title()).isEqualTo("Mine, better");
+        assertThat(shelf.all()).hasSize(before + 1);
+    }
+
+    @Test
+    void aFileThatIsOpenedAgainKeepsItsPlace() throws IOException {
+        Path mine = write("mine.yaml", MINE);
+        shelf.open(mine);
+        shelf.open(write("other.yaml", MINE.replace("Mine", "Other")));
+        int place = shelf.all().size() - 2;
+        shelf.open(mine);
+
+        assertThat(shelf.all().get(place)).isSameAs(shelf.chosenProperty().get());
+        assertThat(shelf.chosenProperty().get().title()).isEqualTo("Mine");
+    }
+
+    @Test
+    void aFileThatCannotBeReadIsToldWithItsLineAndChangesNothingElse() throws IOException {
+        Scenario before = shelf.chosenProperty().get();
+        shelf.open(write("mine.yaml", MINE.replace("by: ada", "by: eve")));
+
+        assertThat(shelf.problemsProperty().get())
+                .first()
+                .asString()
+                .contains("mine.yaml:5: ", "There is no actor \"eve\"");
+        assertThat(shelf.chosenProperty().get()).isSameAs(before);
+        shelf.open(folder.resolve("none.yaml"));
+        assertThat(shelf.problemsProperty().get()).singleElement().asString().contains("does not exist");
+        shelf.open(write("mine.yaml", MINE));
+        assertThat(shelf.problemsProperty().get()).isEmpty();
+    }
+
+    @Test
+    void aRowLeadsFromOneScenarioThatShowsItToTheNext() {
+        shelf.chooseFor(MatrixRow.A5);
+        String first = shelf.chosenProperty().get().name();
+        shelf.chooseFor(MatrixRow.A5);
+        String second = shelf.chosenProperty().get().name();
+        shelf.chooseFor(MatrixRow.A5);
+
+        assertThat(first).isEqualTo("a5-full-queue");
+        assertThat(second).isEqualTo("a5-full-table");
+        assertThat(shelf.chosenProperty().get().name()).isEqualTo(first);
+    }
+
+    @Test
+    void theTeachersPageHasQuestionsAnswersStagesAndSummariesAndKeepsTextAsText() throws IOException {
+        ScenarioShelf lessons = new ScenarioShelf(ScenarioFiles.lessons(), Runnable::run, Runnable::run);
+        lessons.open(write("mine.yaml", MINE.replace("Mine", "<script>")));
+        Path page = folder.resolve("page.html");
+        lessons.savePage(page, () -> {});
+        assertThat(Files.readString(page))
+                .containsSubsequence(
+                        "1. One key",
+                        "8. Why a lock",
+                        "Who stops her?",
+                        "The ledger does",
+                        "<svg",
+                        "refused: 1 &lt; 2",
+                        "Remember: Send the token",
+                        "&lt;script&gt;")
+                .doesNotContain("<script>", "\"null\"");
+    }
+
+    @Test
+    void aPageThatCannotBeSavedIsToldAndNotOpened() throws IOException {
+        AtomicBoolean opened = new AtomicBoolean();
+        shelf.savePage(write("file", "").resolve("page.html"), () -> opened.set(true));
+        assertThat(shelf.problemsProperty().get()).singleElement().asString().contains("page.html");
+        assertThat(opened).isFalse();
+    }
+}

@@ -1,0 +1,285 @@
+package io.ticketing.app.ui.learn;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
+
+import io.ticketing.app.scenario.ReadOutcome;
+import io.ticketing.app.scenario.Scenario;
+import io.ticketing.app.scenario.ScenarioFiles;
+import io.ticketing.app.teaching.ClientLanguage;
+import io.ticketing.app.teaching.StageState;
+import io.ticketing.app.ui.learn.OwnStepForm.Request;
+import io.ticketing.protocol.MatrixRow;
+import io.ticketing.protocol.WireVersion;
+import java.util.HexFormat;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class ScenarioViewModelTest {
+    private static final long SECOND = 1_000_000_000L;
+
+    private final ScenarioViewModel model = new ScenarioViewModel(scenario("r1-hand-over"));
+
+    private static Scenario scenario(String name) {
+        return ScenarioFiles.read(name) instanceof ReadOutcome.Readable(Scenario scenario)
+                ? scenario
+                : fail(name + " cannot be read");
+    }
+
+    static List<Scenario> all() {
+        return ScenarioFiles.readable();
+    }
+
+    @Test
+    void aStepLightsTheRowsThatItFired() {
+        model.step();
+        model.step();
+        model.step();
+
+        assertThat(model.fired()).containsExactly(MatrixRow.R1, MatrixRow.A4);
+        assertThat(model.exchanges()).hasSize(2);
+        assertThat(model.exchanges().getFirst().before()).contains("held by ada", "waiting: ben");
+        assertThat(model.exchanges().getFirst().after()).contains("held by ben with token 2");
+    }
+
+    @Test
+    void bytesCarryTheRequestIdsOfTheActorsConnection() {
+        model.step();
+
+        assertThat(model.exchanges().getFirst().frames())
+                .filteredOn(frame -> frame.wire() == WireVersion.V0_4)
+                .extracting(frame -> HexFormat.of().formatHex(frame.bytes()))
+                .containsExactly(
+                        "4100120000000000000001001e6f726465723a3432", "41001000000000000000010000000000000001");
+    }
+
+    @Test
+    void playingDoesOneStepAtATimeAndStopsAtTheEnd() {
+        model.play(true);
+        assertThat(model.elapse(SECOND)).isTrue();
+        assertThat(model.elapse(SECOND + 1)).isFalse();
+        while (!model.isOver()) {
+            assertThat(model.elapse(4 * SECOND)).isTrue();
+        }
+        assertThat(model.isPlaying()).isFalse();
+        assertThat(model.elapse(99 * SECOND)).isFalse();
+    }
+
+    @Test
+    void withPredictionsARequestWaitsForAGuess() {
+        model.predict(true);
+        model.step();
+        assertThat(model.reports()).isEmpty();
+        assertThat(model.isGuessDue()).isTrue();
+
+        model.guess(MatrixRow.A1);
+        assertThat(model.lastGuess())
+                .hasValueSatisfying(guess -> assertThat(guess.isRight()).isTrue());
+        model.guess(MatrixRow.A1);
+        assertThat(model.lastGuess()).contains(new ScenarioViewModel.Guess(MatrixRow.A1, MatrixRow.A4));
+        assertThat(model.rightGuesses()).isEqualTo(1);
+        assertThat(model.guesses()).isEqualTo(2);
+    }
+
+    @Test
+    void timeDoesNotMoveWhileAGuessIsDueEvenWhenPlaying() {
+        model.predict(true);
+        model.play(true);
+
+        assertThat(model.elapse(SECOND)).isFalse();
+        assertThat(model.reports()).isEmpty();
+    }
+
+    @Test
+    void aStepThatIsNoRequestIsNotGuessed() {
+        model.choose(scenario("a2-expired-key"));
+        model.predict(true);
+        model.guess(MatrixRow.A1);
+        assertThat(model.isGuessDue()).isFalse();
+        model.guess(MatrixRow.A2);
+        assertThat(model.guesses()).isEqualTo(1);
+        model.step();
+        assertThat(model.reports()).hasSize(2);
+    }
+
+    @Test
+    void beginningAgainForgetsTheScore() {
+        model.predict(true);
+        model.guess(MatrixRow.R4);
+        model.restart();
+
+        assertThat(model.guesses()).isZero();
+        assertThat(model.reports()).isEmpty();
+        assertThat(model.isPredicting()).isTrue();
+    }
+
+    @ParameterizedTest
+    @MethodSource("all")
+    void everyScenarioCanBeGuessedToItsEndAndExplained(Scenario scenario) {
+        model.choose(scenario);
+        model.predict(true);
+        while (!model.isOver()) {
+            if (model.isGuessDue()) {
+                model.guess(MatrixRow.R4);
+                assertThat(model.exchanges()).isNotEmpty();
+            } else {
+                model.step();
+            }
+        }
+        assertThat(model.guesses()).isPositive();
+        assertThat(model.reports()).hasSize(scenario.steps().size());
+    }
+
+    @Test
+    void ownStepsAreDoneAtOnceOnATableWithSmallQueues() {
+        ScenarioViewModel own = new ScenarioViewModel(Scenario.open());
+        ask(own, "ada", "0");
+        ask(own, "ben", "30");
+        ask(own, "cem", "30");
+        ask(own, "dee", "30");
+
+        assertThat(own.fired()).containsExactly(MatrixRow.A5);
+        assertThat(own.stage().key()).satisfies(key -> {
+            assertThat(key.holder()).isEqualTo("ada");
+            assertThat(key.waiters()).containsExactly("ben", "cem");
+        });
+        own.add(OwnStepForm.pass(30));
+        assertThat(own.fired()).contains(MatrixRow.EXPIRY, MatrixRow.A4);
+    }
+
+    @Test
+    void withPredictionsAnOwnRequestWaitsForAGuessAndAnotherOneIsNotTaken() {
+        ScenarioViewModel own = new ScenarioViewModel(Scenario.open());
+        own.predict(true);
+        ask(own, "ada", "0");
+        ask(own, "ben", "0");
+        assertThat(own.reports()).isEmpty();
+        assertThat(own.isGuessDue()).isTrue();
+        own.guess(MatrixRow.A1);
+
+        assertThat(own.rightGuesses()).isEqualTo(1);
+        assertThat(own.isGuessDue()).isFalse();
+        assertThat(own.upcoming()).isEmpty();
+    }
+
+    @Test
+    void aReleaseShowsTheTokenThatWasTypedOrTheOneTheActorGotLast() {
+        ScenarioViewModel own = new ScenarioViewModel(Scenario.open());
+        ask(own, "ada", "0");
+        release(own, "ben", "1000");
+        assertThat(own.fired()).containsExactly(MatrixRow.R3);
+        release(own, "ben", "");
+        assertThat(own.reports().getLast().mismatch())
+                .hasValueSatisfying(why -> assertThat(why.toString()).contains("nobody has been granted yet"));
+        release(own, "ada", "");
+        assertThat(own.fired()).containsExactly(MatrixRow.R2);
+    }
+
+    @Test
+    void whatIsNoRequestIsNoStep() {
+        assertThat(new OwnStepForm("ada", Request.ACQUIRE, "a b", "0", "30", "").step())
+                .isEmpty();
+        assertThat(new OwnStepForm("ada", Request.ACQUIRE, "a", "-1", "30", "").step())
+                .isEmpty();
+        assertThat(new OwnStepForm("ada", Request.ACQUIRE, "a", "0", "0", "").step())
+                .isEmpty();
+        assertThat(new OwnStepForm("ada", Request.RELEASE, "a", "", "", "x").step())
+                .isEmpty();
+        assertThat(new OwnStepForm("ada", Request.RELEASE, "a", "", "", "7").step())
+                .isPresent();
+    }
+
+    @Test
+    void fourTimesTheSpeedStepsInAQuarterOfTheTime() {
+        model.speed(4);
+        model.play(true);
+        model.elapse(0);
+        assertThat(model.elapse(SECOND - 1)).isFalse();
+        assertThat(model.elapse(1)).isTrue();
+    }
+
+    @Test
+    void predictingKeepsTheStorySoFar() {
+        model.step();
+        model.predict(true);
+        assertThat(model.reports()).hasSize(1);
+        assertThat(model.isGuessDue()).isTrue();
+    }
+
+    @ParameterizedTest
+    @MethodSource("all")
+    void goingBackAndForthShowsTheSameStages(Scenario scenario) {
+        model.choose(scenario);
+        while (!model.isOver()) {
+            StageState before = model.stage();
+            model.step();
+            StageState after = model.stage();
+            model.back();
+            assertThat(model.stage()).isEqualTo(before);
+            model.step();
+            assertThat(model.stage()).isEqualTo(after);
+        }
+    }
+
+    @Test
+    void anOwnStepAfterGoingBackReplacesWhatLayAhead() {
+        ScenarioViewModel own = new ScenarioViewModel(Scenario.open());
+        ask(own, "ada", "0");
+        ask(own, "ben", "30");
+        own.back();
+        ask(own, "cem", "30");
+        assertThat(own.stage().key().holder()).isEqualTo("ada");
+        assertThat(own.stage().key().waiters()).containsExactly("cem");
+    }
+
+    @Test
+    void theLeaseIsSeenToRunDownBeforeTheKeyChangesHandsAndTheOldHolderIsFenced() {
+        ScenarioViewModel own = new ScenarioViewModel(Scenario.open());
+        ask(own, "ada", "0");
+        ask(own, "ben", "60");
+        own.add(OwnStepForm.pass(40));
+        own.elapse(600_000_000L);
+        assertThat(own.movingStage().key().holder()).isEqualTo("ada");
+        assertThat(own.movingStage().key().leaseLeftNanos()).isEqualTo(15 * SECOND);
+        own.elapse(SECOND);
+        assertThat(own.movingStage().key().holder()).isEqualTo("ben");
+
+        for (String writer : List.of("ben", "ada")) {
+            own.add(new OwnStepForm(writer, Request.WRITE, "", "", "", "")
+                    .step()
+                    .orElseThrow());
+        }
+        assertThat(new MatrixWords().answer(own.reports().getLast()))
+                .endsWith("ledger refuses token 1: it has seen token 2");
+    }
+
+    @Test
+    void theCodeSaysWhereClientsDifferAndWhatNoneOfThemCanSend() {
+        ScenarioViewModel own = new ScenarioViewModel(Scenario.open());
+        own.add(OwnStepForm.pass(1));
+        ask(own, "ada", "0");
+        own.add(OwnStepForm.pass(31));
+        release(own, "ada", "");
+        assertThat(new StepCode(ClientLanguage.PYTHON).of(own.reports()))
+                .isEqualTo("ticket.release_sync()\n# ada: True");
+        assertThat(new StepCode(ClientLanguage.JAVA).of(own.reports()))
+                .isEqualTo("lock.close();\n// ada: LockException: LOST");
+        release(own, "ada", "");
+        assertThat(new StepCode(ClientLanguage.RUST).of(own.reports()))
+                .isEqualTo("// this client has no call for that");
+    }
+
+    private static void ask(ScenarioViewModel model, String actor, String waitSeconds) {
+        model.add(new OwnStepForm(actor, Request.ACQUIRE, "order:42", waitSeconds, "30", "")
+                .step()
+                .orElseThrow());
+    }
+
+    private static void release(ScenarioViewModel model, String actor, String token) {
+        model.add(new OwnStepForm(actor, Request.RELEASE, "order:42", "", "", token)
+                .step()
+                .orElseThrow());
+    }
+}

@@ -1,0 +1,245 @@
+package io.ticketing.app.ui.shell;
+
+import static io.ticketing.app.Observed.granted;
+import static io.ticketing.app.ui.shell.UiRobot.onFx;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ticketing.app.scenario.Scenario;
+import io.ticketing.app.scenario.ScenarioFiles;
+import io.ticketing.app.settings.Settings.Language;
+import io.ticketing.app.settings.Settings.Theme;
+import io.ticketing.app.teaching.ClassRoster;
+import io.ticketing.app.ui.kit.View;
+import io.ticketing.lock.Locks;
+import io.ticketing.protocol.HostPort;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import javafx.collections.SetChangeListener;
+import javafx.css.PseudoClass;
+import javafx.scene.control.Button;
+import javafx.scene.control.ComboBox;
+import javafx.scene.control.Labeled;
+import javafx.scene.control.Slider;
+import javafx.scene.control.TableView;
+import javafx.scene.input.KeyCode;
+import javafx.stage.Stage;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.testfx.api.FxRobot;
+import org.testfx.framework.junit5.Start;
+
+/** The ways through the Learn room, and its pictures for the manual. */
+@ExtendWith(UiRobot.class)
+class LearnUiTest {
+    @TempDir
+    private Path folder;
+
+    private ConsoleFixture console;
+
+    @Start
+    void start(Stage stage) {
+        console = new ConsoleFixture(stage, folder.resolve("s.json"), Theme.LIGHT, 1280, 800);
+    }
+
+    @AfterEach
+    void stop(FxRobot robot) throws Exception {
+        robot.interact(() -> console.window.speak(Language.SYSTEM));
+        console.close();
+    }
+
+    private static boolean isLit(FxRobot robot, String row) {
+        return robot.lookup(row).query().getPseudoClassStates().contains(PseudoClass.getPseudoClass("lit"));
+    }
+
+    private static String text(FxRobot robot, String query) {
+        return robot.lookup(query).<Labeled>query().getText();
+    }
+
+    private static int shownEvents(FxRobot robot) {
+        return robot.lookup(".learn-view .events-table")
+                .<TableView<?>>query()
+                .getItems()
+                .size();
+    }
+
+    @Test
+    void aRowLightsUpWhenItFiresAndAClickShowsItsEventsAlone(FxRobot robot) {
+
+        console.connectAndAwaitKeys();
+        robot.interact(() -> console.window.open("rows"));
+        UiRobot.settle();
+        // The light goes out by itself, on a busy machine between two looks.
+        Set<String> states = ConcurrentHashMap.newKeySet();
+        robot.interact(
+                () -> robot.lookup("#row-A1").query().getPseudoClassStates().addListener((SetChangeListener<
+                                PseudoClass>)
+                        change -> change.getSet().forEach(state -> states.add(state.getPseudoClassName()))));
+        console.network.script(granted(1, "order:1", 12));
+        await().until(() -> states.contains("lit"));
+        assertThat(isLit(robot, "#row-A2")).isFalse();
+        await().until(() -> shownEvents(robot) == 1);
+
+        robot.clickOn("#row-R1");
+        await().until(() -> shownEvents(robot) == 0);
+        robot.clickOn(".learn-view #event-row");
+        await().until(() -> shownEvents(robot) == 1);
+        await().until(() -> !isLit(robot, "#row-A1"));
+    }
+
+    @Test
+    void aScenarioIsPredictedRequestByRequestAndCountsWhatWasRight(FxRobot robot) {
+        robot.clickOn("#rail-learn")
+                .clickOn("#learn-scenarios")
+                .clickOn("#story-rows")
+                .clickOn("#story-predict");
+        assertThat(robot.lookup("#story-step").query().isDisabled()).isTrue();
+
+        robot.clickOn(".tab-pane #row-A1");
+        assertThat(text(robot, "#story-answer")).startsWith("Right: A1.");
+        assertThat(isLit(robot, ".tab-pane #row-A1")).isTrue();
+        robot.clickOn("#story-step").clickOn(".tab-pane #row-A2");
+        assertThat(text(robot, "#story-answer")).startsWith("It was A1, not A2.");
+        assertThat(text(robot, "#story-score")).isEqualTo("The end: 1 of 2 predictions right.");
+    }
+
+    @Test
+    void onesOwnRequestsAreOnTheStageAndStayWhenPredictingBegins(FxRobot robot) {
+        robot.clickOn("#rail-learn")
+                .clickOn("#learn-own")
+                .clickOn("#own-ask")
+                .clickOn("#story-rows")
+                .clickOn("#story-predict");
+        awaitStage(robot, "ada holds order:42 with token 1; 0 waiting");
+
+        robot.clickOn("#own-ask");
+        assertThat(robot.lookup("#own-ask").query().isDisabled()).isTrue();
+        robot.clickOn(".tab-pane #row-A1");
+        assertThat(text(robot, "#story-answer")).startsWith("It was A3, not A1.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ENGLISH, Remember: A key has one holder, ben holds printer with token 2, Nobody holds, Three programs",
+        "GERMAN, Merke: Ein Schlüssel hat, ben hält printer mit Token 2, Niemand hält, Drei Programme"
+    })
+    void spacePlaysALessonToItsSummaryAndOnToTheNext(
+            Language language, String summary, String held, String free, String next, FxRobot robot) {
+        robot.clickOn("#rail-learn").interact(() -> console.window.speak(language));
+        for (int step = 0; step < 4; step++) {
+            assertThat(text(robot, "#story-question")).endsWith("?");
+            robot.type(KeyCode.SPACE);
+        }
+        assertThat(text(robot, "#story-question")).startsWith(summary);
+        assertThat(text(robot, ".client-code")).endsWith("# ben: ticket.token == 2");
+        awaitStage(robot, held);
+
+        robot.push(KeyCode.SHIFT, KeyCode.SPACE);
+        awaitStage(robot, free);
+        robot.type(KeyCode.SPACE, KeyCode.PAGE_DOWN);
+        assertThat(text(robot, "#story-answer")).startsWith(next);
+    }
+
+    @Test
+    void noRowIsCutAtTwiceTheSize(FxRobot robot) {
+        robot.clickOn("#rail-learn").clickOn("#story-rows");
+        enlargeInGerman(robot);
+        awaitWholeRows(robot, ".tab-pane .matrix-row");
+        robot.clickOn("#learn-live");
+        awaitWholeRows(robot, ".matrix-row");
+    }
+
+    private static void awaitWholeRows(FxRobot robot, String query) {
+        await().untilAsserted(() -> assertThat(robot.lookup(query).queryAllAs(Button.class))
+                .hasSize(11)
+                .allMatch(row -> onFx(() -> row.getGraphic().getLayoutBounds().getHeight() <= row.getHeight()
+                        && row.getGraphic().getLayoutBounds().getWidth() <= row.getWidth()
+                        && row.lookupAll(".label").stream().noneMatch(label -> ((Labeled) label).isTextTruncated()))));
+    }
+
+    private void enlargeInGerman(FxRobot robot) {
+        robot.interact(() -> {
+            console.window.speak(Language.GERMAN);
+            Theming.apply(console.scene, Theme.DARK, 200);
+        });
+        UiRobot.settle();
+    }
+
+    private static void awaitStage(FxRobot robot, String said) {
+        await().untilAsserted(() -> assertThat(
+                        onFx(() -> robot.lookup("#stage").query().getAccessibleText()))
+                .startsWith(said));
+    }
+
+    @Test
+    @Tag("pictures")
+    void everyLessonIsPicturedAtItsEnd(FxRobot robot) throws Exception {
+        robot.clickOn("#rail-learn");
+        for (Scenario lesson : ScenarioFiles.lessons()) {
+            robot.interact(() -> {
+                robot.lookup("#scenario-choice").<ComboBox<Scenario>>query().setValue(lesson);
+                // Fast, so that the lease has run down within one tick.
+                robot.lookup("#story-speed").queryAs(Slider.class).setValue(3);
+                lesson.steps()
+                        .forEach(_ -> robot.lookup("#story-step").queryButton().fire());
+                View story = (View)
+                        robot.lookup(".story-caption").query().getParent().getParent();
+                story.tick(System.nanoTime() + 1_000_000_000L);
+                robot.lookup("#story-speed").queryAs(Slider.class).setValue(0);
+            });
+            assertThat(text(robot, "#story-question")).endsWith(lesson.summary());
+            Screenshots.take(lesson.name(), console.window);
+        }
+        robot.clickOn("#story-steps");
+        assertThat(robot.lookup(".outcome-failed").queryAllAs(Labeled.class))
+                .extracting(Labeled::getText)
+                .contains("ledger refuses token 1: it has seen token 2");
+        robot.clickOn("#learn-own").clickOn("#own-ask").clickOn("#story-rows");
+        Screenshots.take("learn-own", console.window);
+        enlargeInGerman(robot);
+        for (String part : List.of("own", "lessons", "live")) {
+            robot.clickOn("#learn-" + part);
+            Screenshots.take("learn-" + part + "-200", console.window);
+        }
+    }
+
+    @Test
+    @Tag("pictures")
+    void aClassJoinsOnLoopbackAndIsPictured(FxRobot robot) throws Exception {
+        robot.clickOn("#rail-learn").clickOn("#learn-class").clickOn("#class-start");
+        await().until(() -> text(robot, "#class-status").endsWith("for this machine only."));
+        HostPort address =
+                HostPort.parse(text(robot, "#class-status").replaceAll(".* on (127.0.0.1:[0-9]+),.*", "$1"), 0);
+        assertThat(text(robot, "#class-line")).isEqualTo(ClassRoster.joinLine(address));
+        String names =
+                "Ada Ben Cem Dee Emilia Farid Greta Hana Ivan Jürgen Kofi Lena Maximilian Noor Olga Pablo Quinn Rosa Sven Tariq Uma Vera Wei Xenia Yusuf Zoë Anna_Lena Bo Chiara Dmitri";
+        List<Locks> learners = new ArrayList<>();
+        try {
+            for (String name : names.split(" ", -1)) {
+                Locks locks = Locks.connect(address.toString());
+                learners.add(locks);
+                locks.acquire("name:" + name, Duration.ofMinutes(1), Duration.ofMinutes(1))
+                        .close();
+                var _ = locks.acquireAsync("printer", Duration.ofMinutes(4), Duration.ofMinutes(1));
+            }
+            await().until(() -> onFx(() -> robot.lookup("#stage").query().getAccessibleText())
+                    .endsWith("29 waiting"));
+            Screenshots.take("learn-class", console.window);
+            enlargeInGerman(robot);
+            Screenshots.take("learn-class-200", console.window);
+            robot.clickOn("#class-stop");
+            await().until(() -> text(robot, "#class-line").isEmpty());
+        } finally {
+            learners.forEach(Locks::close);
+        }
+    }
+}

@@ -1,0 +1,90 @@
+package io.ticketing.app.sandbox;
+
+import io.ticketing.app.teaching.ClassRoster;
+import io.ticketing.observer.ObserverClient;
+import io.ticketing.observer.ObserverOptions;
+import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.protocol.ClientToken;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.WireVersion;
+import io.ticketing.server.StartOutcome;
+import io.ticketing.server.TicketingServer;
+import io.ticketing.server.config.Listener;
+import io.ticketing.server.config.LockLimits;
+import io.ticketing.server.config.ServerConfig;
+import java.io.IOException;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A demo server in this process for a class: wire 0.3, no client token, no TLS. It shares no lock with the sandbox, and its observer
+ * port is always on loopback. Thread-safe; starting and closing block.
+ */
+public final class ClassServer implements AutoCloseable {
+    /** Small, since strangers may reach it; a queue is no longer than an observer is sent. */
+    private static final LockLimits LIMITS = new LockLimits(200, 1_000, 1_000, 1_000, 16);
+
+    private final TicketingServer server;
+    private final ClassRoster roster;
+    private final ObserverClient observer;
+
+    private ClassServer(TicketingServer server, long nowNanos) {
+        this.server = server;
+        this.roster = new ClassRoster(nowNanos);
+        this.observer = ObserverClient.open(
+                ObserverOptions.to(server.observerAddress().orElseThrow(), "class"),
+                ObserverSubscription.EVERYTHING.withQueuesOf(Set.of(ClassRoster.KEY)),
+                roster::see);
+    }
+
+    /**
+     * Listens on a free port of this one address of the machine.
+     *
+     * @throws IOException if it cannot
+     */
+    public static ClassServer start(String host, long nowNanos) throws IOException {
+        List<Listener> listeners = List.of(new Listener(WireVersion.V0_3, new HostPort(host, 0)));
+        ServerConfig config =
+                new ServerConfig(listeners, Optional.of(HostPort.DEFAULT.withPort(0)), LIMITS, ClientToken.NONE);
+        return switch (TicketingServer.start(config)) {
+            case StartOutcome.Started(TicketingServer started) -> new ClassServer(started, nowNanos);
+            case StartOutcome.Failed(String problem) -> throw new IOException(problem);
+        };
+    }
+
+    /** The IPv4 addresses of this machine other than loopback, private ones first. Sends nothing. */
+    public static List<String> networkHosts() {
+        try {
+            return NetworkInterface.networkInterfaces()
+                    .flatMap(NetworkInterface::inetAddresses)
+                    .filter(address -> address instanceof Inet4Address && !address.isLoopbackAddress())
+                    .sorted(Comparator.comparing(address -> !address.isSiteLocalAddress()))
+                    .map(InetAddress::getHostAddress)
+                    .toList();
+        } catch (SocketException noInterfaces) {
+            return List.of();
+        }
+    }
+
+    /** Where learners connect. */
+    public HostPort address() {
+        return server.addresses().getFirst().address();
+    }
+
+    /** Who has joined. */
+    public ClassRoster roster() {
+        return roster;
+    }
+
+    @Override
+    public void close() {
+        observer.close();
+        server.close();
+    }
+}

@@ -1,0 +1,110 @@
+package io.ticketing.app.teaching;
+
+import io.ticketing.app.scenario.KeyPicture;
+import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ObserverSignal;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeyText;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The learners at a demo server, as its observer sees them. The wire has no names, so a learner gives one by asking for the key
+ * {@code name:NAME}; the upper half of the owner, which a client keeps for all its requests, tells whose the others are. Thread-safe.
+ */
+public final class ClassRoster {
+    /** The key that the class contends for. */
+    public static final Key KEY = Key.of("printer");
+
+    private static final String NAME_PREFIX = "name:";
+    private static final int MOST_NAMES = 256;
+
+    private final SequencedMap<Long, String> names = new LinkedHashMap<>();
+    private final long startNanos;
+    private @Nullable ObservedKey contended;
+
+    /** Of a class that begins at this monotonic instant. */
+    public ClassRoster(long startNanos) {
+        this.startNanos = startNanos;
+    }
+
+    /** The line of Python that asks for a name, queues for the key, and releases it at Enter. */
+    public static String joinLine(HostPort server) {
+        return String.join(
+                "; ",
+                "from saro_ticketing import TicketBroker",
+                "b = TicketBroker.connect('" + server + "')",
+                "n = '_'.join(input('Name: ').split())[:20]",
+                "b.acquire_sync('" + NAME_PREFIX + "' + n, 10, 1).close()",
+                "t = b.acquire_sync('" + KEY.text() + "', 3600, 60)",
+                "_ = input(t)",
+                "print(t.release_sync())");
+    }
+
+    /** Takes what an observer of all events and of the key's queue reports. */
+    public synchronized void see(ObserverSignal signal) {
+        if (signal instanceof ObserverSignal.Snapshot snapshot) {
+            contended = null;
+            snapshot.keys().forEach(this::keep);
+        } else if (signal instanceof ObserverSignal.Delta delta) {
+            delta.changed().forEach(this::keep);
+            if (delta.gone().contains(KEY)) {
+                contended = null;
+            }
+        } else if (signal instanceof ObserverSignal.Events batch) {
+            batch.events().stream()
+                    .filter(event -> event.kind() == ObservedEvent.Kind.ACQUIRE_REQUESTED)
+                    .forEach(this::learnName);
+        }
+    }
+
+    private void keep(ObservedKey key) {
+        if (key.key().equals(KEY)) {
+            contended = key;
+        }
+    }
+
+    private void learnName(ObservedEvent request) {
+        String key = KeyText.escaped(request.keys().getFirst());
+        if (key.startsWith(NAME_PREFIX) && !key.equals(NAME_PREFIX)) {
+            names.putLast(
+                    request.owner() >>> Integer.SIZE,
+                    key.substring(NAME_PREFIX.length()).replace('_', ' '));
+            if (names.size() > MOST_NAMES) {
+                names.pollFirstEntry();
+            }
+        }
+    }
+
+    /** The class at this monotonic instant. A client that gave no name has a question mark. */
+    public synchronized StageState stage(long nowNanos) {
+        KeyPicture key = contended == null ? KeyPicture.unheld(KEY, List.of()) : picture(contended, nowNanos);
+        List<Person> people =
+                names.values().stream().distinct().map(Person::named).toList();
+        return new StageState(nowNanos - startNanos, key, List.of(), people, Optional.empty());
+    }
+
+    private KeyPicture picture(ObservedKey key, long nowNanos) {
+        List<String> waiters =
+                key.queue().stream().map(waiter -> nameOf(waiter.owner())).toList();
+        ObservedHolder holder = key.holder();
+        if (holder == null) {
+            return KeyPicture.unheld(KEY, waiters);
+        }
+        long lease = TimeUnit.MILLISECONDS.toNanos(holder.leaseMillis());
+        long left = Math.clamp(holder.leaseEndsNanos() - nowNanos, 0, lease);
+        return new KeyPicture(
+                KEY, nameOf(holder.owner()), holder.fencingToken(), lease, left, key.isExpiredAt(nowNanos), waiters);
+    }
+
+    private String nameOf(long owner) {
+        return names.getOrDefault(owner >>> Integer.SIZE, "?");
+    }
+}
