@@ -52,6 +52,7 @@ public final class Insight {
     private long passedNanos;
     private @Nullable Counted counted;
     private long tidiedNanos;
+    private long stateNanos;
     private List<RequestEntry> ownRequests = List.of();
     private boolean hasSource;
     private long leaderSinceNanos;
@@ -90,6 +91,9 @@ public final class Insight {
             otherSource(changes.newSource(), nowNanos);
         }
         keys.apply(changes);
+        if (changes.replaceAll() || !changes.keys().isEmpty() || !changes.gone().isEmpty()) {
+            stateNanos = nowNanos;
+        }
         changes.keys().forEach(forced::see);
         if (changes.replaceAll() && (keys.isRead() || !changes.keys().isEmpty())) {
             coverage.include(nowNanos);
@@ -375,7 +379,7 @@ public final class Insight {
                 queues.all().stream().filter(wait -> isOver(wait, nowNanos)).toList();
         waits.forEach(wait -> endUnseen(wait, coverage.latestEnd(wait.sinceNanos(), nowNanos)));
         for (ObservedEvent grant : List.copyOf(holds.values())) {
-            boolean settled = keys.isRead() && nowNanos - grant.atNanos() > SETTLED_NANOS;
+            boolean settled = isSettled(grant.atNanos(), nowNanos);
             if (settled && keys.token(grant.keys().getFirst()) != grant.fencingToken()) {
                 holds.remove(grant.fencingToken());
                 addHold(Bar.from(grant, coverage.latestEnd(grant.atNanos(), nowNanos), Bar.Ending.NOT_SEEN, 0));
@@ -388,9 +392,14 @@ public final class Insight {
         addWait(wait.queued(), Bar.from(wait.queued(), atNanos, Bar.Ending.NOT_SEEN, 0));
     }
 
+    /** In a history the state may be seconds behind the events, and says nothing of what began after it. */
+    private boolean isSettled(long beganNanos, long nowNanos) {
+        return keys.isRead() && stateNanos >= beganNanos && nowNanos - beganNanos > SETTLED_NANOS;
+    }
+
     private boolean isOver(Wait wait, long nowNanos) {
         boolean waitIsOver = nowNanos - wait.endsNanos() > SETTLED_NANOS;
-        boolean settled = keys.isRead() && nowNanos - wait.sinceNanos() > SETTLED_NANOS;
+        boolean settled = isSettled(wait.sinceNanos(), nowNanos);
         return waitIsOver
                 || (settled
                         && !keys.contended().containsKey(wait.queued().keys().getFirst()));

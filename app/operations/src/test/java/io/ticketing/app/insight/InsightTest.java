@@ -215,4 +215,16 @@ class InsightTest {
                 .findFirst()
                 .orElseThrow();
     }
+
+    @Test
+    void aStateFromBeforeAWaitDoesNotEndIt() {
+        EventScript events = new EventScript(100 * SECOND);
+        InsightFixture behind =
+                new InsightFixture().keys(events.now).see(events.after(SECOND).queued(1, "stock"));
+
+        assertThat(behind.at(InsightQuery.FIRST, events.now + 3 * SECOND)
+                        .graph()
+                        .waits())
+                .isEqualTo(1);
+    }
 }

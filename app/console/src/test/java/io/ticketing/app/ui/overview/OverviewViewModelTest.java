@@ -145,6 +145,7 @@ class OverviewViewModelTest {
         List.of(0, 1, 2).forEach(slot -> node.accept(slot, ClusterObservations.connected(slot)));
         node.accept(0, ClusterObservations.says(ClusterObservations.leads(0, 1, 1), START));
         node.accept(0, new ObserverSignal.Snapshot(List.of(), 0, START));
+        node.accept(1, ClusterObservations.says(ClusterObservations.follows(0, 1, 1), START));
         node.accept(0, ClusterObservations.lost(0, START));
 
         assertThat(sentencesAt(20))
