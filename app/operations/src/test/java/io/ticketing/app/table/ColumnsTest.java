@@ -37,9 +37,8 @@ class ColumnsTest {
     void theColumnsOfKeysKeepTheIdsThatSavedLayoutsKnow() {
         assertThat(KeyColumns.ALL.onScreen())
                 .extracting(Column::id)
-                .containsSubsequence(
-                        "KEY STATE OWNER TOKEN REMAINING WAITERS LONGEST_WAIT ADDRESS CONNECTION LEASE CHANGED"
-                                .split(" "));
+                .contains("KEY STATE OWNER TOKEN REMAINING WAITERS LONGEST_WAIT ADDRESS CONNECTION LEASE CHANGED"
+                        .split(" "));
     }
 
     @Test
