@@ -31,11 +31,15 @@ public final class ProblemSentences {
         }
     }
 
-    /** The problem that {@link #sentenceOf} made this sentence of; any other sentence verbatim. */
+    /**
+     * The problem that {@link #sentenceOf} made this very string of; any other verbatim, even an equal one, since what a stored
+     * sentence shows must not depend on what else has gone wrong lately.
+     */
+    @SuppressWarnings("ReferenceEquality")
     public static Problem problemOf(String sentence) {
         synchronized (ORIGINS) {
             Origin known = ORIGINS.get(sentence);
-            return known == null ? Problem.verbatim(sentence) : known.problem();
+            return known != null && known.sentence().get() == sentence ? known.problem() : Problem.verbatim(sentence);
         }
     }
 
