@@ -241,11 +241,14 @@ final class TestCluster implements AutoCloseable {
 
     /** A client that knows all nodes of one wire. */
     TicketingClient client(WireVersion wire) {
+        return NettyTicketingClient.open(clientOptions(wire));
+    }
+
+    ClientOptions clientOptions(WireVersion wire) {
         List<HostPort> addresses = IntStream.range(0, SIZE)
                 .mapToObj(slot -> clientAddress(slot, wire))
                 .toList();
-        return NettyTicketingClient.open(
-                ClientOptions.to(addresses.getFirst()).withAddresses(addresses).withIdentity(Optional.of(FINGERPRINT)));
+        return ClientOptions.to(addresses.getFirst()).withAddresses(addresses).withIdentity(Optional.of(FINGERPRINT));
     }
 
     /** What the node would tell an observer. */
