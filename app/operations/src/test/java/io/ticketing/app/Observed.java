@@ -38,7 +38,7 @@ public final class Observed {
                 holder,
                 queue.size(),
                 queue.isEmpty() ? 0 : queue.getFirst().queuedNanos(),
-                0,
+                queue.isEmpty() ? 0 : queue.getLast().queuedNanos(),
                 MatrixRow.A1,
                 queue,
                 List.of());

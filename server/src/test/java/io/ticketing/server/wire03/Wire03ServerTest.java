@@ -22,6 +22,7 @@ import io.ticketing.wire.v03.RequestEncoder;
 import io.ticketing.wire.v03.reply.ErrorReply;
 import io.ticketing.wire.v03.reply.Granted;
 import io.ticketing.wire.v03.reply.NotCurrent;
+import io.ticketing.wire.v03.reply.Reply;
 import io.ticketing.wire.v03.request.Acquire;
 import io.ticketing.wire.v03.request.Release;
 import java.io.EOFException;
@@ -161,12 +162,19 @@ class Wire03ServerTest {
     /** A server that ends waits two seconds for its clients to read, which a busy machine must not spend on decoding. */
     private static long countRepliesToTheEnd(RawClient client) throws IOException {
         client.readToTheEnd();
-        for (long count = 0; ; count++) {
-            try {
-                assertThat(((NotCurrent) client.next()).fencingToken()).isEqualTo(count);
-            } catch (EOFException _) {
-                return count;
+        long count = 0;
+        try {
+            while (true) {
+                Reply reply = client.next();
+                if (reply instanceof NotCurrent answer) {
+                    assertThat(answer.fencingToken()).isEqualTo(count++);
+                } else {
+                    // Reading makes room, so the server may read more requests while it stops.
+                    assertThat(reply).isEqualTo(new ErrorReply(ErrorReply.NOT_ACTIVE));
+                }
             }
+        } catch (EOFException _) {
+            return count;
         }
     }
 

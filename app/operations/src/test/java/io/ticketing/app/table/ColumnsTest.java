@@ -37,8 +37,9 @@ class ColumnsTest {
     void theColumnsOfKeysKeepTheIdsThatSavedLayoutsKnow() {
         assertThat(KeyColumns.ALL.onScreen())
                 .extracting(Column::id)
-                .contains("KEY STATE OWNER TOKEN REMAINING WAITERS LONGEST_WAIT ADDRESS CONNECTION LEASE CHANGED"
-                        .split(" "));
+                .containsExactly(
+                        "KEY WAITERS ADDRESS SINCE STATE REMAINING TOKEN LONGEST_WAIT OWNER CONNECTION LEASE CHANGED"
+                                .split(" "));
     }
 
     @Test
