@@ -1,4 +1,4 @@
-/** The bytes of recordings, which servers and consoles share; no API for other programs. Source: {@code docs/recordings.md}. */
+/** The bytes of recordings, which servers and consoles share; no API for other programs. Source: {@code docs/going-back.md}. */
 @NullMarked
 package io.ticketing.recording;
 

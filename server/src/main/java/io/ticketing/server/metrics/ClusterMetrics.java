@@ -11,7 +11,7 @@ import io.ticketing.server.raft.RaftStatus.Follower;
 import io.ticketing.server.raft.StoredLog;
 import java.util.List;
 
-/** The metrics of a node of a cluster; none in single mode. Source: {@code docs/service.md}. */
+/** The metrics of a node of a cluster; none in single mode. Source: {@code docs/monitoring.md}. */
 final class ClusterMetrics {
     private static final List<Role> ROLES =
             List.of(Role.ROLE_LEADER, Role.ROLE_FOLLOWER, Role.ROLE_CANDIDATE, Role.ROLE_STOPPED);

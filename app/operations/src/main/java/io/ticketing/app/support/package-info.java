@@ -1,4 +1,4 @@
-/** Puts together what somebody needs to help, without secrets. Source: {@code docs/service.md}, getting help. */
+/** Puts together what somebody needs to help, without secrets. Source: {@code docs/troubleshooting.md}, getting help. */
 @NullMarked
 package io.ticketing.app.support;
 
