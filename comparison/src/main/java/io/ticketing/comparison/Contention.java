@@ -87,6 +87,7 @@ final class Contention {
         return null;
     }
 
+    @SuppressWarnings("ThreadPriorityCheck") // Yielding only gives a second holder its chance to show.
     private void take(int key) throws InterruptedException {
         long start = System.nanoTime();
         long token = locks.acquire(key);

@@ -179,13 +179,13 @@ final class Dispatcher implements SessionEvents {
         if (end.mayHaveActed()) {
             pending.loseReply();
         }
-        if (end instanceof SessionEnd.Rejected) {
-            pending.decline(end.refusal());
-        } else if (end instanceof SessionEnd.Redirected redirected) {
-            redirect(pending, redirected);
-        } else {
-            retry(pending, end);
-        }
+        Runnable next =
+                switch (end.type()) {
+                    case REJECTED -> () -> pending.decline(end.refusal());
+                    case REDIRECTED -> () -> redirect(pending, (SessionEnd.Redirected) end);
+                    case LOST, DECLINED -> () -> retry(pending, end);
+                };
+        next.run();
     }
 
     private void redirect(Pending pending, SessionEnd.Redirected redirected) {

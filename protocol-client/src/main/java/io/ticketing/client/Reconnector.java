@@ -159,10 +159,18 @@ final class Reconnector implements SessionEvents {
 
     private void planNext(SessionEnd end) {
         noteLength();
-        if (end instanceof SessionEnd.Rejected) {
-            become(new ConnectionState.Rejected(target, end.refusal()));
-        } else if (!(end instanceof SessionEnd.Redirected redirected) || !options.lists(redirected.leader())) {
-            waitAndConnect(end.problem());
+        Runnable next =
+                switch (end.type()) {
+                    case REJECTED -> () -> become(new ConnectionState.Rejected(target, end.refusal()));
+                    case REDIRECTED -> () -> planRedirect((SessionEnd.Redirected) end);
+                    case LOST, DECLINED -> () -> waitAndConnect(end.problem());
+                };
+        next.run();
+    }
+
+    private void planRedirect(SessionEnd.Redirected redirected) {
+        if (!options.lists(redirected.leader())) {
+            waitAndConnect(redirected.problem());
         } else if (follows(redirected.leader())) {
             runtime.loop().execute(this::connect);
         } else {

@@ -6,6 +6,17 @@ import java.util.Optional;
 
 /** Why a connection ended, or never came to be. */
 sealed interface SessionEnd {
+    /** One for each record, for a switch that the compiler checks on Java 17. */
+    enum Type {
+        LOST,
+        DECLINED,
+        REDIRECTED,
+        REJECTED
+    }
+
+    /** Which of the records this is. */
+    Type type();
+
     /** Whether a request that was sent on it and has no reply may have been carried out all the same. */
     boolean mayHaveActed();
 
@@ -28,10 +39,20 @@ sealed interface SessionEnd {
         public Refusal refusal() {
             return new Refusal(Refusal.Reason.NO_CONNECTION, problem);
         }
+
+        @Override
+        public Type type() {
+            return Type.LOST;
+        }
     }
 
     /** The node says that it does not serve at the moment. */
-    record Declined(Refusal refusal, boolean mayHaveActed) implements SessionEnd {}
+    record Declined(Refusal refusal, boolean mayHaveActed) implements SessionEnd {
+        @Override
+        public Type type() {
+            return Type.DECLINED;
+        }
+    }
 
     /** The node says that another one is the leader; going there is no failure. */
     record Redirected(String leader, boolean mayHaveActed) implements SessionEnd {
@@ -52,6 +73,11 @@ sealed interface SessionEnd {
                 return Optional.empty();
             }
         }
+
+        @Override
+        public Type type() {
+            return Type.REDIRECTED;
+        }
     }
 
     /** Another attempt is pointless. */
@@ -59,6 +85,11 @@ sealed interface SessionEnd {
         @Override
         public boolean mayHaveActed() {
             return false;
+        }
+
+        @Override
+        public Type type() {
+            return Type.REJECTED;
         }
     }
 }

@@ -88,6 +88,7 @@ record Point(int base, BitSet done, long timeNanos, int grants, List<Holder> hol
                 : without(holder, Math.max(time, holder.endsFrom()));
     }
 
+    @SuppressWarnings("ReferenceEquality") // That very holder is meant.
     private Point without(Holder gone, long time) {
         return new Point(
                 base,

@@ -121,20 +121,23 @@ final class Acquisition implements WireTap {
     }
 
     private LockException failure(AcquireOutcome outcome) {
-        if (outcome instanceof AcquireOutcome.Busy) {
-            return failure(LockException.Reason.BUSY, "Its queue or the server is full. Try again later.");
-        }
-        if (outcome instanceof AcquireOutcome.Unknown unknown) {
-            return failure(LockException.Reason.UNKNOWN, unknown.what() + " It may stay taken for one lease.");
-        }
-        if (outcome instanceof AcquireOutcome.Moved moved) {
-            return failure(
-                    LockException.Reason.REFUSED,
-                    "The leader is " + moved.leader() + ". Connect with the addresses of all nodes.");
-        }
-        return failure(
-                LockException.Reason.REFUSED,
-                ((AcquireOutcome.Refused) outcome).refusal().sentence());
+        return switch (outcome.type()) {
+            case BUSY -> failure(LockException.Reason.BUSY, "Its queue or the server is full. Try again later.");
+            case UNKNOWN ->
+                failure(
+                        LockException.Reason.UNKNOWN,
+                        ((AcquireOutcome.Unknown) outcome).what() + " It may stay taken for one lease.");
+            case MOVED ->
+                failure(
+                        LockException.Reason.REFUSED,
+                        "The leader is " + ((AcquireOutcome.Moved) outcome).leader()
+                                + ". Connect with the addresses of all nodes.");
+            case REFUSED ->
+                failure(
+                        LockException.Reason.REFUSED,
+                        ((AcquireOutcome.Refused) outcome).refusal().sentence());
+            case GRANTED, TIMED_OUT -> throw new IllegalArgumentException(outcome + " is no failure.");
+        };
     }
 
     LockException timedOut() {

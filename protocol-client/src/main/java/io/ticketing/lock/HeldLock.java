@@ -1,6 +1,5 @@
 package io.ticketing.lock;
 
-import io.ticketing.client.ReleaseOutcome;
 import io.ticketing.protocol.Key;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -138,10 +137,20 @@ public final class HeldLock implements AutoCloseable {
             lost.complete(null);
         }
         return connection.release(key, fencingToken).thenApply(outcome -> {
-            if (outcome instanceof ReleaseOutcome.NotCurrent || outcome instanceof ReleaseOutcome.OtherKeySet) {
+            boolean wasLost =
+                    switch (outcome.type()) {
+                        case RELEASED -> false;
+                        case NOT_CURRENT, OTHER_KEY_SET -> true;
+                        case MOVED, REFUSED, UNKNOWN -> {
+                            LOG.warn(
+                                    "The release of {} is not confirmed; it is free when its lease ends: {}",
+                                    this,
+                                    outcome);
+                            yield false;
+                        }
+                    };
+            if (wasLost) {
                 lost.complete(null);
-            } else if (!(outcome instanceof ReleaseOutcome.Released)) {
-                LOG.warn("The release of {} is not confirmed; it is free when its lease ends: {}", this, outcome);
             }
             return !lost.isDone();
         });

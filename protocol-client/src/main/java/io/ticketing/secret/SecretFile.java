@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -23,24 +24,14 @@ public record SecretFile(String path, String source) {
     /** Blanks of every kind, and what comes along unseen when a token is copied from a web page. */
     private static final Pattern UNSEEN_AT_THE_ENDS = Pattern.compile("\\A[\\s\\p{Z}\\p{Cf}]+|[\\s\\p{Z}\\p{Cf}]+\\z");
 
-    /** What stands in the file, or why it is of no use. */
-    sealed interface Reading {}
-
-    /** One secret. */
-    record Content(SecretText secret, boolean isOpenToAll) implements Reading {}
-
-    /** No secret; the sentence never quotes the content. */
-    record Unreadable(String sentence) implements Reading {}
-
-    Reading read() {
+    SecretLookup read() {
         try {
             Path file = PathText.read(path);
             return reading(TextFile.read(file, MAX_BYTES), file);
         } catch (UnreadableText unreadable) {
-            return new Unreadable(unreadable.sentence(path));
+            return refused(unreadable.sentence(path));
         } catch (IOException | InvalidPathException failure) {
-            return new Unreadable(
-                    path + " cannot be read (" + reason(failure) + "); name a file that holds the token.");
+            return refused(path + " cannot be read (" + reason(failure) + "); name a file that holds the token.");
         }
     }
 
@@ -48,15 +39,22 @@ public record SecretFile(String path, String source) {
         return failure.getMessage() == null ? failure.getClass().getSimpleName() : failure.getMessage();
     }
 
-    private Reading reading(String content, Path file) throws IOException {
+    private SecretLookup reading(String content, Path file) throws IOException {
         String text = UNSEEN_AT_THE_ENDS.matcher(content).replaceAll("");
         if (text.isEmpty()) {
-            return new Unreadable(path + " is empty; put the token into it.");
+            return refused(path + " is empty; put the token into it.");
         }
         if (text.indexOf('\n') >= 0) {
-            return new Unreadable(path + " has more than one line; leave the token alone in it.");
+            return refused(path + " has more than one line; leave the token alone in it.");
         }
-        return new Content(SecretText.of(text), isOpenToAll(file));
+        SecretNote warning =
+                new SecretNote(source, "Every user of this machine can read " + path + "; run chmod 600 " + path + ".");
+        return new SecretLookup.Found(SecretText.of(text), isOpenToAll(file) ? Optional.of(warning) : Optional.empty());
+    }
+
+    /** The sentence never quotes the content. */
+    private SecretLookup refused(String sentence) {
+        return new SecretLookup.Refused(new SecretNote(source, sentence));
     }
 
     private static boolean isOpenToAll(Path file) throws IOException {

@@ -24,7 +24,7 @@ public sealed interface SecretLookup {
             return new Found(inVariable, Optional.empty());
         }
         return inVariable == SecretText.NONE
-                ? inFile(file.get())
+                ? file.get().read()
                 : new Refused(new SecretNote(
                         file.get().source(),
                         "The " + name.title() + " is given twice, here and by " + name.variable()
@@ -37,21 +37,5 @@ public sealed interface SecretLookup {
                 .or(() -> Optional.ofNullable(environment.get(name.fileVariable()))
                         .filter(path -> !path.isBlank())
                         .map(path -> new SecretFile(path, name.fileVariable())));
-    }
-
-    private static SecretLookup inFile(SecretFile file) {
-        SecretFile.Reading reading = file.read();
-        if (reading instanceof SecretFile.Unreadable unreadable) {
-            return new Refused(new SecretNote(file.source(), unreadable.sentence()));
-        }
-        SecretFile.Content content = (SecretFile.Content) reading;
-        return new Found(
-                content.secret(),
-                content.isOpenToAll()
-                        ? Optional.of(new SecretNote(
-                                file.source(),
-                                "Every user of this machine can read " + file.path() + "; run chmod 600 " + file.path()
-                                        + "."))
-                        : Optional.empty());
     }
 }

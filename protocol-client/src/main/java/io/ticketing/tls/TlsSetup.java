@@ -46,18 +46,15 @@ public sealed interface TlsSetup {
 
     /** Reads what has to be read; not for the screen's thread. */
     static TlsSetup of(ClientTls tls) {
-        if (tls instanceof ClientTls.Off) {
-            return new Plain();
-        }
-        if (tls instanceof ClientTls.SystemRoots) {
-            return trusting(Authorities::ofThisJava);
-        }
-        if (tls instanceof ClientTls.Insecure) {
-            return built(SslContextBuilder.forClient()
-                    .trustManager(InsecureTrustManagerFactory.INSTANCE)
-                    .endpointIdentificationAlgorithm(null));
-        }
-        return trusting(() -> Authorities.in(((ClientTls.CaFile) tls).file()));
+        return switch (tls.type()) {
+            case OFF -> new Plain();
+            case SYSTEM_ROOTS -> trusting(Authorities::ofThisJava);
+            case CA_FILE -> trusting(() -> Authorities.in(((ClientTls.CaFile) tls).file()));
+            case INSECURE ->
+                built(SslContextBuilder.forClient()
+                        .trustManager(InsecureTrustManagerFactory.INSTANCE)
+                        .endpointIdentificationAlgorithm(null));
+        };
     }
 
     private static TlsSetup trusting(Trusted trusted) {

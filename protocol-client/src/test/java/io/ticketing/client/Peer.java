@@ -96,11 +96,11 @@ final class Peer extends ChannelInboundHandlerAdapter {
     }
 
     private void write(byte[] bytes) {
-        context().writeAndFlush(Unpooled.copiedBuffer(bytes));
+        var unused = context().writeAndFlush(Unpooled.copiedBuffer(bytes));
     }
 
     void close() {
-        context().close();
+        var unused = context().close();
         stage.settle();
     }
 

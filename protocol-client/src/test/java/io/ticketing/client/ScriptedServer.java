@@ -52,7 +52,7 @@ final class ScriptedServer {
     }
 
     void stop() {
-        listener.close();
+        var unused = listener.close();
         stage.settle();
     }
 }

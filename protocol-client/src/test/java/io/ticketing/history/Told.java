@@ -17,7 +17,7 @@ final class Told {
     }
 
     private Told add(Request request, double call, double end, Outcome outcome) {
-        long id = operations.size() + 1;
+        long id = operations.size() + 1L;
         long returned = outcome instanceof Outcome.Unknown ? Operation.OPEN : nanos(end);
         operations.add(new Operation(id, "c" + id, request, nanos(call), returned, outcome));
         return this;

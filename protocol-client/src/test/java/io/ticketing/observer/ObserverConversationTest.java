@@ -446,7 +446,7 @@ class ObserverConversationTest {
     @Test
     void aPortThatHangsUpBeforeItsWelcomeMayWantTls() {
         Conversation it = new Conversation();
-        it.channel.close();
+        var unused = it.channel.close();
 
         assertThat(it.losses)
                 .singleElement()

@@ -22,10 +22,10 @@ final class TimeOfDay {
     private TimeOfDay() {}
 
     private static boolean isReading(AccessTarget target) {
-        return target.getOwner().isEquivalentTo(System.class)
-                        && target.getName().equals("currentTimeMillis")
-                || target.getOwner().getPackageName().equals("java.time")
-                        && target.getName().equals("now")
+        return (target.getOwner().isEquivalentTo(System.class)
+                        && target.getName().equals("currentTimeMillis"))
+                || (target.getOwner().getPackageName().equals("java.time")
+                        && target.getName().equals("now"))
                 || target.getOwner().isEquivalentTo(Clock.class)
                 || target.getOwner().isEquivalentTo(InstantSource.class)
                 || target.getOwner().isEquivalentTo(Date.class)

@@ -72,7 +72,9 @@ final class ReplyWriter implements ReplySink {
             waiting--;
         }
         if (!wire.encode(requester, why, batch().bytes())) {
-            loop.execute(channel::close);
+            loop.execute(() -> {
+                var _ = channel.close();
+            });
         }
     }
 
@@ -103,7 +105,7 @@ final class ReplyWriter implements ReplySink {
         if (sent.hasGrants()) {
             sendWatched(sent);
         } else {
-            channel.writeAndFlush(sent.bytes(), channel.voidPromise());
+            var _ = channel.writeAndFlush(sent.bytes(), channel.voidPromise());
         }
     }
 

@@ -26,7 +26,7 @@ final class TlsRecords extends ChannelOutboundHandlerAdapter {
     @Override
     public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
         begun++;
-        context.write(message, promise.unvoid().addListener(this::written));
+        var _ = context.write(message, promise.unvoid().addListener(this::written));
     }
 
     private void written(Future<? super Void> write) {

@@ -78,7 +78,12 @@ final class Grant implements Timed {
 
     @Override
     public long endNanos() {
-        return leaseRuns ? grantedNanos + leaseNanos() : DeadlineHeap.NEVER;
+        return leaseRuns ? leaseEndNanos(grantedNanos, leaseNanos()) : DeadlineHeap.NEVER;
+    }
+
+    /** The deadline of a lease, for the table and for what observers are shown. */
+    static long leaseEndNanos(long grantedNanos, long leaseNanos) {
+        return grantedNanos + leaseNanos;
     }
 
     @Override

@@ -32,7 +32,7 @@ public record KeyView(
             Requester requester, KeySet keys, long owner, long fencingToken, long grantedNanos, long leaseNanos) {
         /** When the lease ends; from this instant on the holder is expired. */
         public long leaseEndNanos() {
-            return grantedNanos + leaseNanos;
+            return Grant.leaseEndNanos(grantedNanos, leaseNanos);
         }
 
         static HolderView of(Grant grant) {

@@ -79,11 +79,6 @@ public final class ConnectionDirectory {
         }
     }
 
-    /** How many connections are open. */
-    public int openCount() {
-        return open.size();
-    }
-
     /** Whether the connection is still there. */
     public boolean isOpen(long number) {
         return open.containsKey(number);

@@ -60,7 +60,7 @@ final class RaftSettings {
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, max);
         // A leader that hears of no majority for so long says so to its clients, who may find the next one.
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(
-                properties, millis(2 * timing.electionTimeoutMaxMillis()));
+                properties, millis(2L * timing.electionTimeoutMaxMillis()));
         // A machine that slept, or a paused process, is late and not broken.
         RaftServerConfigKeys.setCloseThreshold(properties, NEVER);
         RaftServerConfigKeys.setStagingTimeout(properties, NEW_MEMBER_SILENT_FOR);

@@ -5,11 +5,9 @@ import java.util.List;
 /**
  * How a node stands in its cluster.
  *
- * @param leaderSlot whom this node takes for the leader, -1 for none
  * @param followers at the leader only
  */
-public record RaftStatus(
-        Role role, long term, int leaderSlot, long commitIndex, long appliedIndex, List<Follower> followers) {
+public record RaftStatus(Role role, long term, long commitIndex, List<Follower> followers) {
     /** Copies the list. */
     public RaftStatus {
         followers = List.copyOf(followers);

@@ -34,12 +34,7 @@ final class StatusReader {
         DivisionInfo info = division.getInfo();
         Role role = roleOf(info);
         return new RaftStatus(
-                role,
-                info.getCurrentTerm(),
-                leaderSlot(),
-                Math.max(0, commitIndex()),
-                Math.max(0, info.getLastAppliedIndex()),
-                role == Role.LEADER ? followers() : List.of());
+                role, info.getCurrentTerm(), Math.max(0, commitIndex()), role == Role.LEADER ? followers() : List.of());
     }
 
     StoredLog onDisk() {

@@ -6,6 +6,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /** Log entries as bytes. Every entry begins with the format's version, so that nodes of two releases can tell. */
 public final class EntryCodec {
@@ -14,7 +15,9 @@ public final class EntryCodec {
     private static final int DECISIONS = 2;
     private static final int GRANTED = 1;
     private static final int ENDED = 2;
-    private static final Cause[] CAUSES = Cause.values();
+
+    /** A cause is stored as its place here, so a new one goes last. */
+    private static final List<Cause> CAUSES = List.of(Cause.RELEASED, Cause.EXPIRED, Cause.RETURNED);
 
     private EntryCodec() {}
 
@@ -57,7 +60,7 @@ public final class EntryCodec {
             }
             case Decision.Ended ended -> {
                 out.writeByte(ENDED);
-                out.writeByte(ended.cause().ordinal());
+                out.writeByte(Objects.checkIndex(CAUSES.indexOf(ended.cause()), CAUSES.size()));
                 out.writeLong(ended.fencingToken());
                 Bytes.writeKeys(ended.keys(), out);
             }
@@ -121,10 +124,10 @@ public final class EntryCodec {
 
     private static Decision readEnded(DataInputStream in) throws IOException {
         int cause = in.readUnsignedByte();
-        if (cause >= CAUSES.length) {
+        if (cause >= CAUSES.size()) {
             throw new IOException("There is no cause " + cause + " for a holder's end.");
         }
         long token = in.readLong();
-        return new Decision.Ended(Bytes.readKeys(in), token, CAUSES[cause]);
+        return new Decision.Ended(Bytes.readKeys(in), token, CAUSES.get(cause));
     }
 }

@@ -9,6 +9,7 @@ import io.ticketing.wire.v04.WireLimits;
  * @param slot the node's, {@link WireLimits#NO_SLOT} in single mode
  * @param fingerprint 32 bytes, which clients must know too
  */
+@SuppressWarnings("ArrayRecordComponent") // The bytes are never changed.
 public record Identity(boolean isCluster, int slot, byte[] fingerprint) {
     /** A server in single mode. */
     public static Identity single() {

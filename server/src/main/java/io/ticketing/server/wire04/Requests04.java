@@ -62,6 +62,6 @@ final class Requests04 implements ServerWire.Requests {
 
     /** This wire has no owners; observers see the connection's number and, in the lower half, the request id. */
     private long ownerOf(long requestId) {
-        return connection.number() << CONNECTION_SHIFT | requestId & ID_MASK;
+        return (connection.number() << CONNECTION_SHIFT) | (requestId & ID_MASK);
     }
 }

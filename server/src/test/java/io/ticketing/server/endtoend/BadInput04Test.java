@@ -219,7 +219,7 @@ class BadInput04Test {
     @Test
     void aBodyLengthThatPromisesLessThanComesEndsTheConnectionAtTheRest() throws IOException {
         byte[] lying = acquire(1, 0, 30, "kQQ");
-        lying[2] -= 2;
+        lying[2] = (byte) (lying[2] - 2);
         try (RawSocket peer = client()) {
             peer.say(all(lying, bytes(0)));
             peer.hears(granted(1, 3));

@@ -73,7 +73,7 @@ class ContentContractTest extends WireContract {
         TicketingClient client = client();
         take(client, "k");
         AcquireRequest request = request("k", LONG_SECONDS, LONG_SECONDS);
-        client.acquire(request);
+        var _ = client.acquire(request);
         server.awaitWaiters(1);
         CompletableFuture<AcquireOutcome> second = client.acquire(request);
 
@@ -113,7 +113,7 @@ class ContentContractTest extends WireContract {
         int wait = wire.longestWaitSeconds();
         int lease = wire.longestLeaseSeconds();
         granted(client.acquire(request("k", wait, lease)));
-        client.acquire(request("k", wait, 1));
+        var _ = client.acquire(request("k", wait, 1));
         server.awaitWaiters(1);
 
         assertThat(refused(client.acquire(request("l", wait + 1, 1))).sentence())

@@ -66,8 +66,8 @@ final class Seen {
     }
 
     private void returned(Effect.Reply reply, long at) {
-        boolean lost =
-                random.nextInt(12) == 0 || reply instanceof Effect.Granted it && givenBack.contains(it.fencingToken());
+        boolean lost = random.nextInt(12) == 0
+                || (reply instanceof Effect.Granted it && givenBack.contains(it.fencingToken()));
         if (!lost) {
             long end = at + random.nextInt(FARTHEST);
             operations.computeIfPresent(

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class FindingLogTest {
     @Test
     void aSlowDiskAndAFollowerThatIsBehindAreToldOnceWhenTheyLast() {
-        RaftStatus status = new RaftStatus(Role.LEADER, 1, 0, 50_000, 50_000, List.of(new Follower(1, 0, 10)));
+        RaftStatus status = new RaftStatus(Role.LEADER, 1, 50_000, List.of(new Follower(1, 0, 10)));
         List<Finding> findings = new NodeHealth(
                         status,
                         3,

@@ -43,7 +43,7 @@ class LogSegmentFileTest {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         DataOutputStream out = new DataOutputStream(bytes);
         if (length > 0x7F) {
-            out.write(length & 0x7F | 0x80);
+            out.write((length & 0x7F) | 0x80);
             out.write(length >>> 7);
         } else {
             out.write(length);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class SuccessorTest {
     private static final long SECOND = 1_000_000_000L;
     private static final RaftStatus LEADER =
-            new RaftStatus(Role.LEADER, 1, 0, 9, 9, List.of(new Follower(1, 9, 0), new Follower(2, 8, 0)));
+            new RaftStatus(Role.LEADER, 1, 9, List.of(new Follower(1, 9, 0), new Follower(2, 8, 0)));
 
     private static Optional<Integer> after(FlushTimes times, long nowNanos, SurveyedNode... others) {
         return Successor.ofSlow(

@@ -39,7 +39,7 @@ public final class CommandLines {
                 .registerConverter(
                         WireVersion.class, text -> byLabel("wire", text, WireVersion.values(), WireVersion::label))
                 .registerConverter(Threshold.class, text -> switch (ThresholdReader.read(text)) {
-                    case ThresholdReader.Reading.Readable(Threshold threshold) -> threshold;
+                    case ThresholdReader.Reading.Valid(Threshold threshold) -> threshold;
                     case ThresholdReader.Reading.Unreadable bad -> throw new TypeConversionException(bad.sentence());
                 });
     }

@@ -25,6 +25,7 @@ final class SavedServer {
 
     /** Asks whoever sits at the terminal. */
     @FunctionalInterface
+    @SuppressWarnings("SystemConsoleNull") // Since Java 25 it is null again without a terminal.
     interface Prompt {
         /** What was typed, without showing it; empty where nobody can be asked. */
         Optional<char[]> secret(String question);

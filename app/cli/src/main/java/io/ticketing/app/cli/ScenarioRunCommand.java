@@ -65,7 +65,7 @@ final class ScenarioRunCommand extends BaseCommand {
         boolean there = isGiven("--server");
         int broken = 0;
         for (ReadOutcome outcome : read) {
-            Scenario scenario = ((ReadOutcome.Readable) outcome).scenario();
+            Scenario scenario = ((ReadOutcome.Valid) outcome).scenario();
             broken += (there ? passesThere(scenario) : passes(scenario)) ? 0 : 1;
         }
         return broken == 0 ? ExitCode.OK : ExitCode.VIOLATED;

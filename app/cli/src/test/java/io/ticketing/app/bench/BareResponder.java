@@ -60,14 +60,14 @@ final class BareResponder {
         public void channelActive(ChannelHandlerContext context) {
             ByteBuf hello = context.alloc().buffer();
             wire.writeHello(hello);
-            context.writeAndFlush(hello);
+            var _ = context.writeAndFlush(hello);
         }
 
         @Override
         public void channelRead(ChannelHandlerContext context, Object answer) {
             ByteBuf acceptance = context.alloc().buffer();
             wire.writeAcceptance(acceptance);
-            context.writeAndFlush(acceptance);
+            var _ = context.writeAndFlush(acceptance);
             context.pipeline().addLast(wire.requestDecoder(), answers(context.channel()));
             context.pipeline().remove(this);
             context.pipeline().removeFirst();
@@ -124,7 +124,7 @@ final class BareResponder {
         }
 
         private void flush() {
-            channel.writeAndFlush(answers, channel.voidPromise());
+            var _ = channel.writeAndFlush(answers, channel.voidPromise());
             answers = null;
         }
     }

@@ -46,7 +46,11 @@ final class ChangingServer {
         var _ = client.acquire(new AcquireRequest(key, 0, 60, 1)).thenAccept(outcome -> {
             if (outcome instanceof AcquireOutcome.Granted(long token)) {
                 var _ = timer.schedule(
-                        () -> client.release(new ReleaseRequest(key, token)), HELD_MILLIS, TimeUnit.MILLISECONDS);
+                        () -> {
+                            var _ = client.release(new ReleaseRequest(key, token));
+                        },
+                        HELD_MILLIS,
+                        TimeUnit.MILLISECONDS);
             }
         });
     }

@@ -147,7 +147,7 @@ public final class FxBenchmark extends Application {
         store.dispatch(new Action.TargetChosen(TARGET, false));
         List<ObservedKey> all = keys.stream().map(key -> held(key, 30)).toList();
         observe(new ObserverSignal.Snapshot(all, KEYS, System.nanoTime()));
-        feeder.scheduleAtFixedRate(this::change, 1_000, BATCH_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = feeder.scheduleAtFixedRate(this::change, 1_000, BATCH_MILLIS, TimeUnit.MILLISECONDS);
         Thread.ofPlatform().daemon().name("bench-measure").start(this::measure);
     }
 

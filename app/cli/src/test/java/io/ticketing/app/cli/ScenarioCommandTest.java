@@ -43,7 +43,13 @@ class ScenarioCommandTest {
     @Test
     void aMismatchEndsWithElevenAndNamesTheStep() throws IOException {
         String path = file(
-                "title: t\nrows: [A2]\nactors: [ada]\n" + "steps:\n- {acquire: k, by: ada, expect: A2 granted ada}\n");
+                """
+                title: t
+                rows: [A2]
+                actors: [ada]
+                steps:
+                - {acquire: k, by: ada, expect: A2 granted ada}
+                """);
 
         assertThat(run("scenario", "run", "a1-new-key", path)).isEqualTo(11);
         assertThat(out.toString())

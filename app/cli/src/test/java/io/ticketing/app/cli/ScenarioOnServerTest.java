@@ -55,7 +55,7 @@ class ScenarioOnServerTest {
     private static Optional<StepReport> mismatch(String steps) throws InterruptedException {
         ReadOutcome outcome = ScenarioReader.read("x.yaml", "title: t\nrows: []\nactors: [ada, ben]\nsteps:\n" + steps);
         Scenario scenario =
-                outcome instanceof ReadOutcome.Readable(Scenario read) ? read : fail("not readable: " + outcome);
+                outcome instanceof ReadOutcome.Valid(Scenario read) ? read : fail("not readable: " + outcome);
         try (ServerRun run = new ServerRun(scenario, "own:", _ -> client(), System::nanoTime, 30)) {
             return run.firstMismatch();
         }
@@ -84,9 +84,12 @@ class ScenarioOnServerTest {
 
     @Test
     void whatComesOtherwiseIsToldAndEverythingIsGivenBack() throws InterruptedException {
-        Optional<StepReport> mismatch = mismatch("- {acquire: k, by: ada, expect: A1 granted ada}\n"
-                + "- {acquire: k, by: ben, wait: 20, expect: A4 queued ben}\n"
-                + "- {release: k, by: ben, token: 999, expect: R1 released ben}\n");
+        Optional<StepReport> mismatch = mismatch(
+                """
+                - {acquire: k, by: ada, expect: A1 granted ada}
+                - {acquire: k, by: ben, wait: 20, expect: A4 queued ben}
+                - {release: k, by: ben, token: 999, expect: R1 released ben}
+                """);
 
         assertThat(mismatch).hasValueSatisfying(report -> assertThat(report.mismatch())
                 .contains(Problem.verbatim("expected R1 released ben; got not-current ben.")));

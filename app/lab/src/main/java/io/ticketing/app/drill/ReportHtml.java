@@ -1,5 +1,6 @@
 package io.ticketing.app.drill;
 
+import io.ticketing.app.words.Markup;
 import io.ticketing.app.words.Texts;
 import io.ticketing.history.Violation;
 import java.time.Instant;
@@ -49,13 +50,15 @@ public final class ReportHtml {
         table(words.summary(results), page);
         results.forEach(result -> append(result, page));
         page.append("<h2>%s</h2><p>".formatted(texts.text("page.method")))
-                .append(escaped(words.method()))
+                .append(Markup.escaped(words.method()))
                 .append("</p></html>\n");
         return page.toString();
     }
 
     private void append(DrillResult result, StringBuilder page) {
-        page.append("<h2>").append(escaped(words.fault(result.injection()))).append("</h2>");
+        page.append("<h2>")
+                .append(Markup.escaped(words.fault(result.injection())))
+                .append("</h2>");
         strip(result, page);
         table(words.lines(result), page);
         result.violations().forEach(violation -> append(violation, page));
@@ -64,7 +67,8 @@ public final class ReportHtml {
     private static void table(List<ReportText.Line> lines, StringBuilder page) {
         page.append("<table>");
         for (ReportText.Line line : lines) {
-            page.append("<tr><th>%s</th><td>%s</td></tr>".formatted(escaped(line.name()), escaped(line.value())));
+            page.append("<tr><th>%s</th><td>%s</td></tr>"
+                    .formatted(Markup.escaped(line.name()), Markup.escaped(line.value())));
         }
         page.append("</table>");
     }
@@ -95,14 +99,10 @@ public final class ReportHtml {
     private void append(Violation violation, StringBuilder page) {
 
         page.append("<h3 class=\"wrong\">")
-                .append(escaped(words.said(violation.rule().problem())))
+                .append(Markup.escaped(words.said(violation.rule().problem())))
                 .append("</h3><p>")
-                .append(escaped(words.said(violation.problem())))
+                .append(Markup.escaped(words.said(violation.problem())))
                 .append("</p><pre>");
-        page.append(escaped(words.evidence(violation))).append("</pre>");
-    }
-
-    private static String escaped(String text) {
-        return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
+        page.append(Markup.escaped(words.evidence(violation))).append("</pre>");
     }
 }

@@ -52,7 +52,7 @@ final class Pipe extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable reset) {
-        context.close();
+        var _ = context.close();
     }
 
     private void goOn() {

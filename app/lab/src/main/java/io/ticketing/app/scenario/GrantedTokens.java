@@ -54,7 +54,7 @@ final class GrantedTokens {
 
     private OptionalLong find(TokenChoice choice, String actor, Optional<KeySet> keys) {
         return switch (choice) {
-            case TokenChoice.Number(long token) -> OptionalLong.of(token);
+            case TokenChoice.Literal(long token) -> OptionalLong.of(token);
             case TokenChoice.Named(String name) ->
                 named.containsKey(name) ? OptionalLong.of(named.get(name)) : OptionalLong.empty();
             case TokenChoice.Latest() -> latest(actor, keys);

@@ -5,7 +5,7 @@ import java.util.List;
 /** What became of reading a scenario's file. */
 public sealed interface ReadOutcome {
     /** It can be run. */
-    record Readable(Scenario scenario) implements ReadOutcome {}
+    record Valid(Scenario scenario) implements ReadOutcome {}
 
     /** It cannot, for these reasons; at least one. */
     record Unreadable(List<ScenarioProblem> problems) implements ReadOutcome {}

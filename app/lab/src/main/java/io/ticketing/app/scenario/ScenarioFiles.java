@@ -104,8 +104,8 @@ public final class ScenarioFiles {
 
     private static List<Scenario> readAll(Stream<String> names) {
         return names.map(ScenarioFiles::read)
-                .filter(ReadOutcome.Readable.class::isInstance)
-                .map(outcome -> ((ReadOutcome.Readable) outcome).scenario())
+                .filter(ReadOutcome.Valid.class::isInstance)
+                .map(outcome -> ((ReadOutcome.Valid) outcome).scenario())
                 .toList();
     }
 }

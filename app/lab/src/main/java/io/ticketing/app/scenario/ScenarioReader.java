@@ -57,7 +57,7 @@ public final class ScenarioReader {
         Optional<Scenario> scenario = reader.compose(text).map(reader::scenario);
         List<ScenarioProblem> found = reader.problems.list();
         return scenario.isPresent() && found.isEmpty()
-                ? new ReadOutcome.Readable(scenario.get())
+                ? new ReadOutcome.Valid(scenario.get())
                 : new ReadOutcome.Unreadable(found);
     }
 

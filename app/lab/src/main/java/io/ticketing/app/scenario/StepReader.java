@@ -214,7 +214,7 @@ final class StepReader {
         }
         OptionalLong number = unsigned(text.get());
         if (number.isPresent()) {
-            return new TokenChoice.Number(number.getAsLong());
+            return new TokenChoice.Literal(number.getAsLong());
         }
         if (!tokenNames.contains(text.get())) {
             fields.problem(

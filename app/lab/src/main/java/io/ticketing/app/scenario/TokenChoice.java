@@ -9,5 +9,5 @@ public sealed interface TokenChoice {
     record Named(String name) implements TokenChoice {}
 
     /** This number, unsigned. */
-    record Number(long token) implements TokenChoice {}
+    record Literal(long token) implements TokenChoice {}
 }

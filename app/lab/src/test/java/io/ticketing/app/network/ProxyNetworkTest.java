@@ -104,6 +104,7 @@ final class ProxyNetworkTest {
     }
 
     @Test
+    @SuppressWarnings("try") // Closing early is what is tested.
     void anEndThatGoesDuringACutLeavesTheOtherHalfOpen() throws IOException {
         try (Socket near = dial();
                 Socket far = answer()) {
@@ -120,6 +121,7 @@ final class ProxyNetworkTest {
     }
 
     @Test
+    @SuppressWarnings("try") // Closing early is what is tested.
     void anEndThatGoesTakesTheOtherAlong() throws IOException {
         try (Socket near = dial();
                 Socket far = answer()) {

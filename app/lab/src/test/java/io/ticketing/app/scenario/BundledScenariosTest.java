@@ -20,7 +20,7 @@ class BundledScenariosTest {
     @ParameterizedTest
     @MethodSource("names")
     void everyScenarioGoesAsWritten(String name) {
-        assertThat(ScenarioFiles.read(name)).isInstanceOfSatisfying(ReadOutcome.Readable.class, read -> assertThat(
+        assertThat(ScenarioFiles.read(name)).isInstanceOfSatisfying(ReadOutcome.Valid.class, read -> assertThat(
                         ScenarioRun.firstMismatch(read.scenario())
                                 .map(report -> read.scenario().place(report.step()) + ": " + report.mismatch()))
                 .isEmpty());

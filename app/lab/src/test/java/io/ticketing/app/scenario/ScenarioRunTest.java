@@ -9,8 +9,8 @@ class ScenarioRunTest {
 
     private static Scenario scenario(String steps) {
         ReadOutcome outcome = ScenarioReader.read("x.yaml", HEAD + steps);
-        assertThat(outcome).isInstanceOf(ReadOutcome.Readable.class);
-        return ((ReadOutcome.Readable) outcome).scenario();
+        assertThat(outcome).isInstanceOf(ReadOutcome.Valid.class);
+        return ((ReadOutcome.Valid) outcome).scenario();
     }
 
     private static String mismatchOf(String steps) {
@@ -74,8 +74,13 @@ class ScenarioRunTest {
 
     @Test
     void eachStepShowsTheKeysBeforeAndAfterIt() {
-        ScenarioRun run = new ScenarioRun(scenario("- {acquire: k, by: ada, lease: 9, expect: A1 granted ada}\n"
-                + "- {acquire: k, by: ben, wait: 5, expect: A4 queued ben}\n- {pass: 4}\n"));
+        ScenarioRun run = new ScenarioRun(
+                scenario(
+                        """
+                - {acquire: k, by: ada, lease: 9, expect: A1 granted ada}
+                - {acquire: k, by: ben, wait: 5, expect: A4 queued ben}
+                - {pass: 4}
+                """));
         run.next();
         StepReport queued = run.next();
         StepReport passed = run.next();
@@ -93,9 +98,12 @@ class ScenarioRunTest {
 
     @Test
     void twoRunsAreTheSame() {
-        Scenario scenario = scenario("- {acquire: k, by: ada, lease: 2, expect: A1 granted ada}\n"
-                + "- {acquire: k, by: ben, wait: 9, expect: A4 queued ben}\n"
-                + "- {await: ben, expect: [EXPIRY expired ada, A4 granted ben]}\n");
+        Scenario scenario = scenario(
+                """
+                - {acquire: k, by: ada, lease: 2, expect: A1 granted ada}
+                - {acquire: k, by: ben, wait: 9, expect: A4 queued ben}
+                - {await: ben, expect: [EXPIRY expired ada, A4 granted ben]}
+                """);
         ScenarioRun one = new ScenarioRun(scenario);
         ScenarioRun other = new ScenarioRun(scenario);
 

@@ -47,14 +47,22 @@ public interface Archive {
     /** Takes one line after the other. */
     @FunctionalInterface
     interface Taker {
-        /** @throws IOException to be given no more */
+        /**
+         * Takes the next line.
+         *
+         * @throws IOException to be given no more
+         */
         void take(EventLine line) throws IOException;
     }
 
     /** Lets whoever waits think again. */
     @FunctionalInterface
     interface Pause {
-        /** @throws IOException to be given no more */
+        /**
+         * Returns if the search is to go on.
+         *
+         * @throws IOException to be given no more
+         */
         void goOn() throws IOException;
     }
 

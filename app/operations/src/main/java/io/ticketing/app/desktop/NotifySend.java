@@ -1,5 +1,6 @@
 package io.ticketing.app.desktop;
 
+import io.ticketing.app.words.Markup;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -38,8 +39,9 @@ public final class NotifySend implements DesktopNotices {
 
     private boolean isShown(String title, String text) {
         try {
-            Process process = new ProcessBuilder(
-                            List.of(command, "--app-name=Ticketing", "--icon=ticketing", "--", title, plain(text)))
+            // Desktops read markup in a text; the name of a key is none.
+            Process process = new ProcessBuilder(List.of(
+                            command, "--app-name=Ticketing", "--icon=ticketing", "--", title, Markup.escaped(text)))
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
@@ -54,10 +56,5 @@ public final class NotifySend implements DesktopNotices {
             Thread.currentThread().interrupt();
             return false;
         }
-    }
-
-    /** Desktops read marks in a text; the name of a key is none. */
-    private static String plain(String text) {
-        return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
     }
 }

@@ -94,7 +94,7 @@ final class TlsProbe {
                     "The handshake did not end within " + patience.toSeconds() + " s.",
                     "Check whether this port has TLS, and whether the server is overloaded.");
         } finally {
-            group.shutdownGracefully(0, 0, TimeUnit.SECONDS);
+            var _ = group.shutdownGracefully(0, 0, TimeUnit.SECONDS);
         }
     }
 

@@ -21,7 +21,11 @@ public interface Rows<R> {
     /** Takes one row after the other. */
     @FunctionalInterface
     interface Taker<R> {
-        /** @throws IOException to be given no more */
+        /**
+         * Takes the next row.
+         *
+         * @throws IOException to be given no more
+         */
         void take(R row) throws IOException;
 
         /**

@@ -62,7 +62,6 @@ final class Fairness {
                 overtaken,
                 grant.sequence(),
                 grant.owner(),
-                grant.connection(),
                 grant.address(),
                 grant.fencingToken(),
                 own == null ? 0 : own.sequence(),

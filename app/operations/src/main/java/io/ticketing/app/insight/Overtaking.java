@@ -10,7 +10,6 @@ import io.ticketing.protocol.MatrixRow;
  * @param overtaken who was first in the queue
  * @param overtakerSequence the number of the event that told of the grant
  * @param overtakerOwner who was granted, unsigned
- * @param overtakerConnection the server's number for its connection
  * @param overtakerAddress of the client, {@code host:port}
  * @param overtakerToken granted
  * @param overtakerQueued the number of the event that queued it, 0 if it was granted at once
@@ -22,7 +21,6 @@ public record Overtaking(
         Wait overtaken,
         long overtakerSequence,
         long overtakerOwner,
-        long overtakerConnection,
         String overtakerAddress,
         long overtakerToken,
         long overtakerQueued,

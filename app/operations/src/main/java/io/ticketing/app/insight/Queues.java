@@ -45,11 +45,6 @@ final class Queues {
         return bySubject.getOrDefault(subject, Set.of());
     }
 
-    /** Those that have waits. */
-    Set<Subject> subjects() {
-        return bySubject.keySet();
-    }
-
     void remove(Wait wait) {
         all.remove(wait);
         for (Subject subject : Subject.allOf(wait.queued())) {

@@ -12,6 +12,7 @@ import javax.crypto.spec.SecretKeySpec;
  * What stands in a file of tokens: "TCKTOKEN", a version, how it is sealed, a nonce, the sealed tokens, and a SHA-256 over all
  * of that. A wrong passphrase and a changed file look the same to the cipher; by the sum an accident is told apart.
  */
+@SuppressWarnings("ArrayRecordComponent") // The bytes are never changed.
 record SealedBytes(Sealing sealing, byte[] nonce, byte[] sealed) {
     private static final byte[] MAGIC = "TCKTOKEN".getBytes(StandardCharsets.US_ASCII);
     private static final byte VERSION = 1;

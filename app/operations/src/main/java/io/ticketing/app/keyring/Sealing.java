@@ -20,6 +20,7 @@ import org.bouncycastle.crypto.params.Argon2Parameters;
  * @param lanes that can be worked on at once
  * @param salt 16 bytes, chosen once for a file
  */
+@SuppressWarnings("ArrayRecordComponent") // The bytes are never changed.
 record Sealing(int memoryKib, int passes, int lanes, byte[] salt) {
     /** The second choice that RFC 9106 recommends: a third of a second here, and 64 MB for each guess. */
     static final int MEMORY_KIB = 65_536;

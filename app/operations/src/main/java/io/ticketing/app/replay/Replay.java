@@ -204,7 +204,7 @@ public final class Replay implements Player, AutoCloseable {
     private ReplayStatus status(long shownNanos, boolean isReading) {
         OptionalLong partlySince =
                 needsHistory || catchUp.isReading() ? OptionalLong.of(sinceNanos) : OptionalLong.empty();
-        return new ReplayStatus(shownNanos, clock.isPlaying(), clock.speed(), isReading, partlySince, problem);
+        return new ReplayStatus(shownNanos, clock.isPlaying(), isReading, partlySince, problem);
     }
 
     /** Changes how the state is looked at. */

@@ -49,11 +49,6 @@ public final class ReplayClock implements LongSupplier {
         return isMoving;
     }
 
-    /** Times as fast as it was. */
-    public synchronized double speed() {
-        return speed;
-    }
-
     private void begin(long nanos) {
         atNanos = within(nanos);
         sinceNanos = real.getAsLong();

@@ -9,7 +9,6 @@ import java.util.OptionalLong;
  *
  * @param shownNanos the instant that is seen, by the clock of the recording
  * @param isPlaying whether it goes on by itself
- * @param speed times as fast as it was
  * @param isReading whether another instant is wanted, and what led there is being read
  * @param partlySinceNanos while more of what was before is being read: since when all that happened is in figures, alarms and
  *     time lines; empty once that goes back an hour, or to the beginning
@@ -18,7 +17,6 @@ import java.util.OptionalLong;
 public record ReplayStatus(
         long shownNanos,
         boolean isPlaying,
-        double speed,
         boolean isReading,
         OptionalLong partlySinceNanos,
         Optional<Problem> problem) {}

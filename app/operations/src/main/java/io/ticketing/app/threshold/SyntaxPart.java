@@ -26,6 +26,8 @@ enum SyntaxPart {
 
     private final Pattern pattern;
     private final ExpectedInput expected;
+
+    @SuppressWarnings("ImmutableEnumChecker") // The checks have no state.
     private final Predicate<String> inRange;
 
     SyntaxPart(String pattern, ExpectedInput expected, Predicate<String> inRange) {

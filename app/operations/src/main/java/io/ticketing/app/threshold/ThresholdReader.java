@@ -21,7 +21,7 @@ public final class ThresholdReader {
     /** What became of reading. */
     public sealed interface Reading {
         /** A threshold. */
-        record Readable(Threshold threshold) implements Reading {}
+        record Valid(Threshold threshold) implements Reading {}
 
         /**
          * None.
@@ -69,7 +69,7 @@ public final class ThresholdReader {
             texts.add(taken.get());
         }
         skipBlanks();
-        return at < text.length() ? expected(form.expectedAtEnd(texts)) : new Reading.Readable(form.make(texts));
+        return at < text.length() ? expected(form.expectedAtEnd(texts)) : new Reading.Valid(form.make(texts));
     }
 
     private Reading expected(ExpectedInput expected) {

@@ -7,6 +7,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** How each threshold is written: its name, and what follows it. */
+@SuppressWarnings("ImmutableEnumChecker") // The lists are unmodifiable, and the makers have no state.
 enum ThresholdSyntax {
     WAITERS(
             "waiters",

@@ -198,7 +198,7 @@ class ArchiveTest {
             ArchiveWriter files = files(LIMIT);
             for (long i = 0; i < 300; i++) {
                 // These events bear the time of their number, in milliseconds.
-                report(files, NODE, 1_000 * (300 * start + i));
+                report(files, NODE, 1_000 * (300L * start + i));
             }
             files.end();
         }
@@ -238,7 +238,7 @@ class ArchiveTest {
         for (int start = 0; start < 6; start++) {
             ArchiveWriter files = files(limit);
             for (long i = 1; i <= 60; i++) {
-                report(files, NODE, 100 * start + i);
+                report(files, NODE, 100L * start + i);
                 assertThat(folder.bytes()).isLessThanOrEqualTo(limit);
             }
             files.end();

@@ -14,7 +14,7 @@ public final class Thresholds {
     }
 
     private static Threshold one(String text) {
-        return ThresholdReader.read(text) instanceof ThresholdReader.Reading.Readable(Threshold threshold)
+        return ThresholdReader.read(text) instanceof ThresholdReader.Reading.Valid(Threshold threshold)
                 ? threshold
                 : fail(text + " is no threshold");
     }

@@ -107,6 +107,7 @@ final class SimClient {
         return connection;
     }
 
+    @SuppressWarnings("ReferenceEquality") // A later request may be an equal one.
     private void losePatience(Open asked) {
         if (open == asked) {
             asked.by().close();

@@ -14,7 +14,7 @@ final class SimCluster {
     private final Truth truth;
     private final Flaw flaw;
     private final SimLog log;
-    private final List<@Nullable Process> processes = new ArrayList<>();
+    private final List<@Nullable SimProcess> processes = new ArrayList<>();
     private final List<byte @Nullable []> snapshots = new ArrayList<>();
     private final List<SimConnection> connections = new ArrayList<>();
     private final Set<Trouble> troubles = EnumSet.noneOf(Trouble.class);
@@ -39,12 +39,12 @@ final class SimCluster {
     }
 
     private void pump() {
-        alive().forEach(Process::pump);
+        alive().forEach(SimProcess::pump);
     }
 
-    private List<Process> alive() {
-        List<Process> alive = new ArrayList<>();
-        for (Process process : processes) {
+    private List<SimProcess> alive() {
+        List<SimProcess> alive = new ArrayList<>();
+        for (SimProcess process : processes) {
             if (process != null) {
                 alive.add(process);
             }
@@ -55,7 +55,7 @@ final class SimCluster {
     /** A new connection, or null while the node is down. */
     @Nullable
     SimConnection connect(int slot, SimClient client) {
-        Process node = processes.get(slot);
+        SimProcess node = processes.get(slot);
         if (node == null) {
             return null;
         }
@@ -95,7 +95,7 @@ final class SimCluster {
     }
 
     private void start(int slot) {
-        Process process = new Process(slot, agenda, log, truth, flaw);
+        SimProcess process = new SimProcess(slot, agenda, log, truth, flaw);
         processes.set(slot, process);
         byte[] snapshot = snapshots.get(slot);
         if (snapshot != null) {
@@ -105,7 +105,7 @@ final class SimCluster {
     }
 
     private void kill(int slot) {
-        Process process = processes.get(slot);
+        SimProcess process = processes.get(slot);
         if (process == null || isNeeded(process)) {
             return;
         }
@@ -120,7 +120,7 @@ final class SimCluster {
     }
 
     /** Without it no majority could be reached. */
-    private boolean isNeeded(Process process) {
+    private boolean isNeeded(SimProcess process) {
         long others = alive().stream()
                 .filter(other -> other != process && other.canHear() && other.canSend())
                 .count();
@@ -135,7 +135,7 @@ final class SimCluster {
 
     /** A stopped leader is deposed once the others miss it, if it is still stopped then. */
     private void stop(int slot) {
-        Process process = processes.get(slot);
+        SimProcess process = processes.get(slot);
         if (process == null) {
             return;
         }
@@ -152,13 +152,13 @@ final class SimCluster {
     // ---- cuts
 
     private int leaderOr(int slot) {
-        Process leader = log.leader();
+        SimProcess leader = log.leader();
         return leader == null || agenda.chance(0.3) ? slot : leader.slot;
     }
 
     /** Both ways, or one. */
     private void cutFromPeers(int slot) {
-        Process process = processes.get(slot);
+        SimProcess process = processes.get(slot);
         if (process == null || isNeeded(process)) {
             return;
         }
@@ -188,7 +188,7 @@ final class SimCluster {
     }
 
     private void cutFromClients(int slot) {
-        Process process = processes.get(slot);
+        SimProcess process = processes.get(slot);
         if (process == null) {
             return;
         }
@@ -211,17 +211,17 @@ final class SimCluster {
     }
 
     private byte @Nullable [] snapshotOf(int slot) {
-        Process process = processes.get(slot);
+        SimProcess process = processes.get(slot);
         return process == null ? null : process.snapshot();
     }
 
     /** A follower gets the snapshot of a node that is further. */
     private void install(int slot) {
-        Process behind = processes.get(slot);
+        SimProcess behind = processes.get(slot);
         if (behind == null || behind == log.leader() || !behind.isReached()) {
             return;
         }
-        for (Process other : alive()) {
+        for (SimProcess other : alive()) {
             if (other.isReached() && other.applied() > behind.applied()) {
                 troubles.add(Trouble.GIVEN_A_SNAPSHOT);
                 behind.install(other.snapshot());
@@ -243,7 +243,7 @@ final class SimCluster {
     /** This node leads, or the next one that can. */
     private void lead(int slot) {
         for (int i = 0; i < size(); i++) {
-            Process next = processes.get((slot + i) % size());
+            SimProcess next = processes.get((slot + i) % size());
             if (next != null && next.isReached()) {
                 log.lead(next);
                 alive().forEach(process -> process.hear(next.slot));
@@ -268,7 +268,7 @@ final class SimCluster {
     /** Long after. */
     void isSettled() {
         truth.nobodyHolds();
-        for (Process process : alive()) {
+        for (SimProcess process : alive()) {
             Truth.require(
                     process.applied() == log.lastIndex(),
                     "A node applies all: " + process.applied() + " of " + log.lastIndex());

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class SimConnection implements ReplySink {
     private static final HostPort SOMEWHERE = new HostPort("127.0.0.1", 1);
 
-    final Process node;
+    final SimProcess node;
 
     private final Agenda agenda;
     private final Truth truth;
@@ -37,7 +37,7 @@ final class SimConnection implements ReplySink {
     private boolean knownAsClosed;
     private long lastRequest;
 
-    SimConnection(SimClient client, Process node, Agenda agenda, Truth truth) {
+    SimConnection(SimClient client, SimProcess node, Agenda agenda, Truth truth) {
         this.client = client;
         this.node = node;
         this.agenda = agenda;

@@ -21,7 +21,7 @@ final class SimLog {
     private final List<LogEntry> committed = new ArrayList<>();
     private final ArrayDeque<Appended> appended = new ArrayDeque<>();
     private final Runnable told;
-    private @Nullable Process leader;
+    private @Nullable SimProcess leader;
     private Ordered commits;
     private boolean stuck;
     private boolean unheard;
@@ -51,11 +51,11 @@ final class SimLog {
     }
 
     @Nullable
-    Process leader() {
+    SimProcess leader() {
         return leader;
     }
 
-    void propose(Process from, LogEntry entry, Consumer<DecisionLog.Failure> failed) {
+    void propose(SimProcess from, LogEntry entry, Consumer<DecisionLog.Failure> failed) {
         if (from == leader && agenda.chance(0.02)) {
             fail(() -> failed.accept(DecisionLog.Failure.REFUSED));
             return;
@@ -70,12 +70,12 @@ final class SimLog {
         if (agenda.chance(0.03)) {
             fail(inDoubt);
         }
-        Process by = from;
+        SimProcess by = from;
         commits.in(delay(), () -> commitNext(by));
     }
 
     /** Whatever the log lets through of a leader of before, it must not count. */
-    private void comeLate(Process from, LogEntry entry) {
+    private void comeLate(SimProcess from, LogEntry entry) {
         if (from.canSend() && entry instanceof LogEntry.Decisions && agenda.chance(0.2)) {
             agenda.in(agenda.between(0, Agenda.SECOND), () -> commit(entry));
         }
@@ -89,7 +89,7 @@ final class SimLog {
         agenda.in(agenda.between(0, 200 * Agenda.MILLI), failed);
     }
 
-    private void commitNext(Process by) {
+    private void commitNext(SimProcess by) {
         if (by == leader && !stuck && !appended.isEmpty()) {
             commit(appended.remove().entry());
         }
@@ -113,8 +113,8 @@ final class SimLog {
     }
 
     /** Another process leads, the same one again, or none. */
-    void lead(@Nullable Process next) {
-        Process before = leader;
+    void lead(@Nullable SimProcess next) {
+        SimProcess before = leader;
         int heard = (int) appended.stream().filter(Appended::isHeard).count();
         int survivors = heard == 0 ? 0 : agenda.pick(heard + 1);
         for (int i = 0; i < survivors; i++) {
@@ -141,7 +141,7 @@ final class SimLog {
         }
     }
 
-    private void forgetWhatIsUnknownTo(Process next) {
+    private void forgetWhatIsUnknownTo(SimProcess next) {
         while (committed.size() > next.applied()) {
             committed.removeLast();
         }

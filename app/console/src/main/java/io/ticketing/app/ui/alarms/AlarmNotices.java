@@ -49,6 +49,6 @@ final class AlarmNotices {
     }
 
     private boolean isTooSoon(Alarm first, long nowNanos) {
-        return nowNanos - first.start().nanos() < GATHER_NANOS || hasTold && nowNanos - toldNanos < APART_NANOS;
+        return nowNanos - first.start().nanos() < GATHER_NANOS || (hasTold && nowNanos - toldNanos < APART_NANOS);
     }
 }

@@ -89,7 +89,7 @@ public final class ThresholdsForm {
     /** Watches what is typed, if it can be read. */
     public void add() {
         follow();
-        if (!isFull() && reading().orElse(null) instanceof Reading.Readable(Threshold threshold)) {
+        if (!isFull() && reading().orElse(null) instanceof Reading.Valid(Threshold threshold)) {
             save(Stream.concat(written.stream(), Stream.of(threshold.text())).toList());
             typed.set("");
         }
@@ -148,7 +148,7 @@ public final class ThresholdsForm {
     }
 
     private static Stream<Threshold> threshold(String text) {
-        return ThresholdReader.read(text) instanceof Reading.Readable(Threshold threshold)
+        return ThresholdReader.read(text) instanceof Reading.Valid(Threshold threshold)
                 ? Stream.of(threshold)
                 : Stream.empty();
     }

@@ -101,14 +101,14 @@ final class ThresholdsStrip extends VBox {
     }
 
     private String meaning(String written) {
-        return ThresholdReader.read(written) instanceof Reading.Readable readable
+        return ThresholdReader.read(written) instanceof Reading.Valid readable
                 ? texts.text("takeback.hint", words.meaning(readable.threshold()))
                 : "";
     }
 
     private void judge() {
         Optional<Reading> reading = form.reading();
-        boolean isReadable = reading.orElse(null) instanceof Reading.Readable;
+        boolean isReadable = reading.orElse(null) instanceof Reading.Valid;
         boolean isWrong = reading.isPresent() && !isReadable;
         add.setDisable(!isReadable || form.isFull());
         field.pseudoClassStateChanged(PROBLEM, isWrong);
@@ -118,8 +118,8 @@ final class ThresholdsStrip extends VBox {
 
     private String say(Reading reading) {
         return switch (reading) {
-            case Reading.Readable readable when !form.isFull() -> words.meaning(readable.threshold());
-            case Reading.Readable _ -> texts.text("full", ThresholdsForm.MAX);
+            case Reading.Valid readable when !form.isFull() -> words.meaning(readable.threshold());
+            case Reading.Valid _ -> texts.text("full", ThresholdsForm.MAX);
             case Reading.Unreadable unreadable -> words.problem(unreadable);
         };
     }

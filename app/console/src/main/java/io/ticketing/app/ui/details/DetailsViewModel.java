@@ -45,7 +45,7 @@ public final class DetailsViewModel {
         }
         return Optional.of(keys.row(selected)
                 .map(row -> ofRow(row, nowNanos))
-                .orElseGet(() -> new KeyDetails(selected, null, KeyStatus.RELEASED, false, events.lastOf(selected))));
+                .orElseGet(() -> new KeyDetails(selected, null, KeyStatus.RELEASED, events.lastOf(selected))));
     }
 
     /** The length of this key's queue over time; nothing while it is still being counted. */
@@ -55,6 +55,6 @@ public final class DetailsViewModel {
     }
 
     private KeyDetails ofRow(KeyRow row, long nowNanos) {
-        return new KeyDetails(row.key(), row.state(), row.status(nowNanos), row.isOurs(), events.lastOf(row.key()));
+        return new KeyDetails(row.key(), row.state(), row.status(nowNanos), events.lastOf(row.key()));
     }
 }

@@ -13,5 +13,4 @@ import org.jspecify.annotations.Nullable;
  * @param state as last observed; null when the server has dropped it
  * @param lastEvents newest first
  */
-public record KeyDetails(
-        Key key, @Nullable ObservedKey state, KeyStatus status, boolean ours, List<ObservedEvent> lastEvents) {}
+public record KeyDetails(Key key, @Nullable ObservedKey state, KeyStatus status, List<ObservedEvent> lastEvents) {}

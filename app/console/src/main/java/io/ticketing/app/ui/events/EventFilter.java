@@ -89,7 +89,7 @@ record EventFilter(
                 || within(word, WORDS.outcome(event.kind()))
                 || within(word, Long.toUnsignedString(event.fencingToken()))
                 || within(word, Long.toUnsignedString(event.owner()))
-                || word.startsWith("#") && within(word, Subjects.name(new Subject.OfOwner(event.owner())));
+                || (word.startsWith("#") && within(word, Subjects.name(new Subject.OfOwner(event.owner()))));
     }
 
     private static boolean within(String wanted, String whole) {

@@ -4,11 +4,13 @@ import io.ticketing.app.archive.EventLine;
 import io.ticketing.app.audit.AuditFile;
 import io.ticketing.app.audit.AuditLine;
 import io.ticketing.app.drawing.Drawing;
+import io.ticketing.app.drawing.Html;
 import io.ticketing.app.drawing.LineChart;
 import io.ticketing.app.drawing.Sketch;
 import io.ticketing.app.insight.Blocker;
 import io.ticketing.app.insight.Blockers;
 import io.ticketing.app.names.Names;
+import io.ticketing.app.table.Column;
 import io.ticketing.app.table.Columns;
 import io.ticketing.app.table.EventColumns;
 import io.ticketing.app.ui.alarms.AlarmColumns;
@@ -41,6 +43,24 @@ import java.util.stream.Stream;
 
 /** An incident as a page, in the language of the console. Bounded, and says what it leaves out. Used once, on any thread. */
 final class IncidentPage {
+    private static final String STYLE =
+            """
+            body { font: 15px/1.5 system-ui, sans-serif; color: var(--TEXT); background: var(--SURFACE);
+                   max-width: 76rem; margin: 2rem auto; padding: 0 1.5rem; overflow-wrap: anywhere }
+            header { border-left: 5px solid var(--MUTED); padding-left: 1rem } header p { margin: .2rem 0 }
+            .WRONG { border-color: var(--ALARM) } .CALM { border-color: var(--HELD) }
+            h1 { font-size: 1.5rem; line-height: 1.3; margin: 0 0 .5rem } h2 { font-size: 1.15rem; margin: 2rem 0 .5rem }
+            a { color: var(--ACCENT) } small, th { color: var(--MUTED) } summary { cursor: pointer }
+            .charts { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(28rem, 100%), 1fr)); gap: 1rem; margin-top: 1.5rem }
+            figure { margin: 0 } figcaption { font-weight: 600 } svg { width: 100%; height: auto }
+            rect { shape-rendering: crispEdges }
+            details details, details ul { margin: 0 0 0 .3rem; padding-left: 1.3rem; border-left: 1px solid var(--LINE); list-style: none }
+            li details { margin: 0 } body > details > summary { font-weight: 600; margin-top: .4rem }
+            table { border-collapse: collapse; width: 100%; font-size: .87rem; overflow-wrap: normal }
+            th, td { text-align: left; font-weight: 400; padding: .15rem 1rem .15rem 0; border-bottom: 1px solid var(--TRACK) }
+            @media screen { .rows, details ul { max-height: 19rem; overflow: auto } }
+            """;
+
     private static final int MAX_FINDINGS = 20;
     private static final int MAX_ROWS = 300;
     private static final double CHART_WIDTH = 580;
@@ -61,7 +81,7 @@ final class IncidentPage {
                 incident.server().clientText(),
                 Formats.dateTime(incident.moment()),
                 ZoneId.systemDefault().getId());
-        this.html = new Html(title, incident.colours());
+        this.html = new Html(title, incident.colours(), STYLE);
     }
 
     /**
@@ -236,7 +256,11 @@ final class IncidentPage {
         if (rows.isEmpty()) {
             html.text("p", texts.text("none"));
         } else {
-            html.table(columns, rows.stream().limit(MAX_ROWS).toList(), situation);
+            html.within(
+                    "div class=rows",
+                    () -> html.within(
+                            "table",
+                            () -> rows(columns, rows.stream().limit(MAX_ROWS).toList())));
             more(rows.size() - MAX_ROWS);
         }
     }
@@ -244,6 +268,18 @@ final class IncidentPage {
     private void more(int count) {
         if (count > 0) {
             html.text("small", texts.text("more", count));
+        }
+    }
+
+    /** With the columns that the screen has. */
+    private <R> void rows(Columns<R> columns, List<R> rows) {
+        List<Column<R>> shown = columns.onScreen();
+        long nowNanos = situation.now().nowNanos();
+        html.within("tr", () -> shown.forEach(column -> html.text("th", columns.title(column.id()))));
+        for (R row : rows) {
+            html.within(
+                    "tr",
+                    () -> shown.forEach(column -> html.text("td", column.text(row, nowNanos, situation.names()))));
         }
     }
 }

@@ -7,6 +7,7 @@ import javafx.scene.control.ChoiceBox;
 public final class WordBox<E extends Enum<E>> extends ChoiceBox<E> {
     /** These, of which the first is chosen. */
     @SafeVarargs
+    @SuppressWarnings("varargs") // The list copies the values.
     public WordBox(Function<E, String> words, E... values) {
         getItems().setAll(values);
         setValue(values[0]);

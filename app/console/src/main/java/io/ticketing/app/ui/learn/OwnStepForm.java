@@ -72,7 +72,7 @@ record OwnStepForm(String actor, Request request, String key, String waitSeconds
 
     private TokenChoice tokenChoice() {
         OptionalLong typed = new ReleaseForm(key, token).fencingToken();
-        return typed.isPresent() ? new TokenChoice.Number(typed.getAsLong()) : new TokenChoice.Latest();
+        return typed.isPresent() ? new TokenChoice.Literal(typed.getAsLong()) : new TokenChoice.Latest();
     }
 
     private Step release() {

@@ -67,7 +67,7 @@ final class ScenarioShelf {
     private void take(ReadOutcome outcome) {
         switch (outcome) {
             case ReadOutcome.Unreadable(List<ScenarioProblem> found) -> problems.set(found);
-            case ReadOutcome.Readable(Scenario scenario) -> {
+            case ReadOutcome.Valid(Scenario scenario) -> {
                 problems.set(List.of());
                 put(scenario);
                 chosen.set(scenario);

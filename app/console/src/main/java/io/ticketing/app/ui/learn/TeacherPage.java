@@ -1,15 +1,14 @@
 package io.ticketing.app.ui.learn;
 
+import io.ticketing.app.drawing.Html;
 import io.ticketing.app.drawing.Ink;
 import io.ticketing.app.drawing.Sketch;
-import io.ticketing.app.drawing.Svg;
 import io.ticketing.app.scenario.Scenario;
 import io.ticketing.app.scenario.ScenarioRun;
 import io.ticketing.app.scenario.StepReport;
 import io.ticketing.app.teaching.StoryStage;
 import io.ticketing.app.ui.kit.Charts;
 import io.ticketing.app.ui.stage.StageDrawing;
-import io.ticketing.app.words.Markup;
 import io.ticketing.app.words.Texts;
 import java.util.List;
 import java.util.Map;
@@ -53,34 +52,32 @@ final class TeacherPage {
 
     /** In the language of the moment. */
     String of(List<Scenario> lessons) {
-        StringBuilder page = new StringBuilder("<!DOCTYPE html>\n<html lang=\"" + (Texts.isGerman() ? "de" : "en")
-                        + "\"><meta charset=\"utf-8\">")
-                .append(element("title", texts.text("page.title")))
-                .append(element("style", STYLE));
-        for (Scenario lesson : lessons) {
-            page.append("<section>")
-                    .append(element("h1", ScenarioTexts.said(lesson.title())))
-                    .append(element("p", ScenarioTexts.said(lesson.explanation())))
-                    .append("<table>");
-            List<StepReport> reports = ScenarioRun.reportsOf(lesson);
-            for (int done = 1; done <= reports.size(); done++) {
-                page.append(row(lesson, reports.subList(0, done)));
-            }
-            page.append("</table>").append(element("h3", words.summary(lesson))).append("</section>\n");
-        }
-        return page.append("</html>\n").toString();
+        Html html = new Html(texts.text("page.title"), COLOURS, STYLE);
+        lessons.forEach(lesson -> html.within("section", () -> lesson(html, lesson)));
+        return html.done();
     }
 
-    private String row(Scenario lesson, List<StepReport> done) {
+    private void lesson(Html html, Scenario lesson) {
+        html.text("h1", ScenarioTexts.said(lesson.title()));
+        html.text("p", ScenarioTexts.said(lesson.explanation()));
+        List<StepReport> reports = ScenarioRun.reportsOf(lesson);
+        html.within("table", () -> {
+            for (int done = 1; done <= reports.size(); done++) {
+                row(html, lesson, reports.subList(0, done));
+            }
+        });
+        html.text("h3", words.summary(lesson));
+    }
+
+    private void row(Html html, Scenario lesson, List<StepReport> done) {
         Sketch sketch = new Sketch(270, 126, Charts.EM);
         StageDrawing.draw(sketch, StoryStage.after(lesson, done));
-
-        return "<tr><td>" + element("b", words.question(done.getLast().step()))
-                + element("p", words.answer(done.getLast())) + "</td><td>" + new Svg(COLOURS).element(sketch.done())
-                + "</td></tr>\n";
-    }
-
-    private static String element(String name, String text) {
-        return "<" + name + ">" + Markup.escaped(text) + "</" + name + ">\n";
+        html.within("tr", () -> {
+            html.within("td", () -> {
+                html.text("b", words.question(done.getLast().step()));
+                html.text("p", words.answer(done.getLast()));
+            });
+            html.within("td", () -> html.drawing(sketch.done()));
+        });
     }
 }

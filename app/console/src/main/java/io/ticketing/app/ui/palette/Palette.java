@@ -94,7 +94,7 @@ public final class Palette {
 
     private void clicked(MouseEvent event) {
         EventTarget target = event.getTarget();
-        if (event.getClickCount() == 1 && target != found) {
+        if (event.getClickCount() == 1 && !found.equals(target)) {
             run();
         }
     }

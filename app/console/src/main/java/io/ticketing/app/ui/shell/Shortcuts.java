@@ -33,13 +33,13 @@ final class Shortcuts {
 
     /** Whether the event asks for the list of shortcuts; where the slash needs Shift, with it. */
     static boolean isHelp(KeyEvent event) {
-        return HELP.match(event) || event.isShortcutDown() && isSlash(event);
+        return HELP.match(event) || (event.isShortcutDown() && isSlash(event));
     }
 
     private static boolean isSlash(KeyEvent event) {
         return event.getCode() == KeyCode.SLASH
                 || event.getCode() == KeyCode.DIVIDE
-                || event.getCode() == KeyCode.DIGIT7 && event.isShiftDown();
+                || (event.getCode() == KeyCode.DIGIT7 && event.isShiftDown());
     }
 
     /** Keyboards have the plus in different places, with Shift and without. */

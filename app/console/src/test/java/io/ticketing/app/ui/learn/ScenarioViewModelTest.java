@@ -23,7 +23,7 @@ class ScenarioViewModelTest {
     private final ScenarioViewModel model = new ScenarioViewModel(scenario("r1-hand-over"));
 
     private static Scenario scenario(String name) {
-        return ScenarioFiles.read(name) instanceof ReadOutcome.Readable(Scenario scenario)
+        return ScenarioFiles.read(name) instanceof ReadOutcome.Valid(Scenario scenario)
                 ? scenario
                 : fail(name + " cannot be read");
     }

@@ -10,7 +10,7 @@ import java.util.OptionalLong;
 /** Is where a test puts it, and keeps what it was asked for. */
 final class FakePlayer implements Player {
     final List<String> asked = new ArrayList<>();
-    ReplayStatus status = new ReplayStatus(0, false, 1, false, OptionalLong.empty(), Optional.empty());
+    ReplayStatus status = new ReplayStatus(0, false, false, OptionalLong.empty(), Optional.empty());
 
     @Override
     public ReplayStatus status() {

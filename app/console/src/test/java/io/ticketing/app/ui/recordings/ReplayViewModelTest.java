@@ -66,7 +66,7 @@ class ReplayViewModelTest {
     @Test
     void oneButtonPlaysAndPauses() {
         model.playOrPause();
-        player.status = new ReplayStatus(START, true, 1, false, OptionalLong.empty(), Optional.empty());
+        player.status = new ReplayStatus(START, true, false, OptionalLong.empty(), Optional.empty());
         model.playOrPause();
 
         assertThat(player.asked).containsExactly("play", "pause");
@@ -81,7 +81,7 @@ class ReplayViewModelTest {
     }
 
     private void seen(long nanos, boolean isReading) {
-        player.status = new ReplayStatus(nanos, false, 1, isReading, OptionalLong.empty(), Optional.empty());
+        player.status = new ReplayStatus(nanos, false, isReading, OptionalLong.empty(), Optional.empty());
         model.tick();
     }
 }

@@ -63,7 +63,7 @@ final class BusyServer {
                 script.queued(waiting[i], key);
             }
             for (long waiter : waiting) {
-                long hold = meanHoldMillis / 2 + random.nextInt(meanHoldMillis);
+                long hold = meanHoldMillis / 2L + random.nextInt(meanHoldMillis);
                 script.after(hold * MILLI).released(MatrixRow.R1, holder, held, hold, key);
                 script.handed(MatrixRow.R1, waiter, ++token, held, (script.now - since) / MILLI, key);
                 holder = waiter;

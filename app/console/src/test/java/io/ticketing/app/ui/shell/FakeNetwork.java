@@ -127,6 +127,7 @@ final class FakeNetwork implements Network {
     }
 
     /** Answers at once with the outcome that was set. */
+    @SuppressWarnings("AnnotateFormatMethod") // The last value is not for the pattern.
     private final class FakeClient implements TicketingClient {
         private final Target target;
 

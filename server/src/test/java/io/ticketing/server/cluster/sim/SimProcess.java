@@ -15,7 +15,7 @@ import java.io.UncheckedIOException;
 import java.util.function.Consumer;
 
 /** One life of a node, from its start to its death: the real loop and replica, and what applies the log to them. */
-final class Process {
+final class SimProcess {
     private static final LockLimits LIMITS = new LockLimits(2, 6, 100, 100, 100);
 
     final int slot;
@@ -44,7 +44,7 @@ final class Process {
     private boolean saidElected;
     private boolean saidReady;
 
-    Process(int slot, Agenda agenda, SimLog log, Truth truth, Flaw flaw) {
+    SimProcess(int slot, Agenda agenda, SimLog log, Truth truth, Flaw flaw) {
         this.slot = slot;
         this.agenda = agenda;
         this.log = log;
