@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Runs {@link Contention} on ours and on theirs in turn; the ratios within each round are the figures. Wants a directory for data,
+ * Runs {@link ContendedLoad} on ours and on theirs in turn; the ratios within each round are the figures. Wants a directory for data,
  * and takes whose the others are (hazelcast, zookeeper or etcd) and the number of rounds, which follow a minute of warming up for each side.
  */
 final class ClusterComparison {
@@ -22,15 +22,15 @@ final class ClusterComparison {
         int rounds = Integer.parseInt(arguments.length > 2 ? arguments[2] : ROUNDS);
         Path directory = Files.createTempDirectory(Files.createDirectories(Path.of(arguments[0])), "nodes-");
         System.out.println("Data and logs of the nodes are in " + directory + ".");
-        try (Locks ours = TicketingLocks.open(directory);
-                Locks theirs = theirs(arguments.length > 1 ? arguments[1] : "hazelcast", directory)) {
+        try (ComparedLocks ours = TicketingLocks.open(directory);
+                ComparedLocks theirs = theirs(arguments.length > 1 ? arguments[1] : "hazelcast", directory)) {
             warmUp(ours);
             warmUp(theirs);
             compare(ours, theirs, rounds);
         }
     }
 
-    private static Locks theirs(String whose, Path directory) throws IOException, InterruptedException {
+    private static ComparedLocks theirs(String whose, Path directory) throws IOException, InterruptedException {
         return switch (whose) {
             case "hazelcast" -> HazelcastLocks.open();
             case "zookeeper" -> ZooKeeperLocks.open(directory);
@@ -41,19 +41,19 @@ final class ClusterComparison {
     }
 
     /** For as long on either side, however many rounds that are. */
-    private static void warmUp(Locks locks) throws InterruptedException {
+    private static void warmUp(ComparedLocks locks) throws InterruptedException {
         long endNanos = System.nanoTime() + WARM_UP_NANOS;
         while (System.nanoTime() - endNanos < 0) {
-            System.out.println("warming up: " + locks.name() + ": " + Contention.run(locks));
+            System.out.println("warming up: " + locks.name() + ": " + ContendedLoad.run(locks));
         }
     }
 
-    private static void compare(Locks ours, Locks theirs, int rounds) throws InterruptedException {
-        List<Contention.Result> ourResults = new ArrayList<>();
-        List<Contention.Result> theirResults = new ArrayList<>();
+    private static void compare(ComparedLocks ours, ComparedLocks theirs, int rounds) throws InterruptedException {
+        List<ContendedLoad.Result> ourResults = new ArrayList<>();
+        List<ContendedLoad.Result> theirResults = new ArrayList<>();
         for (int i = 0; i < rounds; i++) {
-            ourResults.add(Contention.run(ours));
-            theirResults.add(Contention.run(theirs));
+            ourResults.add(ContendedLoad.run(ours));
+            theirResults.add(ContendedLoad.run(theirs));
         }
         double[] ratios = IntStream.range(0, rounds)
                 .mapToDouble(i ->
@@ -67,9 +67,9 @@ final class ClusterComparison {
                 rounds, ratios[rounds / 2], ratios[0], ratios[rounds - 1]);
     }
 
-    private static void print(Locks locks, List<Contention.Result> results) {
-        Contention.Result median = results.stream()
-                .sorted(Comparator.comparingDouble(Contention.Result::opsPerSecond))
+    private static void print(ComparedLocks locks, List<ContendedLoad.Result> results) {
+        ContendedLoad.Result median = results.stream()
+                .sorted(Comparator.comparingDouble(ContendedLoad.Result::opsPerSecond))
                 .toList()
                 .get(results.size() / 2);
         System.out.println(locks.name() + ", median round: " + median);

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Three nodes of etcd, each a process, log synced to disk, and the locks of its own lock service. */
-final class EtcdLocks implements Locks {
+final class EtcdLocks implements ComparedLocks {
     private static final int SIZE = 3;
     private static final int FIRST_CLIENT_PORT = 23_901;
     private static final int FIRST_PEER_PORT = 23_911;
@@ -27,9 +27,9 @@ final class EtcdLocks implements Locks {
     private final Members members;
     private final Client client;
     /** One for each task, since a lease has at most one place in a lock's queue. */
-    private final BlockingQueue<Long> leases = new ArrayBlockingQueue<>(Contention.TASKS);
+    private final BlockingQueue<Long> leases = new ArrayBlockingQueue<>(ContendedLoad.TASKS);
 
-    private final AtomicReferenceArray<Held> held = new AtomicReferenceArray<>(Contention.KEYS);
+    private final AtomicReferenceArray<Held> held = new AtomicReferenceArray<>(ContendedLoad.KEYS);
 
     /** What a release needs. */
     private record Held(ByteSequence place, long lease) {}
@@ -77,7 +77,7 @@ final class EtcdLocks implements Locks {
 
     private void lease() throws IOException, InterruptedException {
         try {
-            for (int i = 0; i < Contention.TASKS; i++) {
+            for (int i = 0; i < ContendedLoad.TASKS; i++) {
                 leases.add(client.getLeaseClient()
                         .grant(LEASE_SECONDS)
                         .get(PATIENCE_SECONDS, TimeUnit.SECONDS)
@@ -98,7 +98,7 @@ final class EtcdLocks implements Locks {
     public long acquire(int key) throws InterruptedException {
         long lease = leases.take();
         ByteSequence name = ByteSequence.from("bench-" + key, StandardCharsets.UTF_8);
-        LockResponse granted = Locks.await(client.getLockClient().lock(name, lease));
+        LockResponse granted = ComparedLocks.await(client.getLockClient().lock(name, lease));
         held.set(key, new Held(granted.getKey(), lease));
         return granted.getHeader().getRevision();
     }
@@ -106,7 +106,7 @@ final class EtcdLocks implements Locks {
     @Override
     public void release(int key, long fencingToken) throws InterruptedException {
         Held mine = held.get(key);
-        var _ = Locks.await(client.getLockClient().unlock(mine.place()));
+        var _ = ComparedLocks.await(client.getLockClient().unlock(mine.place()));
         leases.add(mine.lease());
     }
 

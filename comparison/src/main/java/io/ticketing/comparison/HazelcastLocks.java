@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** Three members of Hazelcast, each a process, that replicate locks by Raft in memory. */
-final class HazelcastLocks implements Locks {
+final class HazelcastLocks implements ComparedLocks {
     static final String CLUSTER = "comparison";
     private static final int FIRST_PORT = 23_701;
     static final List<String> ADDRESSES =
@@ -25,7 +25,7 @@ final class HazelcastLocks implements Locks {
     private HazelcastLocks(Members members, HazelcastInstance client) {
         this.members = members;
         this.client = client;
-        this.locks = IntStream.range(0, Contention.KEYS)
+        this.locks = IntStream.range(0, ContendedLoad.KEYS)
                 .mapToObj(i -> client.getCPSubsystem().getLock("bench-" + i))
                 .toList();
     }

@@ -24,7 +24,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 
 /** Three nodes of ours, each a process, log on disk and synced. */
-final class TicketingLocks implements Locks {
+final class TicketingLocks implements ComparedLocks {
     private static final int FIRST_PORT = 23_225;
     private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final int WAIT_SECONDS = 30;
@@ -33,7 +33,7 @@ final class TicketingLocks implements Locks {
     private final LocalCluster cluster;
     private final NettyTicketingClient client;
     private final OwnerSource owners = new OwnerSource(new Random());
-    private final List<KeySet> keys = IntStream.range(0, Contention.KEYS)
+    private final List<KeySet> keys = IntStream.range(0, ContendedLoad.KEYS)
             .mapToObj(i -> KeySet.of(Key.of("bench-" + i)))
             .toList();
 
@@ -62,7 +62,7 @@ final class TicketingLocks implements Locks {
     @Override
     public long acquire(int key) throws InterruptedException {
         AcquireRequest request = new AcquireRequest(keys.get(key), WAIT_SECONDS, LEASE_SECONDS, owners.next());
-        AcquireOutcome outcome = Locks.await(client.acquire(request));
+        AcquireOutcome outcome = ComparedLocks.await(client.acquire(request));
         if (outcome instanceof AcquireOutcome.Granted granted) {
             return granted.fencingToken();
         }
@@ -71,7 +71,7 @@ final class TicketingLocks implements Locks {
 
     @Override
     public void release(int key, long fencingToken) throws InterruptedException {
-        ReleaseOutcome outcome = Locks.await(client.release(new ReleaseRequest(keys.get(key), fencingToken)));
+        ReleaseOutcome outcome = ComparedLocks.await(client.release(new ReleaseRequest(keys.get(key), fencingToken)));
         if (!(outcome instanceof ReleaseOutcome.Released)) {
             throw new IllegalStateException("Not released: " + outcome);
         }

@@ -17,7 +17,7 @@ import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 import org.slf4j.LoggerFactory;
 
 /** Three nodes of ZooKeeper, each a process, log synced to disk, and the locks of Curator. */
-final class ZooKeeperLocks implements Locks {
+final class ZooKeeperLocks implements ComparedLocks {
     private static final int SIZE = 3;
     private static final int FIRST_CLIENT_PORT = 23_801;
     private static final int FIRST_PEER_PORT = 23_811;
@@ -31,7 +31,7 @@ final class ZooKeeperLocks implements Locks {
     private ZooKeeperLocks(Members members, CuratorFramework client) {
         this.members = members;
         this.client = client;
-        this.locks = IntStream.range(0, Contention.KEYS)
+        this.locks = IntStream.range(0, ContendedLoad.KEYS)
                 .mapToObj(i -> new Mutex(client, "/bench-" + i))
                 .toList();
     }
@@ -66,7 +66,7 @@ final class ZooKeeperLocks implements Locks {
             members.close();
             throw new IOException("ZooKeeper does not serve; see that its ports are free.");
         }
-        for (int key = 0; key < Contention.KEYS; key++) {
+        for (int key = 0; key < ContendedLoad.KEYS; key++) {
             makeFolder(client, "/bench-" + key);
         }
         return new ZooKeeperLocks(members, client);

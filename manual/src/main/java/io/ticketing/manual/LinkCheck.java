@@ -34,16 +34,16 @@ final class LinkCheck {
     }
 
     private Optional<String> wrongWith(Page page, Page.Link link) {
-        if (!Targets.isRelative(link.target())) {
+        if (!LinkTargets.isRelative(link.target())) {
             return Optional.empty();
         }
-        String path = Targets.path(link.target());
+        String path = LinkTargets.path(link.target());
         Path target = path.isEmpty()
                 ? page.source()
                 : page.source().resolveSibling(path).normalize();
         Page to = pages.get(target);
         if (to != null) {
-            return Targets.anchor(link.target())
+            return LinkTargets.anchor(link.target())
                     .filter(anchor -> !to.anchors().contains(anchor))
                     .map(anchor -> target + " has no heading #" + anchor + "; it has " + to.anchors() + ".");
         }

@@ -57,26 +57,26 @@ final class Manual {
         return Stream.of(startOf(page).source(), page.source().resolveSibling(START))
                 .flatMap(start -> Optional.ofNullable(pages.get(start)).stream())
                 .flatMap(start -> start.links().stream().map(link -> start.source()
-                        .resolveSibling(Targets.path(link.target()))
+                        .resolveSibling(LinkTargets.path(link.target()))
                         .normalize()))
                 .anyMatch(page.source()::equals);
     }
 
     private Page startOf(Page page) {
-        Path source = Layout.languageFolder(page.source()).resolve(START);
+        Path source = PageLayout.languageFolder(page.source()).resolve(START);
         return Optional.ofNullable(pages.get(source))
                 .orElseThrow(() -> new IllegalStateException("The manual needs a page " + source + "."));
     }
 
     /** Writes the site; files of an earlier one are overwritten. */
     void write(Path site) throws IOException {
-        Layout layout = new Layout();
+        PageLayout layout = new PageLayout();
         for (Page page : pages.values()) {
             Path file = site.resolve(page.file().toString());
             Files.createDirectories(file.getParent());
             Files.writeString(file, layout.render(page, startOf(page), inOtherLanguage(page)));
         }
-        Files.writeString(site.resolve("style.css"), Layout.resource("style.css"));
+        Files.writeString(site.resolve("style.css"), PageLayout.resource("style.css"));
         for (Path picture : files(".png")) {
             Path file = site.resolve(picture.toString());
             Files.createDirectories(file.getParent());
@@ -86,7 +86,7 @@ final class Manual {
 
     /** Pages in two languages have the same name. */
     private Optional<Page> inOtherLanguage(Page page) {
-        Path folder = Layout.languageFolder(page.source());
+        Path folder = PageLayout.languageFolder(page.source());
         Path other =
                 folder.toString().isEmpty() ? Path.of("de").resolve(page.source()) : folder.relativize(page.source());
         return Optional.ofNullable(pages.get(other));

@@ -53,8 +53,8 @@ final class PageReader {
     /** Pages refer to each other's sources, which is right where sources are shown. */
     private static void pointIntoTheSite(Node node, String tag, Map<String, String> attributes) {
         String href = attributes.get("href");
-        if (href != null && Targets.isRelative(href)) {
-            attributes.put("href", Targets.inSite(href));
+        if (href != null && LinkTargets.isRelative(href)) {
+            attributes.put("href", LinkTargets.inSite(href));
         }
     }
 

@@ -7,7 +7,7 @@ final class EventSequence {
     private String serverId = "";
     private long next;
 
-    /** A server that was started anew under our eyes has a history of its own, and all of it is wanted. */
+    /** A server that was started anew under our eyes has events of its own, and all of them are wanted. */
     void serverIs(String id) {
         if (!serverId.equals(id)) {
             next = serverId.isEmpty() ? 0 : 1;

@@ -68,8 +68,8 @@ final class Admission {
             return "This node is no member yet; take it in with \"ticketing members add " + slot + " HOST:PORT\".";
         }
         return anyHasData
-                ? "This node started without data, and the cluster has a history: it does not vote until a majority"
-                        + " that knows that history lets it in. Start the missing nodes; if their data are lost for"
+                ? "This node started without data, and the cluster has a log: it does not vote until a majority"
+                        + " that knows that log lets it in. Start the missing nodes; if their data are lost for"
                         + " good, see \"ticketing members recover --help\"."
                 : "This node has no data, and has not heard from the nodes at slots " + notSeenEmpty
                         + ", which may have some. Start them; to begin without them, see"

@@ -96,7 +96,7 @@ public final class NewGeneration implements AutoCloseable {
             if (others.leader().isPresent()) {
                 throw new IOException("The cluster has a leader, at slot "
                         + others.leader().get().slot()
-                        + ", and needs no new history. Start this node; without data it learns all from the others.");
+                        + ", and needs no new generation. Start this node; without data it learns all from the others.");
             }
             List<Integer> running = others.nodes().stream()
                     .filter(SurveyedNode::hasData)

@@ -97,7 +97,7 @@ final class Participation implements PeerRules {
     private void enter(long term) throws IOException {
         StatusReader own = status();
         if (Generations.of(term) != Generations.of(own.term()) && (own.hasData() || term < own.term())) {
-            throw new IOException("Term " + term + " belongs to another history of this cluster.");
+            throw new IOException("Term " + term + " belongs to another generation of this cluster.");
         }
         ceiling.cover(term);
     }

@@ -36,7 +36,7 @@ final class Supervision implements AutoCloseable {
     private final NodeParts parts;
     private final IntConsumer handOverTo;
     private final Watchdog watchdog;
-    private final FindingLog log = new FindingLog();
+    private final HealthProblemLog log = new HealthProblemLog();
     private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(
             THREADS,
             Thread.ofPlatform().daemon().name("ticketing-raft-supervision-", 0).factory());

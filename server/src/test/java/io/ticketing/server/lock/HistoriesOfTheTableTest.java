@@ -25,7 +25,7 @@ class HistoriesOfTheTableTest {
     @Test
     void whatTheTableDoesIsPossible() {
         Seeds.each(1_500, random -> {
-            List<Operation> operations = Seen.by(run(random), random);
+            List<Operation> operations = ClientHistory.by(run(random), random);
 
             assertThat(check(operations)).isInstanceOf(Verdict.Possible.class);
         });
@@ -34,7 +34,7 @@ class HistoriesOfTheTableTest {
     @Test
     void aTokenThatIsUsedAgainIsFound() {
         Seeds.each(500, random -> {
-            List<Operation> operations = Seen.by(run(random), random);
+            List<Operation> operations = ClientHistory.by(run(random), random);
             List<Operation> grants = only(operations, Outcome.Granted.class);
             if (grants.size() > 1) {
                 Operation copied = grants.get(random.nextInt(grants.size() - 1));
@@ -48,7 +48,7 @@ class HistoriesOfTheTableTest {
     @Test
     void aReleaseThatIsCarriedOutAgainIsFound() {
         Seeds.each(500, random -> {
-            List<Operation> operations = Seen.by(run(random), random);
+            List<Operation> operations = ClientHistory.by(run(random), random);
             for (Operation released : only(operations, Outcome.Released.class)) {
                 List<Operation> more = new ArrayList<>(operations);
                 more.add(new Operation(
@@ -67,7 +67,7 @@ class HistoriesOfTheTableTest {
     @Test
     void aHolderThatIsToldThatItIsNoneIsFound() {
         Seeds.each(500, random -> {
-            List<Operation> operations = longLeases(Seen.by(run(random), random));
+            List<Operation> operations = longLeases(ClientHistory.by(run(random), random));
             if (!(check(operations) instanceof Verdict.Possible)) {
                 return;
             }
@@ -87,7 +87,7 @@ class HistoriesOfTheTableTest {
         AtomicInteger found = new AtomicInteger();
         Seeds.each(500, random -> {
             Run run = run(random);
-            List<Operation> operations = Seen.by(run, random);
+            List<Operation> operations = ClientHistory.by(run, random);
             boolean overtaken = run.history.stream()
                     .flatMap(applied -> applied.effects().stream())
                     .filter(Effect.Expired.class::isInstance)

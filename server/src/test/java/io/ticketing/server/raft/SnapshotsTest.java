@@ -84,7 +84,7 @@ class SnapshotsTest {
     }
 
     private RaftNode start(int slot, Replica replica) throws IOException {
-        return RaftStart.of(configOf(slot), replica, new Ears(slot), System::nanoTime);
+        return RaftStart.of(configOf(slot), replica, new RecordedEvents(slot), System::nanoTime);
     }
 
     /** Whoever leads is asked until all have it: what comes twice does not count, and on a busy machine leaders change. */
@@ -159,10 +159,10 @@ class SnapshotsTest {
     }
 
     /** Hears when entries may be proposed at a node, and nothing else. */
-    private final class Ears implements RaftEvents {
+    private final class RecordedEvents implements RaftEvents {
         private final int slot;
 
-        Ears(int slot) {
+        RecordedEvents(int slot) {
             this.slot = slot;
         }
 

@@ -12,7 +12,7 @@ import io.ticketing.app.drill.ReportJson;
 import io.ticketing.app.drill.ReportJunit;
 import io.ticketing.app.drill.ReportText;
 import io.ticketing.app.drill.Soundness;
-import io.ticketing.app.drill.TransferAsked;
+import io.ticketing.app.drill.ConfirmedTransfer;
 import io.ticketing.app.localcluster.ClusterPlan;
 import io.ticketing.app.localcluster.LocalCluster;
 import io.ticketing.app.localcluster.NodeEvents;
@@ -123,7 +123,7 @@ final class DrillCommand extends BaseCommand {
             print(ReportText.ENGLISH.summary(results));
             write(results);
             return codeOf(Soundness.of(results));
-        } catch (TransferAsked.Declined declined) {
+        } catch (ConfirmedTransfer.Declined declined) {
             return fail(ExitCode.DECLINED, String.valueOf(declined.getMessage()));
         } catch (IOException cannot) {
             return fail(ExitCode.USAGE, String.valueOf(cannot.getMessage()));
@@ -191,7 +191,7 @@ final class DrillCommand extends BaseCommand {
         FaultInjector faults =
                 switch (what) {
                     case BY_HAND -> FaultInjector.byHand(this::askForIt);
-                    case TRANSFER -> new TransferAsked(this::mayTransfer, attach.transfers(serverFlags())::awayFrom);
+                    case TRANSFER -> new ConfirmedTransfer(this::mayTransfer, attach.transfers(serverFlags())::awayFrom);
                     case SIGTERM,
                             SIGKILL,
                             PAUSE,

@@ -3,7 +3,7 @@ package io.ticketing.app.rehearsal;
 import io.ticketing.app.drill.Drill;
 import io.ticketing.app.drill.DrillPlan;
 import io.ticketing.app.drill.Fault;
-import io.ticketing.app.drill.TransferAsked;
+import io.ticketing.app.drill.ConfirmedTransfer;
 import io.ticketing.app.localcluster.ClusterPlan;
 import io.ticketing.app.localcluster.LocalCluster;
 import io.ticketing.app.localcluster.NodeEvents;
@@ -46,7 +46,7 @@ final class LeadersInTurn implements Runnable {
 
     private static void handOver(ClusterPlan plan) throws IOException, InterruptedException {
         ClientOptions clients = plan.clientOptions();
-        TransferAsked transfer = new TransferAsked(_ -> true, Transfers.in(plan)::awayFrom);
+        ConfirmedTransfer transfer = new ConfirmedTransfer(_ -> true, Transfers.in(plan)::awayFrom);
         var _ = new Drill(clients, plan.observers(), ObserverToken.NONE, transfer, TRANSFER, _ -> {}).run();
     }
 }

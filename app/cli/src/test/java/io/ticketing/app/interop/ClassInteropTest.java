@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.ticketing.app.drawing.Mark;
 import io.ticketing.app.drawing.Sketch;
 import io.ticketing.app.sandbox.ClassServer;
-import io.ticketing.app.scenario.KeyPicture;
+import io.ticketing.app.scenario.ScenarioKey;
 import io.ticketing.app.scenario.SentRequest;
 import io.ticketing.app.teaching.ClassRoster;
 import io.ticketing.app.teaching.ClientLanguage;
@@ -119,7 +119,7 @@ class ClassInteropTest {
     }
 
     private List<String> inLine() {
-        KeyPicture key = stage().key();
+        ScenarioKey key = stage().key();
         return Stream.concat(Stream.of(key.holder()), key.waiters().stream()).toList();
     }
 

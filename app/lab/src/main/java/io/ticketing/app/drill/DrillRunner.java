@@ -95,7 +95,7 @@ public final class DrillRunner implements Drills {
             Transfers transfers = Transfers.among(cluster.clients().addresses());
             return drill(
                     cluster,
-                    new TransferAsked(leader -> confirm(leader, listener), transfers::awayFrom),
+                    new ConfirmedTransfer(leader -> confirm(leader, listener), transfers::awayFrom),
                     plan,
                     listener);
         }

@@ -42,10 +42,10 @@ final class ExpectationCheck {
     }
 
     /** A sentence when what a key looks like is not what was written. */
-    static Optional<Problem> check(Step.Check step, Optional<KeyPicture> picture) {
-        String holder = picture.map(KeyPicture::holder).orElse(Step.Check.NOBODY);
-        List<String> waiters = picture.map(KeyPicture::waiters).orElse(List.of());
-        boolean expired = picture.map(KeyPicture::expired).orElse(false);
+    static Optional<Problem> check(Step.Check step, Optional<ScenarioKey> picture) {
+        String holder = picture.map(ScenarioKey::holder).orElse(Step.Check.NOBODY);
+        List<String> waiters = picture.map(ScenarioKey::waiters).orElse(List.of());
+        boolean expired = picture.map(ScenarioKey::expired).orElse(false);
         boolean same = step.holder().map(holder::equals).orElse(true)
                 && step.waiters().map(waiters::equals).orElse(true)
                 && step.expired().map(wanted -> wanted == expired).orElse(true);

@@ -81,7 +81,7 @@ public final class ScenarioRun {
     /** Does the next step. */
     public StepReport next() {
         Step step = ahead.removeFirst();
-        List<KeyPicture> before = server.pictures();
+        List<ScenarioKey> before = server.pictures();
         Did did = act(step);
         List<StepEffect> happened = server.drain();
         Optional<Problem> mismatch = did.problem().or(() -> take(happened)).or(() -> compare(step, happened));

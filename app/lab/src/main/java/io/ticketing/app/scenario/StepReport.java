@@ -22,6 +22,6 @@ public record StepReport(
         @Nullable SentRequest asked,
         @Nullable WriteResult written,
         List<StepEffect> effects,
-        List<KeyPicture> before,
-        List<KeyPicture> after,
+        List<ScenarioKey> before,
+        List<ScenarioKey> after,
         Optional<Problem> mismatch) {}

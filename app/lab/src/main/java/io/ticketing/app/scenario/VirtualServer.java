@@ -115,28 +115,28 @@ final class VirtualServer {
     }
 
     /** The registered keys in byte order. */
-    List<KeyPicture> pictures() {
+    List<ScenarioKey> pictures() {
         return table.keys().stream()
                 .sorted()
                 .flatMap(key -> picture(key).stream())
                 .toList();
     }
 
-    Optional<KeyPicture> picture(Key key) {
+    Optional<ScenarioKey> picture(Key key) {
         return table.view(key).map(this::picture);
     }
 
-    private KeyPicture picture(KeyView view) {
+    private ScenarioKey picture(KeyView view) {
         List<String> waiters = table.queue(view.key(), Integer.MAX_VALUE).stream()
                 .map(waiter -> actorOf(waiter.requester()))
                 .toList();
         KeyView.HolderView holder = view.holder();
         if (holder == null) {
-            return KeyPicture.unheld(view.key(), waiters);
+            return ScenarioKey.unheld(view.key(), waiters);
         }
         long left = Math.max(0, holder.leaseEndNanos() - nowNanos);
         String actor = holders.getOrDefault(holder.fencingToken(), "");
-        return new KeyPicture(view.key(), actor, holder.fencingToken(), holder.leaseNanos(), left, left == 0, waiters);
+        return new ScenarioKey(view.key(), actor, holder.fencingToken(), holder.leaseNanos(), left, left == 0, waiters);
     }
 
     private String actorOf(Requester requester) {

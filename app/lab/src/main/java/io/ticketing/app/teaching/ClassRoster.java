@@ -1,6 +1,6 @@
 package io.ticketing.app.teaching;
 
-import io.ticketing.app.scenario.KeyPicture;
+import io.ticketing.app.scenario.ScenarioKey;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
@@ -85,22 +85,22 @@ public final class ClassRoster {
 
     /** The class at this monotonic instant. A client that gave no name has a question mark. */
     public synchronized StageState stage(long nowNanos) {
-        KeyPicture key = contended == null ? KeyPicture.unheld(KEY, List.of()) : picture(contended, nowNanos);
+        ScenarioKey key = contended == null ? ScenarioKey.unheld(KEY, List.of()) : picture(contended, nowNanos);
         List<Person> people =
                 names.values().stream().distinct().map(Person::named).toList();
         return new StageState(nowNanos - startNanos, key, List.of(), people, Optional.empty());
     }
 
-    private KeyPicture picture(ObservedKey key, long nowNanos) {
+    private ScenarioKey picture(ObservedKey key, long nowNanos) {
         List<String> waiters =
                 key.queue().stream().map(waiter -> nameOf(waiter.owner())).toList();
         ObservedHolder holder = key.holder();
         if (holder == null) {
-            return KeyPicture.unheld(KEY, waiters);
+            return ScenarioKey.unheld(KEY, waiters);
         }
         long lease = TimeUnit.MILLISECONDS.toNanos(holder.leaseMillis());
         long left = Math.clamp(holder.leaseEndsNanos() - nowNanos, 0, lease);
-        return new KeyPicture(
+        return new ScenarioKey(
                 KEY, nameOf(holder.owner()), holder.fencingToken(), lease, left, key.isExpiredAt(nowNanos), waiters);
     }
 

@@ -1,6 +1,6 @@
 package io.ticketing.app.teaching;
 
-import io.ticketing.app.scenario.KeyPicture;
+import io.ticketing.app.scenario.ScenarioKey;
 import io.ticketing.app.scenario.WriteResult;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param people everybody, also those who hold the key or wait for it
  */
 public record StageState(
-        long clockNanos, KeyPicture key, List<KeyPicture> otherKeys, List<Person> people, Optional<Resource> resource) {
+        long clockNanos, ScenarioKey key, List<ScenarioKey> otherKeys, List<Person> people, Optional<Resource> resource) {
     /**
      * What the lock protects.
      *

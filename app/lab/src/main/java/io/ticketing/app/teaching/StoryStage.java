@@ -1,6 +1,6 @@
 package io.ticketing.app.teaching;
 
-import io.ticketing.app.scenario.KeyPicture;
+import io.ticketing.app.scenario.ScenarioKey;
 import io.ticketing.app.scenario.Scenario;
 import io.ticketing.app.scenario.Step;
 import io.ticketing.app.scenario.StepEffect;
@@ -48,12 +48,12 @@ public final class StoryStage {
                 : stage.state(done.getLast().atNanos(), done.getLast().after());
     }
 
-    private StageState state(long clockNanos, List<KeyPicture> keys) {
-        KeyPicture middle = keys.stream()
+    private StageState state(long clockNanos, List<ScenarioKey> keys) {
+        ScenarioKey middle = keys.stream()
                 .filter(one -> one.key().equals(key))
                 .findFirst()
-                .orElse(KeyPicture.unheld(key, List.of()));
-        List<KeyPicture> others =
+                .orElse(ScenarioKey.unheld(key, List.of()));
+        List<ScenarioKey> others =
                 keys.stream().filter(one -> !one.key().equals(key)).toList();
         return new StageState(clockNanos, middle, others, List.copyOf(people.values()), resource);
     }

@@ -115,7 +115,7 @@ final class ArchiveWriter {
         failedNanos = nanoTime.getAsLong();
         end();
         if (isNew) {
-            problems.accept(AppProblem.of("history.unkept", failed, folder.path()));
+            problems.accept(AppProblem.of("archive.unkept", failed, folder.path()));
         }
     }
 

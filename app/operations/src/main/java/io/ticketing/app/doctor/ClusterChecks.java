@@ -17,12 +17,12 @@ final class ClusterChecks {
     private static final long MUCH_LAG = 1_000;
 
     private final DoctorRequest request;
-    private final List<Examined> nodes;
+    private final List<ExaminedServer> nodes;
     private final List<HostPort> addresses;
     private final DiagnosisBuilder diagnosis = new DiagnosisBuilder(Diagnosis.CLUSTER);
 
     /** @param nodes whose addresses can be read */
-    ClusterChecks(DoctorRequest request, List<Examined> nodes) {
+    ClusterChecks(DoctorRequest request, List<ExaminedServer> nodes) {
         this.request = request;
         this.nodes = nodes;
         this.addresses = request.clients();
@@ -71,7 +71,7 @@ final class ClusterChecks {
 
     private Agreement askAll() throws InterruptedException {
         List<Agreement.Said> said = new ArrayList<>();
-        for (Examined node : nodes) {
+        for (ExaminedServer node : nodes) {
             Optional<NodeFigures> figures =
                     node.look().isPresent() ? node.look().get().figures() : Optional.empty();
             figures.ifPresent(newest -> said.add(new Agreement.Said(node.address(), newest)));

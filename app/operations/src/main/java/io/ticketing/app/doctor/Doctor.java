@@ -25,28 +25,28 @@ public final class Doctor {
 
     /** One for each address in their order, and of a cluster one for all together. Changes nothing at the servers. */
     public List<Diagnosis> examine() throws InterruptedException {
-        List<Examined> nodes = examineEach();
+        List<ExaminedServer> nodes = examineEach();
         try {
             List<Diagnosis> findings =
-                    new ArrayList<>(nodes.stream().map(Examined::findings).toList());
+                    new ArrayList<>(nodes.stream().map(ExaminedServer::findings).toList());
             if (nodes.size() > 1 && findings.stream().noneMatch(Diagnosis::isWrongAddress)) {
                 findings.add(new ClusterChecks(request, nodes).compare());
             }
             return findings;
         } finally {
-            nodes.forEach(Examined::close);
+            nodes.forEach(ExaminedServer::close);
         }
     }
 
-    private List<Examined> examineEach() throws InterruptedException {
+    private List<ExaminedServer> examineEach() throws InterruptedException {
 
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<Future<Examined>> running = IntStream.range(
+            List<Future<ExaminedServer>> running = IntStream.range(
                             0, request.addresses().size())
                     .mapToObj(index -> threads.submit(() -> examine(index)))
                     .toList();
-            List<Examined> nodes = new ArrayList<>();
-            for (Future<Examined> one : running) {
+            List<ExaminedServer> nodes = new ArrayList<>();
+            for (Future<ExaminedServer> one : running) {
                 nodes.add(one.get());
             }
             return nodes;
@@ -56,7 +56,7 @@ public final class Doctor {
     }
 
     /** All steps of the server at this index, in the order in which one needs the other. */
-    private Examined examine(int index) throws InterruptedException {
+    private ExaminedServer examine(int index) throws InterruptedException {
         String text = request.addresses().get(index);
         DiagnosisBuilder diagnosis = new DiagnosisBuilder(text);
         Optional<HostPort> address = AddressReading.read(text, diagnosis);
@@ -66,7 +66,7 @@ public final class Doctor {
         } else {
             diagnosis.skipped("the rest", "needs what failed");
         }
-        return new Examined(text, diagnosis.findings(), look);
+        return new ExaminedServer(text, diagnosis.findings(), look);
     }
 
     private boolean isSpokenTo(HostPort address, DiagnosisBuilder diagnosis) throws InterruptedException {

@@ -13,7 +13,7 @@ import java.util.Optional;
 /** What the signals of all nodes add up to. Used by one thread at a time. */
 final class KnownNodes {
     private final Map<HostPort, KnownNode> nodes = new LinkedHashMap<>();
-    private ClusterPast past = new ClusterPast();
+    private LeadershipFigures past = new LeadershipFigures();
 
     void accept(HostPort node, ObserverSignal signal) {
         KnownNode known = known(node);
@@ -37,7 +37,7 @@ final class KnownNodes {
 
     void clear() {
         nodes.clear();
-        past = new ClusterPast();
+        past = new LeadershipFigures();
     }
 
     /**
@@ -46,7 +46,7 @@ final class KnownNodes {
      */
     List<RecordedSignal> entries(long atNanos) {
         List<RecordedSignal> entries = new ArrayList<>();
-        List<ClusterPast.NodeReport> before = past.told();
+        List<LeadershipFigures.NodeReport> before = past.told();
         if (!before.isEmpty()) {
             nodes.forEach((address, node) -> add(entries, atNanos, address, node.welcome()));
         }

@@ -81,10 +81,10 @@ public final class SupportBundle {
     public List<String> replace(Path file) throws IOException {
         Map<String, String> texts = new LinkedHashMap<>();
         Instant now = wall.instant();
-        texts.put("about.txt", Facts.about(version, now));
-        texts.put("jvm.txt", Facts.jvm());
-        texts.put("libraries.txt", Facts.libraries());
-        texts.put("environment.txt", Facts.environment(environment));
+        texts.put("about.txt", SystemFacts.about(version, now));
+        texts.put("jvm.txt", SystemFacts.jvm());
+        texts.put("libraries.txt", SystemFacts.libraries());
+        texts.put("environment.txt", SystemFacts.environment(environment));
         if (settings.isPresent() && Files.isRegularFile(settings.get())) {
             texts.put("settings.json", tail(settings.get()));
         }

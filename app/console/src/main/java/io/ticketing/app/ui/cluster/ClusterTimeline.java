@@ -164,7 +164,7 @@ final class ClusterTimeline {
         return nodes.all().stream()
                 .filter(node -> node.slot() == change.from())
                 .map(node -> lane(node).at(change.atNanos() - PAUSE_NANOS))
-                .anyMatch(then -> then != Standing.LEADS);
+                .anyMatch(then -> then != NodeCondition.LEADS);
     }
 
     void mark(Injection fault) {

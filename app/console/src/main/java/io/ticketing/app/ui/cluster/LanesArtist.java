@@ -139,7 +139,7 @@ final class LanesArtist {
         });
     }
 
-    private void stretch(Standing standing, double x, double y, double width, double height) {
+    private void stretch(NodeCondition standing, double x, double y, double width, double height) {
         switch (standing) {
             case LEADS -> sketch.box(x, y, width, height, Ink.HELD);
             case FOLLOWS -> sketch.box(x, y, width, height, Ink.TRACK);
@@ -149,10 +149,10 @@ final class LanesArtist {
         }
         String word = texts.text("standing." + standing);
         if (sketch.widthOf(word) + em < width) {
-            if (standing == Standing.AWAY) {
+            if (standing == NodeCondition.AWAY) {
                 sketch.box(x, y, sketch.widthOf(word) + em, height, Ink.SURFACE);
             }
-            sketch.text(x + em / 2, y + height / 2, word, standing == Standing.LEADS ? Ink.SURFACE : Ink.TEXT);
+            sketch.text(x + em / 2, y + height / 2, word, standing == NodeCondition.LEADS ? Ink.SURFACE : Ink.TEXT);
         }
     }
 

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 final class NodeLane {
     private static final int KEPT = 500;
 
-    private final NavigableMap<Long, Standing> changes = new TreeMap<>();
+    private final NavigableMap<Long, NodeCondition> changes = new TreeMap<>();
     private final ArrayDeque<Long> restarts = new ArrayDeque<>();
     private String serverId = "";
 
@@ -22,13 +22,13 @@ final class NodeLane {
             restarts.add(nowNanos);
         }
         serverId = id;
-        Standing now = Standing.of(node);
+        NodeCondition now = NodeCondition.of(node);
         if (changes.isEmpty()) {
             changes.put(nowNanos, now);
         }
         // That the console gives up a silent link tells nothing new of the node.
-        else if (now != standing() && (node.isLive() || standing() != Standing.UNSEEN)) {
-            boolean isNewClaim = node.isLive() && (now == Standing.LEADS || standing() == Standing.LEADS);
+        else if (now != standing() && (node.isLive() || standing() != NodeCondition.UNSEEN)) {
+            boolean isNewClaim = node.isLive() && (now == NodeCondition.LEADS || standing() == NodeCondition.LEADS);
             changes.put(
                     Math.max(
                             changes.lastKey() + 1,
@@ -43,18 +43,18 @@ final class NodeLane {
         }
     }
 
-    Standing standing() {
+    NodeCondition standing() {
         return at(Long.MAX_VALUE);
     }
 
-    Standing at(long nanos) {
+    NodeCondition at(long nanos) {
         return Optional.ofNullable(changes.floorEntry(nanos))
                 .map(Map.Entry::getValue)
-                .orElse(Standing.UNSEEN);
+                .orElse(NodeCondition.UNSEEN);
     }
 
     /** Each lasts until the next. A node is away or unseen from its last word on, not from when that was noticed. */
-    NavigableMap<Long, Standing> changes() {
+    NavigableMap<Long, NodeCondition> changes() {
         return changes;
     }
 

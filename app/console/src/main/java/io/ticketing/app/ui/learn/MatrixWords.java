@@ -1,6 +1,6 @@
 package io.ticketing.app.ui.learn;
 
-import io.ticketing.app.scenario.KeyPicture;
+import io.ticketing.app.scenario.ScenarioKey;
 import io.ticketing.app.scenario.Scenario;
 import io.ticketing.app.scenario.SentRequest;
 import io.ticketing.app.scenario.Step;
@@ -55,13 +55,13 @@ final class MatrixWords {
     }
 
     /** What the keys look like, one line each. */
-    String state(List<KeyPicture> pictures) {
+    String state(List<ScenarioKey> pictures) {
         return pictures.isEmpty()
                 ? texts.text("state.none")
                 : pictures.stream().map(this::state).collect(Collectors.joining("\n"));
     }
 
-    private String state(KeyPicture key) {
+    private String state(ScenarioKey key) {
         String name = KeyText.escaped(key.key());
         String waiters = key.waiters().isEmpty()
                 ? texts.text("state.nowaiters")

@@ -13,14 +13,14 @@ import java.util.function.Function;
 
 /** The columns of the table of nodes. On the screen each has two lines, which sum up several fields. */
 final class NodeColumns extends Columns<NodeRow> {
-    private final Map<String, BiFunction<NodeRow, Long, Lines>> lines = new HashMap<>();
+    private final Map<String, BiFunction<NodeRow, Long, NodeCellText>> lines = new HashMap<>();
 
     NodeColumns() {
         NodeWords words = new NodeWords(texts());
         twoLines(
                 "NODE",
                 118,
-                (row, _) -> Lines.of(
+                (row, _) -> NodeCellText.of(
                         row.node().name(), row.node().endpoint().client().toString()));
         ofFigures("ROLE", 104, (row, _) -> words.role(row)).neverCut();
         ofFigures("LEADER", 104, words::leader);
@@ -56,20 +56,20 @@ final class NodeColumns extends Columns<NodeRow> {
     }
 
     /** What the cell of this column says. */
-    Lines lines(String id, NodeRow row, long nowNanos) {
+    NodeCellText lines(String id, NodeRow row, long nowNanos) {
         return Objects.requireNonNull(lines.get(id)).apply(row, nowNanos);
     }
 
-    private Column<NodeRow> twoLines(String id, double width, BiFunction<NodeRow, Long, Lines> both) {
+    private Column<NodeRow> twoLines(String id, double width, BiFunction<NodeRow, Long, NodeCellText> both) {
         lines.put(id, both);
         return shown(id, width, (row, now) -> both.apply(row, now).top());
     }
 
-    private Column<NodeRow> ofFigures(String id, double width, BiFunction<NodeRow, Long, Lines> both) {
+    private Column<NodeRow> ofFigures(String id, double width, BiFunction<NodeRow, Long, NodeCellText> both) {
         return twoLines(
                 id,
                 width,
-                (row, now) -> row.node().hasFigures() ? both.apply(row, now) : Lines.of(texts().text("unknown"), ""));
+                (row, now) -> row.node().hasFigures() ? both.apply(row, now) : NodeCellText.of(texts().text("unknown"), ""));
     }
 
     private static NodeFigures told(NodeRow row) {

@@ -19,35 +19,35 @@ final class NodeWords {
         this.texts = texts;
     }
 
-    Lines role(NodeRow row) {
+    NodeCellText role(NodeRow row) {
         Role role = figures(row).getRole();
         String name = role == Role.UNRECOGNIZED ? texts.text("unknown") : texts.text("role." + role);
-        Lines lines = Lines.of(
+        NodeCellText lines = NodeCellText.of(
                 row.node().isLive() ? name : texts.text("was", name),
                 texts.text("term", Formats.unsigned(row.node().term())));
         if (row.isOfAnotherTerm()) {
-            return lines.marked(Lines.Mark.WARNING, texts.text("term.differs"));
+            return lines.marked(NodeCellText.Mark.WARNING, texts.text("term.differs"));
         }
-        return row.leads() ? lines.marked(Lines.Mark.GOOD, "") : lines;
+        return row.leads() ? lines.marked(NodeCellText.Mark.GOOD, "") : lines;
     }
 
-    Lines leader(NodeRow row, long nowNanos) {
+    NodeCellText leader(NodeRow row, long nowNanos) {
         int claimed = row.node().claimedLeader();
         String since = Formats.duration(
                 (row.node().isLive() ? nowNanos : row.node().facts().figuresNanos())
                         - row.node().claimedSinceNanos());
-        Lines lines = claimed < 0
-                ? Lines.of(texts.text("leader.none"), texts.text("leader.since", since))
-                : Lines.of(NodeState.nameOf(claimed), texts.text("leader.since", since));
-        return row.isOfAnotherLeader() ? lines.marked(Lines.Mark.WARNING, texts.text("leader.differs")) : lines;
+        NodeCellText lines = claimed < 0
+                ? NodeCellText.of(texts.text("leader.none"), texts.text("leader.since", since))
+                : NodeCellText.of(NodeState.nameOf(claimed), texts.text("leader.since", since));
+        return row.isOfAnotherLeader() ? lines.marked(NodeCellText.Mark.WARNING, texts.text("leader.differs")) : lines;
     }
 
-    Lines index(NodeRow row) {
+    NodeCellText index(NodeRow row) {
         NodeFigures figures = figures(row);
-        Lines lines = Lines.of(
+        NodeCellText lines = NodeCellText.of(
                 Formats.count(figures.getAppliedIndex()),
                 texts.text("commit", Formats.count(figures.getCommitIndex())));
-        return row.differs() ? lines.marked(Lines.Mark.ALARM, texts.text("state.differs")) : lines;
+        return row.differs() ? lines.marked(NodeCellText.Mark.ALARM, texts.text("state.differs")) : lines;
     }
 
     private String behind(long entries) {
@@ -57,8 +57,8 @@ final class NodeWords {
         return texts.text("behind", Formats.count(entries));
     }
 
-    Lines lag(NodeRow row) {
-        return Lines.of(
+    NodeCellText lag(NodeRow row) {
+        return NodeCellText.of(
                 row.behind().isPresent() ? behind(row.behind().getAsLong()) : texts.text("unknown"),
                 row.seenByLeader().map(this::seen).orElse(""));
     }
@@ -70,32 +70,32 @@ final class NodeWords {
                 : texts.text("seen", Formats.count(lag.getEntries()), since);
     }
 
-    Lines load(NodeState node) {
-        return Lines.of(
+    NodeCellText load(NodeState node) {
+        return NodeCellText.of(
                 texts.text("operations", Formats.count(Math.round(node.facts().operationsPerSecond()))),
                 texts.text("connections", Formats.count(node.facts().figures().getConnections())));
     }
 
-    Lines network(NodeState node) {
+    NodeCellText network(NodeState node) {
         if (node.facts().roundTripNanos() == 0) {
-            return Lines.of(texts.text("unknown"), "");
+            return NodeCellText.of(texts.text("unknown"), "");
         }
         long offset = node.facts().wallOffsetMillis();
-        Lines lines =
-                Lines.of(Formats.millis(node.facts().roundTripNanos()), texts.text("offset", Formats.count(offset)));
+        NodeCellText lines =
+                NodeCellText.of(Formats.millis(node.facts().roundTripNanos()), texts.text("offset", Formats.count(offset)));
         return Math.abs(offset) > LARGE_OFFSET_MILLIS
-                ? lines.marked(Lines.Mark.WARNING, texts.text("offset.large"))
+                ? lines.marked(NodeCellText.Mark.WARNING, texts.text("offset.large"))
                 : lines;
     }
 
-    Lines link(NodeState node, long nowNanos) {
+    NodeCellText link(NodeState node, long nowNanos) {
         String more = linkMore(node, nowNanos);
-        Lines lines = Lines.of(
+        NodeCellText lines = NodeCellText.of(
                 texts.text("link." + node.link().getClass().getSimpleName().toLowerCase(java.util.Locale.ROOT)), more);
         return switch (node.link()) {
-            case Link.Live _ -> lines.marked(Lines.Mark.GOOD, "");
-            case Link.Silent _, Link.Connecting _ -> lines.marked(Lines.Mark.WARNING, more);
-            case Link.Lost _, Link.Refused _ -> lines.marked(Lines.Mark.ALARM, more);
+            case Link.Live _ -> lines.marked(NodeCellText.Mark.GOOD, "");
+            case Link.Silent _, Link.Connecting _ -> lines.marked(NodeCellText.Mark.WARNING, more);
+            case Link.Lost _, Link.Refused _ -> lines.marked(NodeCellText.Mark.ALARM, more);
             case Link.None _, Link.Reading _, Link.NoLeader _ -> lines;
         };
     }

@@ -43,12 +43,12 @@ final class NodesTable extends LiveTable<LiveRow<NodeRow>> {
         VBox box = new VBox(top, bottom);
         box.setAlignment(Pos.CENTER_LEFT);
         cell.measure(bottom);
-        Map<Lines.Mark, Node> icons = Map.of(
-                Lines.Mark.GOOD, Icons.of(MaterialDesignC.CHECK_CIRCLE, "node-mark", "mark-good"),
-                Lines.Mark.WARNING, Icons.of(MaterialDesignA.ALERT, "node-mark", "mark-warning"),
-                Lines.Mark.ALARM, Icons.of(MaterialDesignA.ALERT_OCTAGON, "node-mark", "mark-alarm"));
+        Map<NodeCellText.Mark, Node> icons = Map.of(
+                NodeCellText.Mark.GOOD, Icons.of(MaterialDesignC.CHECK_CIRCLE, "node-mark", "mark-good"),
+                NodeCellText.Mark.WARNING, Icons.of(MaterialDesignA.ALERT, "node-mark", "mark-warning"),
+                NodeCellText.Mark.ALARM, Icons.of(MaterialDesignA.ALERT_OCTAGON, "node-mark", "mark-alarm"));
         return (line, nowNanos) -> {
-            Lines lines = columns.lines(id, line.value(), nowNanos);
+            NodeCellText lines = columns.lines(id, line.value(), nowNanos);
             top.setText(lines.top());
             top.setGraphic(icons.get(lines.mark()));
             bottom.setText(lines.bottom());

@@ -2,7 +2,7 @@ package io.ticketing.app.ui.stage;
 
 import io.ticketing.app.drawing.Ink;
 import io.ticketing.app.drawing.Sketch;
-import io.ticketing.app.scenario.KeyPicture;
+import io.ticketing.app.scenario.ScenarioKey;
 import io.ticketing.app.scenario.WriteResult;
 import io.ticketing.app.teaching.Person;
 import io.ticketing.app.teaching.StageState;
@@ -77,7 +77,7 @@ public final class StageDrawing {
     }
 
     private void holder() {
-        KeyPicture key = state.key();
+        ScenarioKey key = state.key();
         sketch.sector(0, RING_Y, RING_RADIUS, 0, 1, Ink.TRACK);
         if (key.leaseLeftNanos() > 0) {
             double left = (double) key.leaseLeftNanos() / key.leaseNanos();

@@ -1,6 +1,6 @@
 package io.ticketing.app.ui.stage;
 
-import io.ticketing.app.scenario.KeyPicture;
+import io.ticketing.app.scenario.ScenarioKey;
 import io.ticketing.app.teaching.StageState;
 import io.ticketing.app.ui.kit.DrawingPane;
 import io.ticketing.app.words.Formats;
@@ -29,7 +29,7 @@ public final class StagePane extends StackPane {
     /** Draws this. To be called at each tick, by which it follows theme and language too. */
     public void show(StageState state) {
         shown = Optional.of(state);
-        KeyPicture key = state.key();
+        ScenarioKey key = state.key();
         setAccessibleText(texts.text(
                 key.hasHolder() ? "said.held" : "said.free",
                 KeyText.escaped(key.key()),

@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param keys of the lanes of a client, each at the first of its lanes
  * @param leftOut bars for which there was no lane
  */
-record Lanes(List<Placed> bars, List<Optional<Key>> keys, int leftOut) {
+record Lanes(List<PlacedBar> bars, List<Optional<Key>> keys, int leftOut) {
     static final Lanes NONE = new Lanes(List.of(), List.of(), 0);
     private static final int MOST = 1_000;
 
@@ -44,10 +44,10 @@ record Lanes(List<Placed> bars, List<Optional<Key>> keys, int leftOut) {
 
     private static Lanes ofKey(List<Bar> visible, long nowNanos) {
         Packing waits = new Packing(MOST - 1);
-        List<Placed> placed = new ArrayList<>();
+        List<PlacedBar> placed = new ArrayList<>();
         for (Bar bar : visible) {
             if (bar.kind() == Bar.Kind.HOLD) {
-                placed.add(new Placed(bar, 0));
+                placed.add(new PlacedBar(bar, 0));
             } else {
                 waits.place(bar, nowNanos, 1, placed);
             }
@@ -59,7 +59,7 @@ record Lanes(List<Placed> bars, List<Optional<Key>> keys, int leftOut) {
         Map<Key, List<Bar>> byKey = new LinkedHashMap<>();
         visible.forEach(bar -> bar.keys().forEach(key -> byKey.computeIfAbsent(key, _ -> new ArrayList<>())
                 .add(bar)));
-        List<Placed> placed = new ArrayList<>();
+        List<PlacedBar> placed = new ArrayList<>();
         List<Optional<Key>> keys = new ArrayList<>();
         int leftOut = 0;
         for (Map.Entry<Key, List<Bar>> each : byKey.entrySet()) {
@@ -76,7 +76,7 @@ record Lanes(List<Placed> bars, List<Optional<Key>> keys, int leftOut) {
 
     /** How many lanes there are. */
     int count() {
-        int highest = bars.stream().mapToInt(Placed::lane).max().orElse(0);
+        int highest = bars.stream().mapToInt(PlacedBar::lane).max().orElse(0);
         return Math.max(keys.size(), highest + 1);
     }
 
@@ -90,14 +90,14 @@ record Lanes(List<Placed> bars, List<Optional<Key>> keys, int leftOut) {
             this.most = most;
         }
 
-        void place(Bar bar, long nowNanos, int firstLane, List<Placed> placed) {
+        void place(Bar bar, long nowNanos, int firstLane, List<PlacedBar> placed) {
             int lane = free(bar.fromNanos());
             if (lane < 0) {
                 leftOut++;
                 return;
             }
             endsNanos.set(lane, end(bar, nowNanos));
-            placed.add(new Placed(bar, firstLane + lane));
+            placed.add(new PlacedBar(bar, firstLane + lane));
         }
 
         private int free(long fromNanos) {

@@ -186,7 +186,7 @@ final class TimeLineArtist {
     /** Bars that fall on one column of pixels are drawn once. */
     private void drawBars(Lanes lanes) {
         Map<Integer, Double> drawnTo = new HashMap<>();
-        for (Placed placed : lanes.bars()) {
+        for (PlacedBar placed : lanes.bars()) {
             double from = within(x(placed.bar().fromNanos()));
             double to = within(x(Lanes.end(placed.bar(), model.nowNanos())));
             boolean isNew = to - drawnTo.getOrDefault(placed.lane(), -1.0) >= 0.5;
@@ -197,7 +197,7 @@ final class TimeLineArtist {
         }
     }
 
-    private void drawBar(Placed placed, double x, double width) {
+    private void drawBar(PlacedBar placed, double x, double width) {
         Bar bar = placed.bar();
         double gap = 2;
         double y = y(placed.lane()) + gap;
@@ -237,7 +237,7 @@ final class TimeLineArtist {
                 .filter(placed -> placed.bar().kind() == Bar.Kind.HOLD)
                 .forEach(placed -> holds.put(placed.bar().fencingToken(), placed.lane()));
         double lastX = -10;
-        for (Placed placed : lanes.bars()) {
+        for (PlacedBar placed : lanes.bars()) {
             int to = holds.getOrDefault(placed.bar().fencingToken(), Integer.MAX_VALUE);
             double x = x(placed.bar().toNanos());
             boolean isLink = placed.bar().outcome() == Bar.Ending.GRANTED
@@ -278,7 +278,7 @@ final class TimeLineArtist {
                 .filter(placed -> isInSight(placed.lane())
                         && y >= y(placed.lane())
                         && y < y(placed.lane()) + height(placed.lane()))
-                .map(Placed::bar)
+                .map(PlacedBar::bar)
                 .filter(bar -> x >= x(bar.fromNanos()) - 1 && x <= x(Lanes.end(bar, model.nowNanos())) + 1)
                 .findFirst();
     }

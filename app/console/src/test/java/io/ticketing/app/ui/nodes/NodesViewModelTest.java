@@ -70,13 +70,13 @@ class NodesViewModelTest {
                 .extracting(line -> line.value().id())
                 .containsExactly(observer(0), observer(1), observer(2));
         assertThat(row(0).leads()).isTrue();
-        assertThat(words(0, "ROLE")).isEqualTo(new Lines("leader", "term 5", Lines.Mark.GOOD, ""));
-        assertThat(words(1, "ROLE")).isEqualTo(Lines.of("follower", "term 5"));
+        assertThat(words(0, "ROLE")).isEqualTo(new NodeCellText("leader", "term 5", NodeCellText.Mark.GOOD, ""));
+        assertThat(words(1, "ROLE")).isEqualTo(NodeCellText.of("follower", "term 5"));
     }
 
     @Test
     void aNodeBehindSaysByHowMuchAndWhatTheLeaderSeesOfIt() {
-        assertThat(words(1, "LAG")).isEqualTo(Lines.of("up to date", "leader sees 0, 40 ms ago"));
+        assertThat(words(1, "LAG")).isEqualTo(NodeCellText.of("up to date", "leader sees 0, 40 ms ago"));
         assertThat(words(2, "LAG").top()).isEqualTo("4 entries");
         assertThat(words(0, "LAG").bottom()).as("of itself it says nothing").isEmpty();
     }
@@ -85,7 +85,7 @@ class NodesViewModelTest {
     void theClaimOfALeaderHasItsAge() {
         say(1, follows(0, 5, 1_204).setLeaderClaimMillis(12_000));
         show();
-        assertThat(words(1, "LEADER")).isEqualTo(Lines.of("n0", "for 12 s"));
+        assertThat(words(1, "LEADER")).isEqualTo(NodeCellText.of("n0", "for 12 s"));
         now += 5 * SECOND;
         assertThat(words(1, "LEADER").bottom()).isEqualTo("for 17 s");
     }
@@ -97,9 +97,9 @@ class NodesViewModelTest {
         assertThat(row(0).isOfAnotherLeader()).isTrue();
         assertThat(row(1).isOfAnotherLeader()).isTrue();
         assertThat(row(2).isOfAnotherLeader()).isFalse();
-        assertThat(words(1, "LEADER").mark()).isEqualTo(Lines.Mark.WARNING);
+        assertThat(words(1, "LEADER").mark()).isEqualTo(NodeCellText.Mark.WARNING);
         assertThat(row(0).isOfAnotherTerm()).isTrue();
-        assertThat(words(0, "ROLE").mark()).isEqualTo(Lines.Mark.WARNING);
+        assertThat(words(0, "ROLE").mark()).isEqualTo(NodeCellText.Mark.WARNING);
     }
 
     @Test
@@ -125,10 +125,10 @@ class NodesViewModelTest {
         observe(1, lost(1, now));
         show();
         assertThat(words(1, "LINK"))
-                .isEqualTo(new Lines(
+                .isEqualTo(new NodeCellText(
                         "lost",
                         "Nothing listens on 10.0.3.2:5325. Next try in 0.4 s.",
-                        Lines.Mark.ALARM,
+                        NodeCellText.Mark.ALARM,
                         "Nothing listens on 10.0.3.2:5325. Next try in 0.4 s."));
         assertThat(words(1, "INDEX").top()).isEqualTo("1,204");
         assertThat(row(1).isOfAnotherTerm()).isFalse();
@@ -149,8 +149,8 @@ class NodesViewModelTest {
         observe(1, new ObserverSignal.RoundTrip(420_000, 12));
         observe(2, new ObserverSignal.RoundTrip(420_000, -61_000));
         show();
-        assertThat(words(1, "NETWORK")).isEqualTo(Lines.of("0.42 ms", "offset 12 ms"));
-        assertThat(words(2, "NETWORK").mark()).isEqualTo(Lines.Mark.WARNING);
+        assertThat(words(1, "NETWORK")).isEqualTo(NodeCellText.of("0.42 ms", "offset 12 ms"));
+        assertThat(words(2, "NETWORK").mark()).isEqualTo(NodeCellText.Mark.WARNING);
     }
 
     @Test
@@ -196,7 +196,7 @@ class NodesViewModelTest {
         return model.lines().get(slot).value();
     }
 
-    private Lines words(int slot, String column) {
+    private NodeCellText words(int slot, String column) {
         return columns.lines(column, row(slot), now);
     }
 

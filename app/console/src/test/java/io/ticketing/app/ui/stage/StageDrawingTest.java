@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.app.drawing.Ink;
 import io.ticketing.app.drawing.Mark;
 import io.ticketing.app.drawing.Sketch;
-import io.ticketing.app.scenario.KeyPicture;
+import io.ticketing.app.scenario.ScenarioKey;
 import io.ticketing.app.scenario.Scenario;
 import io.ticketing.app.scenario.ScenarioFiles;
 import io.ticketing.app.scenario.ScenarioRun;
@@ -54,7 +54,7 @@ class StageDrawingTest {
 
     @Test
     void aQueueTooLongToListIsCounted() {
-        KeyPicture key = KeyPicture.unheld(ClassRoster.KEY, Collections.nCopies(200, "ada"));
+        ScenarioKey key = ScenarioKey.unheld(ClassRoster.KEY, Collections.nCopies(200, "ada"));
         assertThat(drawn(new StageState(0, key, List.of(), List.of(), Optional.empty())))
                 .hasSizeLessThan(100)
                 .last()

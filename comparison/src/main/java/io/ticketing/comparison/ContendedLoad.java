@@ -18,19 +18,19 @@ import org.HdrHistogram.Histogram;
  * counter and release it. An operation is one acquire and its release, acknowledged; what two tasks did to a counter at once, or a
  * token that did not rise, ends the program.
  */
-final class Contention {
+final class ContendedLoad {
     static final int KEYS = 32;
     static final int TASKS = 64;
     private static final int OPERATIONS = 40_000;
 
-    private final Locks locks;
+    private final ComparedLocks locks;
     private final List<Integer> turns = new ArrayList<>();
     private final AtomicInteger next = new AtomicInteger();
     private final int[] counters = new int[KEYS];
     private final long[] tokens = new long[KEYS];
     private final Histogram latency = new ConcurrentHistogram(600_000_000_000L, 3);
 
-    private Contention(Locks locks) {
+    private ContendedLoad(ComparedLocks locks) {
         this.locks = locks;
         for (int key = 0; key < KEYS; key++) {
             turns.addAll(Collections.nCopies(OPERATIONS / KEYS, key));
@@ -57,8 +57,8 @@ final class Contention {
     }
 
     /** Runs once. */
-    static Result run(Locks locks) throws InterruptedException {
-        Contention contention = new Contention(locks);
+    static Result run(ComparedLocks locks) throws InterruptedException {
+        ContendedLoad contention = new ContendedLoad(locks);
         long start = System.nanoTime();
         contention.runTasks();
         double seconds = (System.nanoTime() - start) / 1e9;

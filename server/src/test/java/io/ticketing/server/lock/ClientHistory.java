@@ -15,7 +15,7 @@ import java.util.Set;
  * What clients saw of a run: each request was called a little before it was applied, its reply arrived a little later, and
  * some replies were lost. Instants are {@value #SCALE} times those of the run, so that there is something between them.
  */
-final class Seen {
+final class ClientHistory {
     private static final long SCALE = 10;
     private static final int FARTHEST = 25;
 
@@ -23,12 +23,12 @@ final class Seen {
     private final Set<Long> givenBack = new HashSet<>();
     private final Random random;
 
-    private Seen(Random random) {
+    private ClientHistory(Random random) {
         this.random = random;
     }
 
     static List<Operation> by(Run run, Random random) {
-        Seen seen = new Seen(random);
+        ClientHistory seen = new ClientHistory(random);
         run.history.forEach(seen::noteGivenBack);
         run.history.forEach(seen::note);
         return new ArrayList<>(seen.operations.values());

@@ -3,7 +3,7 @@ package io.ticketing.app.drill;
 import java.io.IOException;
 
 /** Leadership of a cluster that is not ours is handed over, once somebody says yes to it. */
-public final class TransferAsked implements FaultInjector {
+public final class ConfirmedTransfer implements FaultInjector {
     private final Question question;
     private final LocalFaults.Transfer transfer;
 
@@ -24,7 +24,7 @@ public final class TransferAsked implements FaultInjector {
     }
 
     /** Asks this, and then does this. */
-    public TransferAsked(Question question, LocalFaults.Transfer transfer) {
+    public ConfirmedTransfer(Question question, LocalFaults.Transfer transfer) {
         this.question = question;
         this.transfer = transfer;
     }

@@ -8,7 +8,7 @@ package io.ticketing.app.ui.nodes;
  * @param mark whether it is as it should be
  * @param hint the whole of it, where that does not fit; may be empty
  */
-record Lines(String top, String bottom, Mark mark, String hint) {
+record NodeCellText(String top, String bottom, Mark mark, String hint) {
     /** Whether something is as it should be; each has a shape beside its colour. */
     enum Mark {
         NONE,
@@ -17,11 +17,11 @@ record Lines(String top, String bottom, Mark mark, String hint) {
         ALARM
     }
 
-    static Lines of(String top, String bottom) {
-        return new Lines(top, bottom, Mark.NONE, "");
+    static NodeCellText of(String top, String bottom) {
+        return new NodeCellText(top, bottom, Mark.NONE, "");
     }
 
-    Lines marked(Mark next, String nextHint) {
-        return new Lines(top, bottom, next, nextHint);
+    NodeCellText marked(Mark next, String nextHint) {
+        return new NodeCellText(top, bottom, next, nextHint);
     }
 }

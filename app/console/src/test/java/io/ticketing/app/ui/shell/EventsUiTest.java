@@ -25,7 +25,7 @@ import org.testfx.util.WaitForAsyncUtils;
 
 /** One way through the events, in memory and on disk, and from there into a file. */
 @ExtendWith(UiRobot.class)
-class HistoryUiTest {
+class EventsUiTest {
     @TempDir
     private Path folder;
 

@@ -13,7 +13,7 @@ import java.util.List;
  * @param expired whether the lease has ended and nobody has taken the key away yet
  * @param waiters in the queue's order
  */
-public record KeyPicture(
+public record ScenarioKey(
         Key key,
         String holder,
         long fencingToken,
@@ -22,8 +22,8 @@ public record KeyPicture(
         boolean expired,
         List<String> waiters) {
     /** A key without a holder. */
-    public static KeyPicture unheld(Key key, List<String> waiters) {
-        return new KeyPicture(key, Step.Check.NOBODY, 0, 0, 0, false, waiters);
+    public static ScenarioKey unheld(Key key, List<String> waiters) {
+        return new ScenarioKey(key, Step.Check.NOBODY, 0, 0, 0, false, waiters);
     }
 
     /** Whether it has a holder, even one whose lease has ended. */
@@ -32,8 +32,8 @@ public record KeyPicture(
     }
 
     /** The same after so much of its lease has run down. */
-    public KeyPicture later(long nanos) {
+    public ScenarioKey later(long nanos) {
         long left = Math.max(0, leaseLeftNanos - nanos);
-        return new KeyPicture(key, holder, fencingToken, leaseNanos, left, hasHolder() && left == 0, waiters);
+        return new ScenarioKey(key, holder, fencingToken, leaseNanos, left, hasHolder() && left == 0, waiters);
     }
 }

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("clusters")
-class ClusterHistoryTest {
+class ClusterPastTest {
     private static final KeySet KEY = KeySet.of(Key.of("k"));
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 

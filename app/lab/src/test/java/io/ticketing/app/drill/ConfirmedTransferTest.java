@@ -8,21 +8,21 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-final class TransferAskedTest {
+final class ConfirmedTransferTest {
     private final List<Integer> transferred = new ArrayList<>();
 
     @Test
     void aNoLeavesTheLeaderAlone() {
-        FaultInjector faults = new TransferAsked(_ -> false, this::transfer);
+        FaultInjector faults = new ConfirmedTransfer(_ -> false, this::transfer);
 
-        assertThatThrownBy(() -> faults.inject(Fault.TRANSFER, 1)).isInstanceOf(TransferAsked.Declined.class);
+        assertThatThrownBy(() -> faults.inject(Fault.TRANSFER, 1)).isInstanceOf(ConfirmedTransfer.Declined.class);
         assertThat(transferred).isEmpty();
     }
 
     @Test
     void aYesHandsOverFromTheNodeThatWasAskedFor() throws Exception {
         List<Integer> asked = new ArrayList<>();
-        FaultInjector faults = new TransferAsked(
+        FaultInjector faults = new ConfirmedTransfer(
                 leader -> {
                     asked.add(leader);
                     return true;
@@ -36,7 +36,7 @@ final class TransferAskedTest {
 
     @Test
     void whatCannotBeHandedOverIsTold() {
-        FaultInjector faults = new TransferAsked(_ -> true, _ -> {
+        FaultInjector faults = new ConfirmedTransfer(_ -> true, _ -> {
             throw new IOException("There is no follower that answers and could lead.");
         });
 

@@ -15,13 +15,13 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** What can be told of this program, its Java and its machine. */
-final class Facts {
+final class SystemFacts {
     private static final List<String> OURS = List.of("TICKETING_", "cluster_", "socket_", "server_port", "debug_mode");
     private static final List<String> OF_THE_SYSTEM = List.of(
             "LANG", "LC_ALL", "DISPLAY", "WAYLAND_DISPLAY", "XDG_SESSION_TYPE", "TERM", "NO_COLOR", "JAVA_HOME");
     private static final long BYTES_PER_MB = 1024 * 1024;
 
-    private Facts() {}
+    private SystemFacts() {}
 
     static String about(String version, Instant now) {
         Runtime runtime = Runtime.getRuntime();

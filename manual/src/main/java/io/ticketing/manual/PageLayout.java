@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** The frame around each page: its head, and the start page of its language as the list of contents. */
-final class Layout {
+final class PageLayout {
     private static final Path ENGLISH = Path.of("");
 
     private final String template = resource("page.html");
@@ -69,7 +69,7 @@ final class Layout {
     }
 
     static String resource(String name) {
-        try (InputStream in = Layout.class.getResourceAsStream(name)) {
+        try (InputStream in = PageLayout.class.getResourceAsStream(name)) {
             if (in == null) {
                 throw new IllegalStateException("The program lacks its file " + name + ".");
             }

@@ -7,4 +7,4 @@ import io.ticketing.app.insight.Bar;
  *
  * @param lane from 0, downwards
  */
-record Placed(Bar bar, int lane) {}
+record PlacedBar(Bar bar, int lane) {}

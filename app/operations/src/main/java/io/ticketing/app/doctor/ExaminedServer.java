@@ -7,7 +7,7 @@ import java.util.Optional;
  *
  * @param look goes on until closed, for what only several nodes together can tell
  */
-record Examined(String address, Diagnosis findings, Optional<ObserverProbe> look) implements AutoCloseable {
+record ExaminedServer(String address, Diagnosis findings, Optional<ObserverProbe> look) implements AutoCloseable {
     @Override
     public void close() {
         look.ifPresent(ObserverProbe::close);

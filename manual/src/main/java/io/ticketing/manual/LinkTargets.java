@@ -5,10 +5,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** What links point to. */
-final class Targets {
+final class LinkTargets {
     private static final Pattern SCHEME = Pattern.compile("[a-zA-Z][a-zA-Z0-9+.-]*:.*");
 
-    private Targets() {}
+    private LinkTargets() {}
 
     /** Whether it points to a place in the same folder tree. */
     static boolean isRelative(String target) {

@@ -4,7 +4,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
 /** A cluster that has locks, as one client sees it. Thread-safe. */
-interface Locks extends AutoCloseable {
+interface ComparedLocks extends AutoCloseable {
     /** What it is, for the table of results. */
     String name();
 

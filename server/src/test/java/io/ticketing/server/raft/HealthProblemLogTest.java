@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-class FindingLogTest {
+class HealthProblemLogTest {
     @Test
     void aSlowDiskAndAFollowerThatIsBehindAreToldOnceWhenTheyLast() {
         RaftStatus status = new RaftStatus(Role.LEADER, 1, 50_000, List.of(new Follower(1, 0, 10)));
@@ -23,7 +23,7 @@ class FindingLogTest {
                         0,
                         new DiskState(2_000_000_000L, true, 1L << 40, Optional.empty()))
                 .findings(3_000);
-        FindingLog log = new FindingLog();
+        HealthProblemLog log = new HealthProblemLog();
         assertThat(findings).extracting(Finding::isUnready).containsExactly(false, true);
 
         try (LogLines lines = new LogLines()) {

@@ -11,8 +11,8 @@ import org.slf4j.LoggerFactory;
  * Writes findings to the log: when one has lasted for some seconds, which those of a start or an election do not, again every ten
  * minutes, and when it is over. Used by one thread.
  */
-final class FindingLog {
-    private static final Logger LOG = LoggerFactory.getLogger(FindingLog.class);
+final class HealthProblemLog {
+    private static final Logger LOG = LoggerFactory.getLogger(HealthProblemLog.class);
     private static final long LASTING_NANOS = TimeUnit.SECONDS.toNanos(3);
     private static final long AGAIN_NANOS = TimeUnit.MINUTES.toNanos(10);
 

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * What a cluster went through, as the figures that told of it: who led one after the other, and nodes whose checksums differed.
  * Whoever is told these again knows the same of the past. Bounded.
  */
-final class ClusterPast {
+final class LeadershipFigures {
     private final Map<HostPort, RecentFigures> lately = new HashMap<>();
     private final Map<HostPort, NodeReport> claims = new HashMap<>();
     private final List<List<NodeReport>> changes = new ArrayList<>();

@@ -4,7 +4,7 @@ import io.ticketing.app.state.Link;
 import io.ticketing.app.state.NodeState;
 
 /** What a node is at a moment, as far as the console can tell. */
-enum Standing {
+enum NodeCondition {
     LEADS,
     FOLLOWS,
     CANDIDATE,
@@ -13,7 +13,7 @@ enum Standing {
     /** It is silent, refuses the console, or was never heard: it may or may not run. */
     UNSEEN;
 
-    static Standing of(NodeState node) {
+    static NodeCondition of(NodeState node) {
         if (!node.hasFigures() || node.isRefused() || node.link() instanceof Link.Silent) {
             return UNSEEN;
         }
