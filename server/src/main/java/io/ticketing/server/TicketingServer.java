@@ -7,8 +7,8 @@ import io.ticketing.protocol.HostPort;
 import io.ticketing.server.config.Listener;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.config.ServerConfig;
-import io.ticketing.server.expiry.CertificateDates;
-import io.ticketing.server.expiry.ExpiryWatch;
+import io.ticketing.server.certificate.CertificateDates;
+import io.ticketing.server.certificate.CertificateWatch;
 import io.ticketing.server.frontend.FrontEnd;
 import io.ticketing.server.frontend.FrontEndContext;
 import io.ticketing.server.history.HistoryLimits;
@@ -54,7 +54,7 @@ public final class TicketingServer implements AutoCloseable {
     private final Optional<ServerTls> tls;
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    private TicketingServer(ServerConfig config, Optional<ServerTls> tls, ExpiryWatch expiry, Clocks clocks) {
+    private TicketingServer(ServerConfig config, Optional<ServerTls> tls, CertificateWatch expiry, Clocks clocks) {
         this.config = config;
         this.tls = tls;
         LoopThread thread = new NettyLoopThread(ports.thread());
@@ -84,8 +84,8 @@ public final class TicketingServer implements AutoCloseable {
             Optional<ServerTls> tls = config.tls().isPresent()
                     ? Optional.of(ServerTls.open(config.tls().get()))
                     : Optional.empty();
-            ExpiryWatch expiry =
-                    new ExpiryWatch(() -> tls.map(ServerTls::chain).orElse(List.of()), authorities, clocks);
+            CertificateWatch expiry =
+                    new CertificateWatch(() -> tls.map(ServerTls::chain).orElse(List.of()), authorities, clocks);
             tls.ifPresent(open -> open.watch(expiry::logDue));
             FileHandles handles = FileHandles.ofThisProcess();
             handles.shortageFor(config.limits()).ifPresent(LOG::warn);

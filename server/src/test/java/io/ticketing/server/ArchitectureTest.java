@@ -49,7 +49,7 @@ class ArchitectureTest {
             .doNotBelongToAnyOf(Clocks.class)
             .and()
             .resideOutsideOfPackages(
-                    "..server.observer..", "..server.metrics..", "..server.check..", "..server.expiry..")
+                    "..server.observer..", "..server.metrics..", "..server.check..", "..server.certificate..")
             .should()
             .accessTargetWhere(TimeOfDay.IS_READ)
             .orShould()

@@ -43,7 +43,7 @@ public record SettingType<T>(String label, String expected, Shape shape, Functio
     static final SettingType<Boolean> SWITCH =
             new SettingType<>("on|off", "on or off", Shape.SWITCH, SettingType::isOn);
     static final SettingType<Listener> LISTENERS = new SettingType<>(
-            "WIRE=HOST:PORT", "a listener such as 0.3=127.0.0.1:5225", Shape.REPEATED, ListenerText::parse);
+            "WIRE=HOST:PORT", "a listener such as 0.3=127.0.0.1:5225", Shape.REPEATED, Listener::parse);
     static final SettingType<PeerList> PEER_LISTS =
             new SettingType<>("[WIRE=]HOST:PORT,...", AN_ADDRESS, Shape.ADDRESSES_BY_WIRE, PeerList::parse);
     /** Read later, with the peers, which supply what an address leaves out. */

@@ -2,7 +2,7 @@ package io.ticketing.server.metrics;
 
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Role;
-import io.ticketing.server.expiry.CertificateNotice;
+import io.ticketing.server.certificate.CertificateNotice;
 import io.ticketing.server.raft.Finding;
 import java.util.ArrayList;
 import java.util.List;

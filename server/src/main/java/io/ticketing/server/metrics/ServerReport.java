@@ -8,8 +8,8 @@ import io.prometheus.metrics.instrumentation.jvm.ProcessMetrics;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
-import io.ticketing.server.expiry.CertificateDates;
-import io.ticketing.server.expiry.ExpiryWatch;
+import io.ticketing.server.certificate.CertificateDates;
+import io.ticketing.server.certificate.CertificateWatch;
 import io.ticketing.server.loop.Clocks;
 import io.ticketing.server.observer.FiguresSource;
 import io.ticketing.server.raft.RaftNode;
@@ -25,7 +25,7 @@ public final class ServerReport {
     final Sampler sampler;
     private final IntSupplier observers;
     private final Supplier<Optional<RaftNode>> log;
-    private final ExpiryWatch expiry;
+    private final CertificateWatch expiry;
     private final Clocks clocks;
     private final String version;
     private final long startedNanos;
@@ -37,7 +37,7 @@ public final class ServerReport {
             FiguresSource figures,
             IntSupplier observers,
             Supplier<Optional<RaftNode>> log,
-            ExpiryWatch expiry,
+            CertificateWatch expiry,
             Clocks clocks,
             String version) {
         this.sampler = new Sampler(figures);

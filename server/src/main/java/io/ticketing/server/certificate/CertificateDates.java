@@ -1,4 +1,4 @@
-package io.ticketing.server.expiry;
+package io.ticketing.server.certificate;
 
 import io.ticketing.server.config.CertificatePair;
 import io.ticketing.server.config.ClusterConfig;

@@ -1,4 +1,4 @@
-package io.ticketing.server.expiry;
+package io.ticketing.server.certificate;
 
 /**
  * That a certificate ends soon, or is not valid.

@@ -1,4 +1,4 @@
-package io.ticketing.server.expiry;
+package io.ticketing.server.certificate;
 
 import io.ticketing.server.loop.Clocks;
 import java.security.cert.X509Certificate;
@@ -17,8 +17,8 @@ import org.slf4j.event.Level;
  * Watches the dates of the certificates that a running server uses. A notice is logged when it is new, which is daily and on the last day
  * hourly, and again each day that it stands. Thread-safe; reads no files.
  */
-public final class ExpiryWatch {
-    private static final Logger LOG = LoggerFactory.getLogger(ExpiryWatch.class);
+public final class CertificateWatch {
+    private static final Logger LOG = LoggerFactory.getLogger(CertificateWatch.class);
     private static final long REPEAT_NANOS = TimeUnit.DAYS.toNanos(1);
 
     private final Supplier<List<X509Certificate>> chain;
@@ -30,7 +30,7 @@ public final class ExpiryWatch {
      * @param chain the one in use, the server's own certificate first; empty without TLS
      * @param authorities as they were read at the start
      */
-    public ExpiryWatch(Supplier<List<X509Certificate>> chain, List<CertificateDates> authorities, Clocks clocks) {
+    public CertificateWatch(Supplier<List<X509Certificate>> chain, List<CertificateDates> authorities, Clocks clocks) {
         this.chain = chain;
         this.authorities = List.copyOf(authorities);
         this.clocks = clocks;

@@ -1,4 +1,4 @@
-package io.ticketing.server.expiry;
+package io.ticketing.server.certificate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -69,7 +69,7 @@ class CertificateExpiryTest {
     @Test
     void theLogTellsDailyFromTwoWeeksAheadHourlyOnTheLastDayAndDailyAfterIt() {
         Clocks clocks = new Clocks(() -> Duration.between(end, now).toNanos(), () -> now);
-        ExpiryWatch watch = new ExpiryWatch(() -> List.of(own.getCertificate()), List.of(), clocks);
+        CertificateWatch watch = new CertificateWatch(() -> List.of(own.getCertificate()), List.of(), clocks);
         try (LogLines log = new LogLines()) {
             for (int minutes = -20 * 24 * 60; minutes < 3 * 24 * 60; minutes += 20) {
                 now = end.plus(Duration.ofMinutes(minutes));

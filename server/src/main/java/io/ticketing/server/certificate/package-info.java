@@ -1,5 +1,5 @@
 /** Tells ahead of time that certificates end. */
 @NullMarked
-package io.ticketing.server.expiry;
+package io.ticketing.server.certificate;
 
 import org.jspecify.annotations.NullMarked;
