@@ -96,11 +96,11 @@ final class Peer extends ChannelInboundHandlerAdapter {
     }
 
     private void write(byte[] bytes) {
-        var unused = context().writeAndFlush(Unpooled.copiedBuffer(bytes));
+        var _ = context().writeAndFlush(Unpooled.copiedBuffer(bytes));
     }
 
     void close() {
-        var unused = context().close();
+        var _ = context().close();
         stage.settle();
     }
 

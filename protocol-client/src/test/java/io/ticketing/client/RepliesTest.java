@@ -118,7 +118,7 @@ class RepliesTest {
     void requestsOfOneTurnOfTheLoopGoOutInOneBurst() {
         int before = server.peer().flushes();
         for (int owner = 1; owner <= 64; owner++) {
-            var unused = client.acquire(acquire("k", 5, owner));
+            var _ = client.acquire(acquire("k", 5, owner));
         }
         stage.settle();
 
@@ -165,7 +165,7 @@ class RepliesTest {
     void theTapSeesTheExactBytes() {
         List<byte[]> sent = new ArrayList<>();
         List<byte[]> received = new ArrayList<>();
-        var unused = client.release(release("k", 258), new WireTap() {
+        var _ = client.release(release("k", 258), new WireTap() {
             @Override
             public void sent(byte[] frame) {
                 sent.add(frame);

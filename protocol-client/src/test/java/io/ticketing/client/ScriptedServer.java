@@ -52,7 +52,7 @@ final class ScriptedServer {
     }
 
     void stop() {
-        var unused = listener.close();
+        var _ = listener.close();
         stage.settle();
     }
 }

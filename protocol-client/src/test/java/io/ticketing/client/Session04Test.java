@@ -132,7 +132,7 @@ class Session04Test {
     @Test
     void aSecondReplyToTheSameRequestEndsTheConnection() {
         accept();
-        var unused = client.acquire(acquire("k", 5, 1));
+        var _ = client.acquire(acquire("k", 5, 1));
         stage.settle();
         reply(new Granted(1, 5), new Granted(1, 5));
 

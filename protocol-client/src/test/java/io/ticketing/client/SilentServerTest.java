@@ -50,7 +50,7 @@ class SilentServerTest {
     void whatHasTimeLeftIsSentAgainOverTheNewOne() {
         var waiting = client.acquire(acquire("k", 60, 7));
         stage.pass(Duration.ofSeconds(1));
-        var unused = client.release(release("other", 3));
+        var _ = client.release(release("other", 3));
         stage.pass(Duration.ofSeconds(3));
         var late = client.release(release("k", 4));
         stage.pass(GRACE.minusSeconds(3).plus(RECONNECT));

@@ -446,7 +446,7 @@ class ObserverConversationTest {
     @Test
     void aPortThatHangsUpBeforeItsWelcomeMayWantTls() {
         Conversation it = new Conversation();
-        var unused = it.channel.close();
+        var _ = it.channel.close();
 
         assertThat(it.losses)
                 .singleElement()

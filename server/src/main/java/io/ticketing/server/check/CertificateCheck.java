@@ -1,8 +1,8 @@
 package io.ticketing.server.check;
 
+import io.ticketing.server.certificate.CertificateDates;
 import io.ticketing.server.config.CertificatePair;
 import io.ticketing.server.config.ServerConfig;
-import io.ticketing.server.certificate.CertificateDates;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.ticketing.server.config;
 
-import io.ticketing.protocol.TypedText;
 import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.TypedText;
 import io.ticketing.protocol.WireVersion;
 
 /**
@@ -12,7 +12,6 @@ import io.ticketing.protocol.WireVersion;
 public record Listener(WireVersion wire, HostPort address, WaitZero waitZero) {
     private static final String WAIT_ZERO = "wait-zero=";
     private static final String EXAMPLE = "write it like 0.3=127.0.0.1:" + HostPort.DEFAULT_CLIENT_PORT + ".";
-
 
     /** What an acquire with wait 0 means. */
     public enum WaitZero {
@@ -74,5 +73,4 @@ public record Listener(WireVersion wire, HostPort address, WaitZero waitZero) {
                         + option.substring(WAIT_ZERO.length()) + "\".");
         };
     }
-
 }

@@ -94,9 +94,10 @@ public final class NewGeneration implements AutoCloseable {
         try (ClusterAdmin admin = ClusterAdmin.of(cluster)) {
             Survey others = admin.survey();
             if (others.leader().isPresent()) {
-                throw new IOException("The cluster has a leader, at slot "
-                        + others.leader().get().slot()
-                        + ", and needs no new generation. Start this node; without data it learns all from the others.");
+                throw new IOException(
+                        "The cluster has a leader, at slot "
+                                + others.leader().get().slot()
+                                + ", and needs no new generation. Start this node; without data it learns all from the others.");
             }
             List<Integer> running = others.nodes().stream()
                     .filter(SurveyedNode::hasData)

@@ -10,8 +10,9 @@ final class Removal {
             + " take it in with \"ticketing members add\".";
 
     static final String TAKEN_OUT = "This node was taken out of its cluster." + NEXT_MOVE;
-    static final String GIVEN_UP = "This node has data of a generation that was given up by \"ticketing members recover\""
-            + " or \"found\"." + NEXT_MOVE;
+    static final String GIVEN_UP =
+            "This node has data of a generation that was given up by \"ticketing members recover\"" + " or \"found\"."
+                    + NEXT_MOVE;
 
     private Removal() {}
 

@@ -1,5 +1,6 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.drill.ConfirmedTransfer;
 import io.ticketing.app.drill.Drill;
 import io.ticketing.app.drill.DrillPlan;
 import io.ticketing.app.drill.DrillResult;
@@ -12,7 +13,6 @@ import io.ticketing.app.drill.ReportJson;
 import io.ticketing.app.drill.ReportJunit;
 import io.ticketing.app.drill.ReportText;
 import io.ticketing.app.drill.Soundness;
-import io.ticketing.app.drill.ConfirmedTransfer;
 import io.ticketing.app.localcluster.ClusterPlan;
 import io.ticketing.app.localcluster.LocalCluster;
 import io.ticketing.app.localcluster.NodeEvents;
@@ -191,7 +191,8 @@ final class DrillCommand extends BaseCommand {
         FaultInjector faults =
                 switch (what) {
                     case BY_HAND -> FaultInjector.byHand(this::askForIt);
-                    case TRANSFER -> new ConfirmedTransfer(this::mayTransfer, attach.transfers(serverFlags())::awayFrom);
+                    case TRANSFER ->
+                        new ConfirmedTransfer(this::mayTransfer, attach.transfers(serverFlags())::awayFrom);
                     case SIGTERM,
                             SIGKILL,
                             PAUSE,

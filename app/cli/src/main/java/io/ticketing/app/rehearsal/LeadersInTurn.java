@@ -1,9 +1,9 @@
 package io.ticketing.app.rehearsal;
 
+import io.ticketing.app.drill.ConfirmedTransfer;
 import io.ticketing.app.drill.Drill;
 import io.ticketing.app.drill.DrillPlan;
 import io.ticketing.app.drill.Fault;
-import io.ticketing.app.drill.ConfirmedTransfer;
 import io.ticketing.app.localcluster.ClusterPlan;
 import io.ticketing.app.localcluster.LocalCluster;
 import io.ticketing.app.localcluster.NodeEvents;

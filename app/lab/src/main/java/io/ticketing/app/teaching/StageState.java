@@ -13,7 +13,11 @@ import java.util.Optional;
  * @param people everybody, also those who hold the key or wait for it
  */
 public record StageState(
-        long clockNanos, ScenarioKey key, List<ScenarioKey> otherKeys, List<Person> people, Optional<Resource> resource) {
+        long clockNanos,
+        ScenarioKey key,
+        List<ScenarioKey> otherKeys,
+        List<Person> people,
+        Optional<Resource> resource) {
     /**
      * What the lock protects.
      *

@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.learn;
 
-import io.ticketing.app.scenario.ScenarioKey;
 import io.ticketing.app.scenario.Scenario;
+import io.ticketing.app.scenario.ScenarioKey;
 import io.ticketing.app.scenario.SentRequest;
 import io.ticketing.app.scenario.Step;
 import io.ticketing.app.scenario.StepEffect;

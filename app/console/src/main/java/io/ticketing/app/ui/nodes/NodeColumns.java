@@ -69,7 +69,8 @@ final class NodeColumns extends Columns<NodeRow> {
         return twoLines(
                 id,
                 width,
-                (row, now) -> row.node().hasFigures() ? both.apply(row, now) : NodeCellText.of(texts().text("unknown"), ""));
+                (row, now) ->
+                        row.node().hasFigures() ? both.apply(row, now) : NodeCellText.of(texts().text("unknown"), ""));
     }
 
     private static NodeFigures told(NodeRow row) {

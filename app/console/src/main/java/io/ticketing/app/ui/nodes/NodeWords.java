@@ -81,8 +81,8 @@ final class NodeWords {
             return NodeCellText.of(texts.text("unknown"), "");
         }
         long offset = node.facts().wallOffsetMillis();
-        NodeCellText lines =
-                NodeCellText.of(Formats.millis(node.facts().roundTripNanos()), texts.text("offset", Formats.count(offset)));
+        NodeCellText lines = NodeCellText.of(
+                Formats.millis(node.facts().roundTripNanos()), texts.text("offset", Formats.count(offset)));
         return Math.abs(offset) > LARGE_OFFSET_MILLIS
                 ? lines.marked(NodeCellText.Mark.WARNING, texts.text("offset.large"))
                 : lines;

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * Makes the zip file for one platform on any other, from what the build left in {@code installer/target}, and prints where it is.
  * Arguments: the checkout, the platform's name, and the folder of a JDK if its runtime is to be inside.
  */
-final class Archive {
+final class ZipPackage {
     /** By name, since a Windows that builds knows no such permission. */
     private static final String EXECUTABLE = "(.*/)?(ticketing|ticketing-console|runtime/bin/[^/]+|jspawnhelper)";
 
@@ -30,7 +30,7 @@ final class Archive {
     private final Platform platform;
     private final String version;
 
-    Archive(Path checkout, String platformName) throws IOException {
+    ZipPackage(Path checkout, String platformName) throws IOException {
         this.checkout = checkout;
         this.built = checkout.resolve("installer/target");
         this.tree = built.resolve("zip");
@@ -42,7 +42,7 @@ final class Archive {
     public static void main(String[] arguments) {
         Optional<Path> jdk = Stream.of(arguments).skip(2).map(Path::of).findFirst();
         try {
-            System.out.println(new Archive(Path.of(arguments[0]), arguments[1]).write(jdk));
+            System.out.println(new ZipPackage(Path.of(arguments[0]), arguments[1]).write(jdk));
         } catch (IOException failed) {
             System.err.println("package: no archive was made: " + failed.getMessage());
             System.exit(2);

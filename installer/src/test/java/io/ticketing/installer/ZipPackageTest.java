@@ -27,7 +27,7 @@ import org.xml.sax.InputSource;
 
 /** Archives of a made-up build, whose real launchers start a "java" that prints its arguments and fails. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "It needs links, permissions and a shell.")
-class ArchiveTest {
+class ZipPackageTest {
     @TempDir
     private Path folder = Path.of("");
 
@@ -131,7 +131,7 @@ class ArchiveTest {
     }
 
     private Path unpacked(String platform, Optional<Path> jdk) throws IOException {
-        Path zip = new Archive(folder, platform).write(jdk);
+        Path zip = new ZipPackage(folder, platform).write(jdk);
         try (FileSystem inside = FileSystems.newFileSystem(zip, Map.of("enablePosixFileAttributes", true));
                 Stream<Path> entries = Files.walk(inside.getPath("/"))) {
             for (Path entry : entries.filter(Files::isRegularFile).toList()) {
