@@ -76,7 +76,7 @@
   # This node's data; else HOST-PORT in the variable's directory, or in ticketing in the user's state directory.
   #data-dir: DIR
 
-  # The heartbeat, at most half of the election time-out; unless named, at most a third of it.
+  # Only bounds the election time-out, to at least twice this; heartbeats come at half of that time-out.
   #heartbeat-ms: 100
 
   # After how many ms without a leader a node stands for election; unless named, at least three heartbeats.

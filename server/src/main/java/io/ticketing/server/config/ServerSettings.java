@@ -190,7 +190,7 @@ public final class ServerSettings {
             "cluster.heartbeat-ms",
             SettingType.text("MILLIS", TimingReader::heartbeat),
             "100",
-            "The heartbeat, at most half of the election time-out; unless named, at most a third of it");
+            "Only bounds the election time-out, to at least twice this; heartbeats come at half of that time-out");
     public static final Setting<TimingReader.Range> ELECTION_TIMEOUT = row(
             "--election-timeout-ms",
             "cluster_election_timeout_ms",
