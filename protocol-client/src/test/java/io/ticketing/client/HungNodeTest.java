@@ -10,21 +10,18 @@ import io.ticketing.wire.v03.reply.Moved;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** A cluster whose first node takes connections and says nothing: its machine is off behind a proxy, or its process is paused. */
 class HungNodeTest {
+    @AutoClose
     private final Stage stage = new Stage();
+
     private final List<HostPort> addresses =
             Stream.of("one", "two", "three").map(stage::address).toList();
     private final List<ScriptedServer> nodes =
             addresses.stream().map(stage::serve).toList();
-
-    @AfterEach
-    void close() {
-        stage.close();
-    }
 
     private NettyTicketingClient open() {
         return stage.open(ClientOptions.to(addresses.getFirst()).withAddresses(addresses));

@@ -18,22 +18,19 @@ import io.ticketing.wire.v03.request.Release;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class LostRepliesTest {
     private static final Key K = Key.of("k");
     private static final Duration RECONNECT = Duration.ofMillis(200);
 
+    @AutoClose
     private final Stage stage = new Stage();
+
     private final HostPort address = stage.address("server");
     private final ScriptedServer server = stage.serve(address);
     private final NettyTicketingClient client = stage.open(ClientOptions.to(address));
-
-    @AfterEach
-    void close() {
-        stage.close();
-    }
 
     @Test
     void anAcquireIsSentAgainWithTheSameOwnerAndWhatIsLeftOfItsWait() {

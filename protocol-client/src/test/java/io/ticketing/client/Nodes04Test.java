@@ -30,7 +30,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -38,7 +38,9 @@ import org.junit.jupiter.api.Test;
 class Nodes04Test {
     private static final IdentityFingerprint IDENTITY = IdentityFingerprint.parse("ab".repeat(32));
 
+    @AutoClose
     private final Stage stage = new Stage();
+
     private final List<HostPort> addresses =
             List.of(stage.address("one"), stage.address("two"), stage.address("three"));
     private final List<ScriptedServer> nodes =
@@ -53,11 +55,6 @@ class Nodes04Test {
         client = stage.open(
                 ClientOptions.to(addresses.getFirst()).withAddresses(addresses).withIdentity(Optional.of(IDENTITY)));
         accept(0);
-    }
-
-    @AfterEach
-    void close() {
-        stage.close();
     }
 
     @Test

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -20,14 +20,11 @@ class OtherServersTest {
     private static final String CHECK = "Check host and port";
     private static final String NO_HANDSHAKE = "which is no Ticketing handshake";
 
+    @AutoClose
     private final Stage stage = new Stage();
+
     private final HostPort address = stage.address("server");
     private final ScriptedServer server = stage.serve(address).greetingWith("");
-
-    @AfterEach
-    void close() {
-        stage.close();
-    }
 
     static Stream<Arguments> otherServices() {
         return Stream.of(

@@ -17,20 +17,17 @@ import io.ticketing.wire.v03.request.Acquire;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class ReconnectTest {
     private static final Key K = Key.of("k");
 
+    @AutoClose
     private final Stage stage = new Stage();
+
     private final HostPort a = stage.address("a");
     private final HostPort b = stage.address("b");
-
-    @AfterEach
-    void close() {
-        stage.close();
-    }
 
     @Test
     void thePausesBetweenFailedAttemptsDoubleFrom100MillisTo3200() {

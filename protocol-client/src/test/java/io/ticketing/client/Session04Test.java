@@ -36,7 +36,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -46,15 +46,12 @@ class Session04Test {
     private static final KeySet K = KeySet.of(Key.of("k"));
     private static final KeySet SET = KeySet.of(Key.of("a"), Key.of("b"));
 
+    @AutoClose
     private final Stage stage = new Stage();
+
     private final HostPort address = stage.address("server");
     private final ScriptedServer server = stage.serve(address).greetingWith(hello(HELLO));
     private final NettyTicketingClient client = stage.open(ClientOptions.to(address));
-
-    @AfterEach
-    void close() {
-        stage.close();
-    }
 
     @Test
     void theWireIsKnownByTheHelloAndConnectedOnceTheAnswerIsAccepted() {

@@ -11,7 +11,7 @@ import io.ticketing.wire.v03.reply.Released;
 import io.ticketing.wire.v03.request.Acquire;
 import io.ticketing.wire.v03.request.Release;
 import java.time.Duration;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** A connection that leads nowhere any more, as after a change of network: it takes every byte, and nothing comes. */
@@ -20,16 +20,13 @@ class SilentServerTest {
     private static final Duration GRACE = Duration.ofMillis(5_010);
     private static final Duration RECONNECT = Duration.ofMillis(200);
 
+    @AutoClose
     private final Stage stage = new Stage();
+
     private final HostPort address = stage.address("server");
     private final ScriptedServer server = stage.serve(address);
     private final NettyTicketingClient client = stage.open(ClientOptions.to(address));
     private final Peer silent = server.peer();
-
-    @AfterEach
-    void close() {
-        stage.close();
-    }
 
     @Test
     void itIsLeftWhenAReplyIsOverdueAndTheNextRequestGoesOverANewOne() {

@@ -18,21 +18,18 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import javax.net.ssl.SSLException;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** A client with TLS, and servers that answer it otherwise. What may be better next time is tried again. */
 class TlsHandshakeTest {
+    @AutoClose
     private final Stage stage = new Stage();
+
     private final HostPort address = stage.address("server");
     private final ScriptedServer server = stage.serve(address).greetingWith("");
     private final NettyTicketingClient client =
             stage.open(ClientOptions.to(address).withTls(new ClientTls.Insecure()));
-
-    @AfterEach
-    void close() {
-        stage.close();
-    }
 
     @Test
     void aServerThatHangsInTheHandshakeIsLeftAfterTenSecondsAndTriedAgain() {

@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -21,14 +21,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 class WireDetectionTest {
     private static final IdentityFingerprint IDENTITY = IdentityFingerprint.parse("0123456789abcdef".repeat(4));
 
+    @AutoClose
     private final Stage stage = new Stage();
+
     private final HostPort address = stage.address("server");
     private final ScriptedServer server = stage.serve(address).greetingWith("");
-
-    @AfterEach
-    void close() {
-        stage.close();
-    }
 
     static Stream<Arguments> hellos() {
         return Stream.of(

@@ -5,17 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.protocol.WireVersion;
 import java.io.IOException;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** The hello of each wire, and clients of both on one lock table. */
 class BothWiresTest {
+    @AutoClose
     private final TestServer server = TestServer.start();
-
-    @AfterEach
-    void closeServer() {
-        server.close();
-    }
 
     @Test
     void onWire04TheHelloSaysSingleModeAndANonceOfItsOwn() throws IOException {

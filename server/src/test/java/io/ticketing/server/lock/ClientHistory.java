@@ -15,7 +15,7 @@ import java.util.Set;
  * What clients saw of a run: each request was called a little before it was applied, its reply arrived a little later, and
  * some replies were lost. Instants are {@value #SCALE} times those of the run, so that there is something between them.
  */
-final class ClientHistory {
+public final class ClientHistory {
     private static final long SCALE = 10;
     private static final int FARTHEST = 25;
 
@@ -75,7 +75,8 @@ final class ClientHistory {
         }
     }
 
-    private static Outcome outcomeOf(Effect.Reply reply) {
+    /** What a client takes this reply for. */
+    public static Outcome outcomeOf(Effect.Reply reply) {
         return switch (reply) {
             case Effect.Granted granted -> new Outcome.Granted(granted.fencingToken());
             case Effect.TimedOut _ -> new Outcome.TimedOut();

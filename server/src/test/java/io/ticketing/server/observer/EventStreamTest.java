@@ -10,19 +10,16 @@ import io.ticketing.observer.proto.EventKind;
 import io.ticketing.observer.proto.Row;
 import java.util.List;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class EventStreamTest {
     private static final int RING = 64;
 
+    @AutoClose
     private final Bench bench = new Bench(RING, ObserverToken.NONE);
-    private final Observer observer = bench.observer();
 
-    @AfterEach
-    void close() {
-        bench.close();
-    }
+    private final Observer observer = bench.observer();
 
     @Test
     void aWaitThatEndsInAGrantIsToldFromRequestToGrant() {

@@ -7,13 +7,15 @@ import io.ticketing.observer.proto.Role;
 import io.ticketing.observer.proto.StateFilter;
 import io.ticketing.observer.proto.Subscribe;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What observers are told by a single server that stops. */
 final class FinalStateTest {
+    @AutoClose
     private final Bench bench = new Bench();
+
     private final Observer observer = bench.observer();
     private boolean sent;
 
@@ -24,11 +26,6 @@ final class FinalStateTest {
                 .setDeltasEveryMillis(60_000)
                 .setFiguresEveryMillis(60_000));
         bench.tick();
-    }
-
-    @AfterEach
-    void close() {
-        bench.close();
     }
 
     @Test

@@ -18,18 +18,14 @@ import io.ticketing.observer.proto.Subscribe;
 import io.ticketing.testing.Seeds;
 import java.io.ByteArrayOutputStream;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class ObserverConnectionTest {
     private static final ObserverToken TOKEN = ObserverToken.of("look but do not touch");
 
+    @AutoClose
     private final Bench bench = new Bench(64, TOKEN);
-
-    @AfterEach
-    void close() {
-        bench.close();
-    }
 
     @Test
     void theRightTokenIsWelcome() {

@@ -10,17 +10,14 @@ import io.ticketing.observer.proto.Row;
 import io.ticketing.observer.proto.StateFilter;
 import io.ticketing.observer.proto.Subscribe;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class StateStreamTest {
+    @AutoClose
     private final Bench bench = new Bench();
-    private final Observer observer = bench.observer();
 
-    @AfterEach
-    void close() {
-        bench.close();
-    }
+    private final Observer observer = bench.observer();
 
     @Test
     void theSnapshotShowsHolderQueueLengthAndTimes() {

@@ -3,9 +3,8 @@ package io.ticketing.app.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.ticketing.server.StartOutcome;
+import io.ticketing.app.sandbox.Servers;
 import io.ticketing.server.TicketingServer;
-import io.ticketing.server.config.ServerConfig;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -28,8 +27,7 @@ class AcquireProcessTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final String WORK = "while [ -e busy ]; do sleep 0.1; done";
 
-    private final TicketingServer server =
-            ((StartOutcome.Started) TicketingServer.start(ServerConfig.sandbox())).server();
+    private final TicketingServer server = Servers.start();
     private final String address = server.addresses().getFirst().address().toString();
 
     @TempDir

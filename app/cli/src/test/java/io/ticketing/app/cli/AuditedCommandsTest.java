@@ -4,10 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.audit.AuditFile;
 import io.ticketing.app.audit.AuditLine;
+import io.ticketing.app.sandbox.Servers;
 import io.ticketing.app.settings.SettingsFile;
-import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
-import io.ticketing.server.config.ServerConfig;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -15,19 +14,15 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class AuditedCommandsTest {
-    private final TicketingServer server =
-            ((StartOutcome.Started) TicketingServer.start(ServerConfig.sandbox())).server();
+    @AutoClose
+    private final TicketingServer server = Servers.start();
+
     private final String key = "audited:" + UUID.randomUUID();
     private final StringWriter said = new StringWriter();
-
-    @AfterEach
-    void stop() {
-        server.close();
-    }
 
     @Test
     void whatTheCommandLineAsksForStandsInTheAuditFileBeforeAndAfter() throws IOException {

@@ -3,6 +3,7 @@ package io.ticketing.app.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ticketing.app.sandbox.Servers;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.ClientOptions;
@@ -11,7 +12,6 @@ import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.WireVersion;
-import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.server.config.Listener;
 import io.ticketing.server.config.LockLimits;
@@ -44,9 +44,7 @@ class CommandLinesTest {
     @BeforeEach
     void start() {
         LockLimits oneWaiter = new LockLimits(1, 1, 3, 100, 100);
-        server = ((StartOutcome.Started)
-                        TicketingServer.start(ServerConfig.sandbox().withLimits(oneWaiter)))
-                .server();
+        server = Servers.start(ServerConfig.sandbox().withLimits(oneWaiter));
     }
 
     @AfterEach
@@ -262,7 +260,7 @@ class CommandLinesTest {
                 Optional.of(free),
                 sandbox.limits(),
                 sandbox.clientToken());
-        return ((StartOutcome.Started) TicketingServer.start(config)).server();
+        return Servers.start(config);
     }
 
     @Test

@@ -2,9 +2,8 @@ package io.ticketing.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.server.StartOutcome;
+import io.ticketing.app.sandbox.Servers;
 import io.ticketing.server.TicketingServer;
-import io.ticketing.server.config.ServerConfig;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import org.junit.jupiter.api.AfterEach;
@@ -20,7 +19,7 @@ class DoctorCommandTest {
 
     @BeforeEach
     void start() {
-        server = ((StartOutcome.Started) TicketingServer.start(ServerConfig.sandbox())).server();
+        server = Servers.start();
     }
 
     @AfterEach

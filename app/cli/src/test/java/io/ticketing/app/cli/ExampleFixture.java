@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
 import io.ticketing.app.recording.Recorder;
+import io.ticketing.app.sandbox.Servers;
 import io.ticketing.app.settings.Marks;
 import io.ticketing.app.settings.Profile;
 import io.ticketing.app.settings.Profiles;
@@ -16,7 +17,6 @@ import io.ticketing.app.state.Target;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.protocol.Key;
-import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.server.config.ServerConfig;
 import io.ticketing.server.config.TlsFiles;
@@ -92,7 +92,7 @@ abstract class ExampleFixture {
     }
 
     static TicketingServer start(ServerConfig config) {
-        return ((StartOutcome.Started) TicketingServer.start(config)).server();
+        return Servers.start(config);
     }
 
     static Target targetOf(TicketingServer server) {

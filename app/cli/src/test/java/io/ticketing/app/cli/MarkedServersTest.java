@@ -2,6 +2,7 @@ package io.ticketing.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.app.sandbox.Servers;
 import io.ticketing.app.settings.Marks;
 import io.ticketing.app.settings.Profile;
 import io.ticketing.app.settings.Profiles;
@@ -12,9 +13,7 @@ import io.ticketing.app.state.Endpoint;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.state.Tokens;
 import io.ticketing.protocol.HostPort;
-import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
-import io.ticketing.server.config.ServerConfig;
 import io.ticketing.tls.ClientTls;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -33,8 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The command line at a server that the console has marked, named by its address alone. */
 class MarkedServersTest {
-    private final TicketingServer server =
-            ((StartOutcome.Started) TicketingServer.start(ServerConfig.sandbox())).server();
+    private final TicketingServer server = Servers.start();
     private final SettingsFile settings = SettingsFile.standard().orElseThrow();
     private final StringWriter said = new StringWriter();
     private final InputStream keyboard = System.in;

@@ -11,6 +11,7 @@ import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
 import io.ticketing.app.localcluster.ClusterPlan;
 import io.ticketing.app.localcluster.FreePorts;
+import io.ticketing.app.sandbox.Servers;
 import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.client.NettyTicketingClient;
@@ -22,7 +23,6 @@ import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.WireVersion;
-import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.server.config.ClusterNode;
 import io.ticketing.server.config.ConfigOutcome;
@@ -44,7 +44,6 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -111,7 +110,7 @@ final class NewGenerationCommandsTest {
                 String.valueOf(nodes.get(2).raft().port()),
                 nodes.get(2).raft());
 
-        try (var _ = ((StartOutcome.Started) TicketingServer.start(config)).server()) {
+        try (var _ = Servers.start(config)) {
             meant.forEach(
                     (typed, address) -> assertThat(new RunningCommand("members", "add", "1", typed, "--peers", peers)
                                     .endedWith(7)
@@ -235,9 +234,7 @@ final class NewGenerationCommandsTest {
         Path pem = Files.writeString(directory.resolve("cert.pem"), bundle.getCertificatePathPEM());
         TlsFiles tls = new TlsFiles(pem, Files.writeString(directory.resolve("key.pem"), bundle.getPrivateKeyPEM()));
         RunningCommand found;
-        try (TicketingServer server = ((StartOutcome.Started)
-                        TicketingServer.start(ServerConfig.sandbox().withTls(tls)))
-                .server()) {
+        try (TicketingServer server = Servers.start(ServerConfig.sandbox().withTls(tls))) {
             found = following(server.observerAddress().orElseThrow(), "--tls-ca=" + pem);
         }
         assertThat(found.endedWith(0).out()).contains("the server's final state");
@@ -277,7 +274,7 @@ final class NewGenerationCommandsTest {
                 .withObserverToken(ObserverToken.of(observerToken));
         long startNanos = System.nanoTime();
         Clocks clocks = new Clocks(() -> System.nanoTime() - startNanos + jumpedNanos.get(), InstantSource.system());
-        return ((StartOutcome.Started) TicketingServer.start(config, clocks, new SecureRandom())).server();
+        return Servers.start(config, clocks);
     }
 
     private RunningCommand following(HostPort observer, String flag) {

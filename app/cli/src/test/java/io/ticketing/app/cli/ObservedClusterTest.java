@@ -29,7 +29,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -46,6 +46,8 @@ class ObservedClusterTest {
     private final StringWriter err = new StringWriter();
     private final LinkNotices notices = new LinkNotices(new Printer(new PrintWriter(err), false));
     private long nowNanos = 1;
+
+    @AutoClose
     private final ObservedTable observed = new ObservedTable(cluster(), ORDERS, this::observe, () -> nowNanos);
 
     private ObserverSession observe(HostPort node, ObserverSubscription first, Consumer<ObserverSignal> signals) {
@@ -65,11 +67,6 @@ class ObservedClusterTest {
     @BeforeEach
     void awaitSessions() {
         await().until(() -> sessions.size() == 3);
-    }
-
-    @AfterEach
-    void close() {
-        observed.close();
     }
 
     private Optional<ObservedTable.Told> report(int slot, ObserverSignal signal) throws InterruptedException {

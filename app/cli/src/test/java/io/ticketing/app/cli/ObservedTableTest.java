@@ -2,6 +2,7 @@ package io.ticketing.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.app.sandbox.Servers;
 import io.ticketing.app.state.Target;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
@@ -13,11 +14,9 @@ import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
-import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
-import io.ticketing.server.config.ServerConfig;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class ObservedTableTest {
@@ -25,13 +24,8 @@ class ObservedTableTest {
     /** Two requests and their two outcomes. */
     private static final long EVENTS = 4L * ROUNDS;
 
-    private final TicketingServer server =
-            ((StartOutcome.Started) TicketingServer.start(ServerConfig.sandbox())).server();
-
-    @AfterEach
-    void stop() {
-        server.close();
-    }
+    @AutoClose
+    private final TicketingServer server = Servers.start();
 
     @Test
     void aReaderThatPausesSeesEachEventOrIsToldHowManyItMissed() throws InterruptedException {

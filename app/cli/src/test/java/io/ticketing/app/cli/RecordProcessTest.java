@@ -3,11 +3,10 @@ package io.ticketing.app.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.recording.Recording;
+import io.ticketing.app.sandbox.Servers;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.recording.RecordedSignal;
-import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
-import io.ticketing.server.config.ServerConfig;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -24,9 +23,7 @@ class RecordProcessTest {
     @Test
     void aRecordingThatIsEndedBySigtermHoldsWhatCameInItsLastMoment() throws Exception {
         Path file = folder.resolve("a.rec");
-        StartOutcome outcome = TicketingServer.start(ServerConfig.sandbox());
-        assertThat(outcome).isInstanceOf(StartOutcome.Started.class);
-        try (TicketingServer server = ((StartOutcome.Started) outcome).server()) {
+        try (TicketingServer server = Servers.start()) {
             String client = server.addresses().getFirst().address().toString();
             String observer = server.observerAddress().orElseThrow().toString();
             Process process = TicketingProcess.of("record", "--server", client, "--observer", observer, file.toString())

@@ -3,6 +3,7 @@ package io.ticketing.app.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
+import io.ticketing.app.sandbox.Servers;
 import io.ticketing.app.scenario.ReadOutcome;
 import io.ticketing.app.scenario.Scenario;
 import io.ticketing.app.scenario.ScenarioReader;
@@ -16,34 +17,22 @@ import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
-import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
-import io.ticketing.server.config.ServerConfig;
 import io.ticketing.testing.TestPorts;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ScenarioOnServerTest {
-    private static final TicketingServer SERVER = start();
+    @AutoClose
+    private static final TicketingServer SERVER = Servers.start();
+
     private static final HostPort ADDRESS = SERVER.addresses().getFirst().address();
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
-
-    private static TicketingServer start() {
-        StartOutcome outcome = TicketingServer.start(ServerConfig.sandbox());
-        return outcome instanceof StartOutcome.Started(TicketingServer started)
-                ? started
-                : fail("no start: " + outcome);
-    }
-
-    @AfterAll
-    static void stop() throws Exception {
-        SERVER.close();
-    }
 
     private int run(String... files) {
         String[] arguments = new String[files.length + 4];

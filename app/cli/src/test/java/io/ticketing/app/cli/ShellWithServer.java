@@ -1,9 +1,8 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.sandbox.Servers;
 import io.ticketing.protocol.HostPort;
-import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
-import io.ticketing.server.config.ServerConfig;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
@@ -13,8 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** For tests that type commands into a shell, with a server in this process to aim them at. */
 abstract class ShellWithServer {
     @AutoClose
-    private final TicketingServer server =
-            ((StartOutcome.Started) TicketingServer.start(ServerConfig.sandbox())).server();
+    private final TicketingServer server = Servers.start();
 
     final HostPort address = server.addresses().getFirst().address();
 

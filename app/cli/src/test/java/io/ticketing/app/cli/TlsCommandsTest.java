@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
+import io.ticketing.app.sandbox.Servers;
 import io.ticketing.app.settings.Marks;
 import io.ticketing.app.settings.Profile;
 import io.ticketing.app.settings.Profiles;
@@ -12,7 +13,6 @@ import io.ticketing.app.settings.Settings;
 import io.ticketing.app.settings.SettingsFile;
 import io.ticketing.app.settings.TokenPlace;
 import io.ticketing.app.state.Target;
-import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.server.config.ServerConfig;
 import io.ticketing.server.config.TlsFiles;
@@ -47,9 +47,7 @@ class TlsCommandsTest {
     @BeforeEach
     void start() throws Exception {
         files = write("server");
-        server = ((StartOutcome.Started)
-                        TicketingServer.start(ServerConfig.sandbox().withTls(files)))
-                .server();
+        server = Servers.start(ServerConfig.sandbox().withTls(files));
     }
 
     /** A certificate that is its own authority, as openssl req -x509 makes them. */

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.ticketing.app.sandbox.Servers;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.protocol.ClientToken;
-import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.server.config.ServerConfig;
 import java.io.IOException;
@@ -48,10 +48,9 @@ class TokenFilesTest {
         ((Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME)).addAppender(logged);
         clientToken = file("client", CLIENT_SECRET);
         observerToken = file("observer", OBSERVER_SECRET);
-        server = ((StartOutcome.Started) TicketingServer.start(ServerConfig.sandbox()
-                        .withClientToken(ClientToken.of(CLIENT_SECRET))
-                        .withObserverToken(ObserverToken.of(OBSERVER_SECRET))))
-                .server();
+        server = Servers.start(ServerConfig.sandbox()
+                .withClientToken(ClientToken.of(CLIENT_SECRET))
+                .withObserverToken(ObserverToken.of(OBSERVER_SECRET)));
     }
 
     @AfterEach

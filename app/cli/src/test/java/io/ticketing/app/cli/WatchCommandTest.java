@@ -1,43 +1,30 @@
 package io.ticketing.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.fail;
 
+import io.ticketing.app.sandbox.Servers;
 import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
-import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
-import io.ticketing.server.config.ServerConfig;
 import io.ticketing.testing.TestPorts;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code watch --fail-if} against a server. */
 class WatchCommandTest {
-    private static final TicketingServer SERVER = start();
+    @AutoClose
+    private static final TicketingServer SERVER = Servers.start();
 
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
-
-    private static TicketingServer start() {
-        StartOutcome outcome = TicketingServer.start(ServerConfig.sandbox());
-        return outcome instanceof StartOutcome.Started(TicketingServer started)
-                ? started
-                : fail("no start: " + outcome);
-    }
-
-    @AfterAll
-    static void stop() throws Exception {
-        SERVER.close();
-    }
 
     private static String client() {
         return SERVER.addresses().getFirst().address().toString();

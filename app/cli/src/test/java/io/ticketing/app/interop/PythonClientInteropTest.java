@@ -3,10 +3,9 @@ package io.ticketing.app.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ticketing.app.sandbox.Servers;
 import io.ticketing.protocol.HostPort;
-import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
-import io.ticketing.server.config.ServerConfig;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -40,6 +39,6 @@ class PythonClientInteropTest {
     }
 
     private static TicketingServer startServer() {
-        return ((StartOutcome.Started) TicketingServer.start(ServerConfig.sandbox())).server();
+        return Servers.start();
     }
 }

@@ -3,10 +3,10 @@ package io.ticketing.app.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ticketing.app.sandbox.Servers;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
-import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.server.config.Listener;
 import io.ticketing.server.config.LockLimits;
@@ -41,7 +41,7 @@ class RustClientInteropTest {
                 Optional.of(free),
                 new LockLimits(64, 4_096, 10_000, 1_000, 4_096),
                 sandbox.clientToken());
-        server = ((StartOutcome.Started) TicketingServer.start(config)).server();
+        server = Servers.start(config);
         watcher = new Watcher(server.observerAddress().orElseThrow());
         await().until(watcher::isConnected);
     }

@@ -1,9 +1,9 @@
 package io.ticketing.app.interop;
 
+import io.ticketing.app.sandbox.Servers;
 import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
-import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.server.config.Listener;
 import io.ticketing.server.config.LockLimits;
@@ -22,9 +22,7 @@ final class SingleServer implements AutoCloseable {
                 Optional.empty(),
                 LockLimits.DEFAULT,
                 ClientToken.NONE);
-        server = ((StartOutcome.Started)
-                        TicketingServer.start(tls.map(plain::withTls).orElse(plain)))
-                .server();
+        server = Servers.start(tls.map(plain::withTls).orElse(plain));
     }
 
     HostPort address() {

@@ -6,11 +6,11 @@ import com.sun.net.httpserver.HttpServer;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
 import io.ticketing.app.localcluster.FreePorts;
+import io.ticketing.app.sandbox.Servers;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
-import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.server.config.Listener;
 import io.ticketing.server.config.LockLimits;
@@ -61,7 +61,7 @@ class DoctorTest {
     }
 
     private TicketingServer serve(ServerConfig config) {
-        TicketingServer server = ((StartOutcome.Started) TicketingServer.start(config)).server();
+        TicketingServer server = Servers.start(config);
         open.add(server);
         return server;
     }

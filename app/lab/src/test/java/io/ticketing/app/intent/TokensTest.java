@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.sandbox.EmbeddedSandbox;
+import io.ticketing.app.sandbox.Servers;
 import io.ticketing.app.state.Link;
 import io.ticketing.app.state.Store;
 import io.ticketing.app.state.Target;
@@ -13,7 +14,6 @@ import io.ticketing.client.Refusal;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.HostPort;
-import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.server.config.ServerConfig;
 import java.util.Optional;
@@ -40,7 +40,7 @@ class TokensTest {
     void start() {
         ServerConfig config =
                 ServerConfig.sandbox().withClientToken(RIGHT.client()).withObserverToken(RIGHT.observer());
-        server = ((StartOutcome.Started) TicketingServer.start(config)).server();
+        server = Servers.start(config);
     }
 
     @AfterEach

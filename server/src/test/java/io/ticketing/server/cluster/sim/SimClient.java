@@ -5,6 +5,7 @@ import io.ticketing.history.Outcome;
 import io.ticketing.history.Request;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
+import io.ticketing.server.lock.ClientHistory;
 import io.ticketing.server.lock.Command;
 import io.ticketing.server.lock.Effect;
 import io.ticketing.server.loop.NotServed;
@@ -148,16 +149,7 @@ final class SimClient {
     }
 
     private void answered(Open asked, Effect.Reply reply) {
-        asked.call()
-                .returned(
-                        switch (reply) {
-                            case Effect.Granted granted -> new Outcome.Granted(granted.fencingToken());
-                            case Effect.TimedOut _ -> new Outcome.TimedOut();
-                            case Effect.Busy _ -> new Outcome.Busy();
-                            case Effect.Released _ -> new Outcome.Released();
-                            case Effect.NotCurrent _ -> new Outcome.NotCurrent();
-                            case Effect.OtherKeySet _ -> new Outcome.NothingDone();
-                        });
+        asked.call().returned(ClientHistory.outcomeOf(reply));
         if (reply instanceof Effect.Granted granted) {
             hold((Request.Acquire) asked.request(), granted.fencingToken());
         } else {

@@ -15,6 +15,7 @@ import io.ticketing.app.intent.IntentRunner;
 import io.ticketing.app.intent.TcpNetwork;
 import io.ticketing.app.keyring.FakeKeyRing;
 import io.ticketing.app.sandbox.EmbeddedSandbox;
+import io.ticketing.app.sandbox.Servers;
 import io.ticketing.app.settings.Marks;
 import io.ticketing.app.settings.Profile;
 import io.ticketing.app.settings.ProfileExchange;
@@ -28,7 +29,6 @@ import io.ticketing.app.state.Target;
 import io.ticketing.app.state.Tokens;
 import io.ticketing.app.support.SupportBundle;
 import io.ticketing.client.ConnectionState;
-import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.server.config.ServerConfig;
 import java.io.IOException;
@@ -78,9 +78,8 @@ class NoTokenIsWrittenTest {
         logger.addAppender(logged);
         logger.setLevel(Level.TRACE);
         logger.setAdditive(false);
-        server = ((StartOutcome.Started) TicketingServer.start(
-                        ServerConfig.sandbox().withClientToken(RIGHT.client()).withObserverToken(RIGHT.observer())))
-                .server();
+        server = Servers.start(
+                ServerConfig.sandbox().withClientToken(RIGHT.client()).withObserverToken(RIGHT.observer()));
         AuditFile audit = new AuditFile(folder.resolve("audit.jsonl"));
         runner = new IntentRunner(
                 store,

@@ -3,6 +3,7 @@ package io.ticketing.app.ui.shell;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.demo.PaymentsStory;
+import io.ticketing.app.sandbox.Servers;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.words.Formats;
 import io.ticketing.observer.ObservedKey;
@@ -11,11 +12,9 @@ import io.ticketing.observer.ObserverOptions;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.protocol.Key;
-import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.server.config.ServerConfig;
 import io.ticketing.server.loop.Clocks;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -40,8 +39,7 @@ final class PaymentsServer implements AutoCloseable {
     PaymentsServer() {
         LongSupplier machine = Clocks.system().nanoTime();
         Clocks clocks = new Clocks(() -> machine.getAsLong() + TimeUnit.SECONDS.toNanos(skipped.get()), wall);
-        server = ((StartOutcome.Started) TicketingServer.start(ServerConfig.sandbox(), clocks, new SecureRandom()))
-                .server();
+        server = Servers.start(ServerConfig.sandbox(), clocks);
         story = new PaymentsStory(target().client());
         for (int second = 0; second < SECONDS; second = skipped.incrementAndGet()) {
             beginnings.add(wall.instant());
