@@ -45,7 +45,7 @@
   #size: 1024
 
   # The most MiB of history in memory; 0 keeps no history.
-  #memory: 32
+  #memory: 64
 
   # History older than this is deleted.
   #age: 24h

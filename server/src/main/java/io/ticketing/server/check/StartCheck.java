@@ -1,7 +1,10 @@
 package io.ticketing.server.check;
 
 import io.ticketing.server.config.ServerConfig;
+import io.ticketing.server.config.ServerSettings;
+import io.ticketing.server.history.HistoryDirectory;
 import io.ticketing.server.net.FileHandles;
+import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,8 +26,19 @@ public final class StartCheck {
         all.addAll(new CertificateCheck(config, wall).check());
         all.addAll(new PortsCheck(config).check());
         all.add(fileHandles());
+        config.settings().find(ServerSettings.HISTORY).map(StartCheck::history).ifPresent(all::add);
         config.cluster().ifPresent(cluster -> all.addAll(new NodeCheck(cluster).check()));
         return all;
+    }
+
+    /** A warning at worst: the server starts without the directory. */
+    private static Checked history(Path directory) {
+        String what = "history directory";
+        return HistoryDirectory.problemOf(directory)
+                .map(problem -> Checked.warning(
+                        what,
+                        "the history would stay in memory, and not be written to " + directory + ": " + problem + "."))
+                .orElseGet(() -> Checked.fine(what, directory + " can be used"));
     }
 
     private Checked fileHandles() {

@@ -180,7 +180,7 @@ public final class ClusterLoop extends LockService {
         term = null;
         deadline.cancel();
         batchTimer.cancel();
-        watchers.onStateReplaced(ended.table(), replica, nowNanos());
+        watchers.onStateReplaced(replica, nowNanos());
         ended.table().forEachWaiting(this::decline);
         ended.notProposed().forEach(this::didNotHappen);
         inDoubt.add(ended.takeoverIndex(), ended.nextSequence(), ended.inDoubt());
@@ -258,7 +258,7 @@ public final class ClusterLoop extends LockService {
         LeaderTerm begun = new LeaderTerm(
                 copy, limits, floor, log, failure -> execute(() -> failed(mine, failure)), this::publishBatch);
         term = begun;
-        watchers.onStateReplaced(replica, begun.table(), nowNanos());
+        watchers.onStateReplaced(begun.table(), nowNanos());
         leaderIs(slot);
         early.close().forEach(this::apply);
         begun.spreadTakeover();
@@ -277,7 +277,7 @@ public final class ClusterLoop extends LockService {
     public void replaced() {
         endTerm();
         answerIndeterminate();
-        watchers.onStateReplaced(replica, replica, nowNanos());
+        watchers.onStateReplaced(replica, nowNanos());
     }
 
     private void publishBatch(Batch batch) {

@@ -102,8 +102,8 @@ public final class ServerSettings {
             "--history-memory",
             "",
             "history.memory",
-            SettingType.number("MIB", "The memory of the history in MiB", 0, 32),
-            "32",
+            SettingType.number("MIB", "The memory of the history in MiB", 0, 64),
+            "64",
             "The most MiB of history in memory; 0 keeps no history");
     public static final Setting<Duration> HISTORY_AGE = row(
             "--history-age",

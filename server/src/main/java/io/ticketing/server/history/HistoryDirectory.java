@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
@@ -35,11 +36,12 @@ import org.slf4j.LoggerFactory;
  * A file for each segment, named by when it begins. Nothing here throws: what could not be written is written later, as far as it is
  * still in memory then. Other files in the directory are left alone.
  */
-final class HistoryDirectory {
+public final class HistoryDirectory {
     /** Left free for the log of a cluster, which may be on the same disk and cannot do without. */
     static final long RESERVE_BYTES = 512L * 1024 * 1024;
 
     private static final Logger LOG = LoggerFactory.getLogger(HistoryDirectory.class);
+    private static final String LOCK = "history.lock";
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern(
                     "'history-'uuuuMMdd'T'HHmmss.SSS'Z.rec'", Locale.ROOT)
@@ -62,6 +64,28 @@ final class HistoryDirectory {
         this.path = path;
         this.limits = limits;
         this.freeBytes = freeBytes;
+    }
+
+    /** Why the history could not be written there, with the next move; or empty. Makes nothing, and lets go at once of what it locks. */
+    public static Optional<String> problemOf(Path path) {
+        Path nearest = path.toAbsolutePath();
+        while (!Files.exists(nearest, LinkOption.NOFOLLOW_LINKS) && nearest.getParent() != null) {
+            nearest = nearest.getParent();
+        }
+        if (!Files.isDirectory(nearest) || !Files.isWritable(nearest)) {
+            return Optional.of(nearest + " is no directory that this user can write; name another with --history");
+        }
+        try {
+            if (Files.exists(path.resolve(LOCK))) {
+                try (FileChannel channel = FileChannel.open(path.resolve(LOCK), StandardOpenOption.WRITE)) {
+                    lock(channel);
+                }
+            }
+            checkRoom(nearest.toFile().getUsableSpace());
+            return Optional.empty();
+        } catch (IOException failed) {
+            return Optional.of(Problem.from(failed).toString());
+        }
     }
 
     /** Writes what these segments have that the files lack, and deletes what is beyond the limits. */
@@ -102,13 +126,10 @@ final class HistoryDirectory {
         if (!Files.isDirectory(path)) {
             Files.createDirectories(path, withPermissions("rwx------"));
         }
-        FileChannel channel =
-                FileChannel.open(path.resolve("history.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        FileChannel channel = FileChannel.open(path.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         lock = channel;
         try (Stream<Path> all = Files.list(path)) {
-            if (!tryLock(channel)) {
-                throw new IOException("another server uses it; give each its own --history");
-            }
+            lock(channel);
             long ownStartNanos = memory.isEmpty() ? nowNanos : memory.firstKey();
             all.forEach(file -> startMillis(file).ifPresent(millis -> {
                 long startNanos = nowNanos - TimeUnit.MILLISECONDS.toNanos(wallMillis - millis);
@@ -127,6 +148,18 @@ final class HistoryDirectory {
                     PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))
                 }
                 : new FileAttribute<?>[0];
+    }
+
+    private static void checkRoom(long freeBytes) throws IOException {
+        if (freeBytes < RESERVE_BYTES) {
+            throw new IOException("less than 512 MiB are free there; make room");
+        }
+    }
+
+    private static void lock(FileChannel channel) throws IOException {
+        if (!tryLock(channel)) {
+            throw new IOException("another server uses it; give each its own --history");
+        }
     }
 
     private static boolean tryLock(FileChannel channel) throws IOException {
@@ -152,9 +185,7 @@ final class HistoryDirectory {
             writtenBytes = 0;
         }
         ByteString rest = segment.bytes().substring(writtenBytes);
-        if (freeBytes.applyAsLong(path) - rest.size() < RESERVE_BYTES) {
-            throw new IOException("less than 512 MiB are free there; make room");
-        }
+        checkRoom(freeBytes.applyAsLong(path) - rest.size());
         if (segment.bytes().size() > limits.diskBytes()) {
             writingStartNanos++;
             throw new IOException("one file would exceed --history-size; raise it");

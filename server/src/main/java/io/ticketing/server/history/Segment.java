@@ -18,4 +18,9 @@ record Segment(RecordingHeader header, ByteString bytes) {
     Segment with(Block block) throws IOException {
         return new Segment(header, bytes.concat(ByteString.copyFrom(block.bytes())));
     }
+
+    /** The same in a few large pieces: a piece for each small block takes a third more heap than the limit counts. */
+    Segment compacted() throws IOException {
+        return new Segment(header, ByteString.readFrom(bytes.newInput()));
+    }
 }

@@ -79,11 +79,14 @@ public final class ServerHistory implements AutoCloseable {
         fullAtBytes = bytes + Math.max(bytes, limits.segmentBytes());
         if (fullAtBytes > limits.memoryBytes()) {
             LOG.warn(
-                    "No history is kept for now: the keys alone take {} KiB. Raise --history-memory to eight times that.",
+                    "No history is kept for now: the keys alone take {} KiB. Raise --history-memory to sixteen times that.",
                     bytes / 1024);
             memory.clear();
             nextSegmentNanos = header.startNanos() + RETRY_NANOS;
         } else {
+            if (!memory.isEmpty()) {
+                memory.put(memory.lastKey(), memory.lastEntry().getValue().compacted());
+            }
             memory.put(header.startNanos(), segment);
             nextSegmentNanos = header.startNanos() + limits.segmentNanos();
         }

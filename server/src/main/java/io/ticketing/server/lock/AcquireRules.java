@@ -83,13 +83,13 @@ final class AcquireRules {
 
     private void a1Register(Command.Acquire request, long nowNanos) {
         List<KeyEntry> entries = registry.register(request.keys());
-        sink.accept(registry.grant(request, entries, MatrixRow.A1, nowNanos).granted(MatrixRow.A1, null, 0));
+        sink.accept(registry.grant(request, entries, MatrixRow.A1, null, 0, nowNanos));
     }
 
     private void a2TakeOver(Command.Acquire request, long nowNanos) {
         List<KeyEntry> freed = endExpired(request, nowNanos);
         List<KeyEntry> entries = registry.register(request.keys());
-        sink.accept(registry.grant(request, entries, MatrixRow.A2, nowNanos).granted(MatrixRow.A2, null, 0));
+        sink.accept(registry.grant(request, entries, MatrixRow.A2, null, 0, nowNanos));
         handOver.offer(freed, MatrixRow.EXPIRY, nowNanos);
     }
 
@@ -144,7 +144,7 @@ final class AcquireRules {
     private boolean hasFullQueue(Command.Acquire request) {
         for (Key key : request.keys().keys()) {
             KeyEntry entry = registry.find(key);
-            if (entry != null && entry.queue.size() >= limits.waitersPerKey()) {
+            if (entry != null && entry.waiterCount() >= limits.waitersPerKey()) {
                 return true;
             }
         }

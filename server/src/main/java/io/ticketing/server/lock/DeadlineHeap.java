@@ -1,162 +1,106 @@
 package io.ticketing.server.lock;
 
-import java.util.Arrays;
-import java.util.Objects;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Deadlines in the order in which they fall due. Nothing is taken out of the middle: an entry whose item is no longer
- * pending (its token is not current any more) is skipped when its turn comes. So that those do not pile up while long
- * leases are released after microseconds, {@link #forget} counts them and rebuilds the heap when most of it is stale:
- * it holds at most twice the pending entries and {@value #SMALL} more.
- *
- * <p>Instants and orders lie beside the items, so that sifting touches no item. One writer.
- */
+/** Deadlines in the order in which they fall due. Each item knows its index, so it leaves from the middle without a search. One writer. */
 final class DeadlineHeap<T extends Timed> {
     /** The instant of what never comes. */
     static final long NEVER = Long.MAX_VALUE;
 
-    private static final int SMALL = 64;
+    /** Half as many levels as with two: to move an item costs more than to compare it, since the garbage collector follows each move. */
+    private static final int CHILDREN = 4;
 
-    private long[] ends = new long[SMALL];
-    private long[] orders = new long[SMALL];
-    private @Nullable Object[] items = new @Nullable Object[SMALL];
-    private int size;
-    private int stale;
+    private final List<T> items = new ArrayList<>();
 
-    /** Takes a pending item that is not in here. */
+    /** Takes an item that is in no heap. */
     void add(T item) {
-        if (size == ends.length) {
-            resize(size * 2);
-        }
-        siftUp(size++, item.endNanos(), item.order(), item);
+        items.add(item);
+        siftUp(items.size() - 1, item);
     }
 
-    /** Tells that an item in here is no longer pending. */
-    void forget() {
-        stale++;
-        if (size >= SMALL && stale > size / 2) {
-            compact();
+    /** Takes the item out; false if it was not in this heap. */
+    @SuppressWarnings("ReferenceEquality")
+    boolean remove(T item) {
+        int index = item.heapIndex;
+        if (!item.isPending() || index >= items.size() || items.get(index) != item) {
+            return false;
         }
+        item.heapIndex = Timed.IN_NO_HEAP;
+        T last = items.removeLast();
+        if (index < items.size()) {
+            if (isBefore(last, item)) {
+                siftUp(index, last);
+            } else {
+                siftDown(index, last);
+            }
+        }
+        return true;
     }
 
-    /** Takes out the first item that has ended, or null when none has. */
+    /** The item that ends first; there must be one. */
+    T first() {
+        return items.getFirst();
+    }
+
+    /** The first item if it has ended, or null. It stays in the heap. */
     @Nullable
-    T pollEnded(long nowNanos) {
-        while (size > 0 && ends[0] <= nowNanos) {
-            T first = item(0);
-            removeHead();
-            if (first.isPending()) {
-                return first;
-            }
-            stale--;
-        }
-        return null;
+    T firstEnded(long nowNanos) {
+        return nextNanos() <= nowNanos ? first() : null;
     }
 
-    /** The earliest end of a pending item, {@link #NEVER} when there is none. */
+    /** The earliest end, {@link #NEVER} when there is none. */
     long nextNanos() {
-        dropStaleHead();
-        return size == 0 ? NEVER : ends[0];
+        return items.isEmpty() ? NEVER : first().endNanos();
     }
 
-    /** How many entries there are, stale ones too. */
     int size() {
-        return size;
+        return items.size();
     }
 
-    private void dropStaleHead() {
-        while (size > 0 && !item(0).isPending()) {
-            removeHead();
-            stale--;
-        }
-    }
-
-    private void removeHead() {
-        size--;
-        long end = ends[size];
-        long order = orders[size];
-        Object last = items[size];
-        items[size] = null;
-        if (size > 0) {
-            siftDown(0, end, order, last);
-        }
-    }
-
-    private void compact() {
-        int kept = 0;
-        for (int i = 0; i < size; i++) {
-            if (item(i).isPending()) {
-                place(kept++, ends[i], orders[i], items[i]);
-            }
-        }
-        Arrays.fill(items, kept, size, null);
-        size = kept;
-        stale = 0;
-        shrink();
-        for (int i = size / 2 - 1; i >= 0; i--) {
-            siftDown(i, ends[i], orders[i], items[i]);
-        }
-    }
-
-    private void shrink() {
-        if (ends.length > SMALL && size < ends.length / 4) {
-            resize(Math.max(SMALL, ends.length / 2));
-        }
-    }
-
-    private void resize(int capacity) {
-        ends = Arrays.copyOf(ends, capacity);
-        orders = Arrays.copyOf(orders, capacity);
-        items = Arrays.copyOf(items, capacity);
-    }
-
-    private void siftUp(int from, long end, long order, @Nullable Object item) {
+    private void siftUp(int from, T item) {
         int at = from;
-        while (at > 0) {
-            int parent = (at - 1) >>> 1;
-            if (!isBefore(end, order, parent)) {
-                break;
-            }
-            move(parent, at);
-            at = parent;
+        while (at > 0 && isBefore(item, items.get(parentOf(at)))) {
+            place(at, items.get(parentOf(at)));
+            at = parentOf(at);
         }
-        place(at, end, order, item);
+        place(at, item);
     }
 
-    private void siftDown(int from, long end, long order, @Nullable Object item) {
+    private void siftDown(int from, T item) {
         int at = from;
-        for (int child = 2 * at + 1; child < size; child = 2 * at + 1) {
-            int least = lesserOf(child, child + 1);
-            if (isBefore(end, order, least)) {
-                break;
-            }
-            move(least, at);
-            at = least;
+        for (T child = earliestChildOf(at); child != null && isBefore(child, item); child = earliestChildOf(at)) {
+            int vacated = child.heapIndex;
+            place(at, child);
+            at = vacated;
         }
-        place(at, end, order, item);
+        place(at, item);
     }
 
-    private int lesserOf(int left, int right) {
-        return right < size && isBefore(ends[right], orders[right], left) ? right : left;
+    private static int parentOf(int index) {
+        return (index - 1) / CHILDREN;
     }
 
-    private boolean isBefore(long end, long order, int other) {
-        return end < ends[other] || (end == ends[other] && Long.compareUnsigned(order, orders[other]) < 0);
+    private @Nullable T earliestChildOf(int index) {
+        T earliest = null;
+        int first = CHILDREN * index + 1;
+        for (int child = first; child < Math.min(first + CHILDREN, items.size()); child++) {
+            if (earliest == null || isBefore(items.get(child), earliest)) {
+                earliest = items.get(child);
+            }
+        }
+        return earliest;
     }
 
-    private void move(int from, int to) {
-        place(to, ends[from], orders[from], items[from]);
+    private static boolean isBefore(Timed one, Timed other) {
+        return one.endNanos() == other.endNanos()
+                ? Long.compareUnsigned(one.order(), other.order()) < 0
+                : one.endNanos() < other.endNanos();
     }
 
-    private void place(int at, long end, long order, @Nullable Object item) {
-        ends[at] = end;
-        orders[at] = order;
-        items[at] = item;
-    }
-
-    @SuppressWarnings("unchecked") // only add() puts items in
-    private T item(int index) {
-        return (T) Objects.requireNonNull(items[index]);
+    private void place(int at, T item) {
+        items.set(at, item);
+        item.heapIndex = at;
     }
 }

@@ -4,7 +4,6 @@ import io.ticketing.protocol.MatrixRow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** What time does: waits end, leases end. Source: {@code docs/matrix.md}, A4 and when expiry is processed. */
 final class ExpiryRules {
@@ -50,25 +49,26 @@ final class ExpiryRules {
      */
     void endLeases(long nowNanos) {
         List<KeyEntry> freed = new ArrayList<>();
-        int left = MOST_AT_ONCE;
-        for (Grant grant = poll(left, nowNanos); grant != null; grant = poll(--left, nowNanos)) {
+        for (int i = 0; i < MOST_AT_ONCE; i++) {
+            Grant grant = registry.firstEndedLease(nowNanos);
+            if (grant == null) {
+                break;
+            }
             if (grant.hasWaiters()) {
                 expire(grant, nowNanos);
                 freed.addAll(grant.entries());
             } else {
+                registry.lapse(grant);
                 sink.accept(new Effect.Lapsed(grant.keys(), grant.owner(), grant.token()));
             }
         }
         handOver.offer(freed, MatrixRow.EXPIRY, nowNanos);
     }
 
-    private @Nullable Grant poll(int left, long nowNanos) {
-        return left == 0 ? null : registry.pollEndedLease(nowNanos);
-    }
-
     /** Deletes expired keys that nobody waits for; those that somebody waits for were handed over before. */
     void sweep(long nowNanos) {
-        for (Grant grant : registry.lapsed(MOST_AT_ONCE)) {
+        for (int i = 0; i < MOST_AT_ONCE && registry.lapsedKeys() > 0; i++) {
+            Grant grant = registry.firstLapsed();
             expire(grant, nowNanos);
             handOver.offer(grant.entries(), MatrixRow.EXPIRY, nowNanos);
         }

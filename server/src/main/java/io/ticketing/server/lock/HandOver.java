@@ -52,7 +52,7 @@ final class HandOver {
 
     /** Who is first in the queue of this key; without anybody it vanishes, unless it is held. */
     private @Nullable Waiter headOf(KeyEntry entry) {
-        Waiter head = entry.queue.head();
+        Waiter head = entry.head();
         if (head == null && entry.isIdle()) {
             registry.unregister(entry);
         }
@@ -62,7 +62,7 @@ final class HandOver {
     private void grant(Waiter waiter, MatrixRow cause, long nowNanos) {
         Command.Acquire request = waiter.request();
         registry.dequeue(waiter, MatrixRow.A4, nowNanos);
-        Grant grant = registry.grant(request, waiter.entries(), MatrixRow.A4, nowNanos);
-        sink.accept(grant.granted(MatrixRow.A4, cause, waiter.waitedNanos(nowNanos)));
+        sink.accept(
+                registry.grant(request, waiter.entries(), MatrixRow.A4, cause, waiter.waitedNanos(nowNanos), nowNanos));
     }
 }

@@ -2,15 +2,18 @@ package io.ticketing.server.lock;
 
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A registered key: who holds it and who waits for it. Without a grant it is reserved for the head of its queue. */
 final class KeyEntry {
     final Key key;
-    final WaitQueue queue = new WaitQueue();
+    /** Null while nobody waits, as for most keys. */
+    private @Nullable WaitQueue queue;
 
     private @Nullable Grant grant;
-    private long previousToken;
+    private @Nullable Grant previous;
     private MatrixRow lastRow = MatrixRow.A1;
     private long changedNanos;
 
@@ -24,9 +27,9 @@ final class KeyEntry {
         return grant;
     }
 
-    /** The token of the last holder before this one while the key stayed registered, 0 for none. */
+    /** While nobody holds it: the token of its last holder since it was registered, 0 for none. */
     long previousToken() {
-        return previousToken;
+        return previous == null ? 0 : previous.token();
     }
 
     /** The matrix row of the last change. */
@@ -41,11 +44,41 @@ final class KeyEntry {
 
     void takenBy(Grant newGrant) {
         grant = newGrant;
+        previous = null;
     }
 
-    void freed(long token) {
+    void freed() {
+        previous = grant;
         grant = null;
-        previousToken = token;
+    }
+
+    WaitQueue.Place join(Waiter waiter) {
+        if (queue == null) {
+            queue = new WaitQueue();
+        }
+        return queue.join(waiter);
+    }
+
+    void leave(WaitQueue.Place place) {
+        Objects.requireNonNull(queue).leave(place);
+        if (queue.isEmpty()) {
+            queue = null;
+        }
+    }
+
+    int waiterCount() {
+        return queue == null ? 0 : queue.size();
+    }
+
+    /** Who has waited longest. */
+    @Nullable
+    Waiter head() {
+        return queue == null ? null : queue.head();
+    }
+
+    /** The first waiters in order, at most {@code limit}. */
+    List<Waiter> waiters(int limit) {
+        return queue == null ? List.of() : queue.first(limit);
     }
 
     void changed(MatrixRow row, long nowNanos) {
@@ -68,6 +101,6 @@ final class KeyEntry {
 
     /** Whether nobody holds it and nobody waits: it need not be registered. */
     boolean isIdle() {
-        return grant == null && queue.isEmpty();
+        return grant == null && queue == null;
     }
 }

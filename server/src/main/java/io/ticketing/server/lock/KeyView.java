@@ -56,12 +56,12 @@ public record KeyView(
             Requester requester, KeySet keys, long owner, long queuedNanos, long waitEndNanos, long leaseNanos) {
         static WaiterView of(Waiter waiter) {
             return new WaiterView(
-                    waiter.request().requester(),
-                    waiter.request().keys(),
-                    waiter.request().owner(),
+                    waiter.requester(),
+                    waiter.keys(),
+                    waiter.owner(),
                     waiter.queuedNanos(),
                     waiter.endNanos(),
-                    waiter.request().leaseNanos());
+                    waiter.leaseNanos());
         }
     }
 
@@ -71,12 +71,12 @@ public record KeyView(
     }
 
     static KeyView of(KeyEntry entry) {
-        Waiter head = entry.queue.head();
+        Waiter head = entry.head();
         Grant grant = entry.grant();
         return new KeyView(
                 entry.key,
                 grant == null ? null : HolderView.of(grant),
-                entry.queue.size(),
+                entry.waiterCount(),
                 head == null ? 0 : head.queuedNanos(),
                 entry.changedNanos(),
                 entry.lastRow());

@@ -2,14 +2,20 @@ package io.ticketing.server.lock;
 
 import io.ticketing.protocol.Key;
 import io.ticketing.server.lock.KeyView.WaiterView;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.LongConsumer;
 
 /** Who holds and who waits, to be read. By whom and on which thread, its owner tells. */
 public interface LockState {
     /** How many keys are registered: held, expired or reserved. */
     int keyCount();
+
+    /** How many keys have a holder, also one whose lease has ended. */
+    int grantedKeyCount();
+
+    /** How many of those wait for the sweep: their lease was found ended, and nobody waits. */
+    int lapsedCount();
 
     /** How many grants are current, also those whose lease has ended; one of a set counts once. */
     int holderCount();
@@ -30,9 +36,21 @@ public interface LockState {
      */
     List<WaiterView> queue(Key key, int limit);
 
-    /** All registered keys, in no order; a copy. */
-    List<Key> keys();
+    /** The registered keys of one shard of a {@link KeyMap}, in no order; a copy. */
+    List<Key> keys(int shard);
 
-    /** Calls back with the connection of each held key's holder, in no order and as often as it holds one. */
-    void forEachHolderConnection(LongConsumer visitor);
+    /** All registered keys, in no order; a copy, which takes too long for the loop of a server. */
+    default List<Key> keys() {
+        List<Key> all = new ArrayList<>();
+        for (int shard = 0; shard < KeyMap.SHARDS; shard++) {
+            all.addAll(keys(shard));
+        }
+        return all;
+    }
+
+    /** The keys of one shard that somebody waits for, in no order; a copy. */
+    List<Key> contendedKeys(int shard);
+
+    /** Whether a current grant was made to this connection, open or closed. */
+    boolean holdsAny(long connection);
 }

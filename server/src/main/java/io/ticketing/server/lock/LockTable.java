@@ -8,7 +8,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
 
 /**
  * Who holds which key and who waits for it: the specification ({@code docs/matrix.md}) as a pure state machine. No
@@ -115,7 +114,7 @@ public final class LockTable implements LockState {
         return registry.nextDeadlineNanos();
     }
 
-    /** How many deadlines are kept, stale ones too: at most twice what is pending and a constant. */
+    /** How many deadlines are kept. */
     int deadlineEntries() {
         return registry.deadlineEntries();
     }
@@ -140,16 +139,14 @@ public final class LockTable implements LockState {
         return registry.highestToken();
     }
 
-    /** Whether there are keys for the next sweep to clear: their lease was found ended, and nobody waits. */
-    public boolean hasLapsed() {
-        return !registry.lapsed(1).isEmpty();
+    @Override
+    public int grantedKeyCount() {
+        return registry.grantedKeys();
     }
 
-    /** How many those are. */
-    int lapsedCount() {
-        return registry.lapsed(Integer.MAX_VALUE).stream()
-                .mapToInt(grant -> grant.keys().size())
-                .sum();
+    @Override
+    public int lapsedCount() {
+        return registry.lapsedKeys();
     }
 
     @Override
@@ -162,12 +159,17 @@ public final class LockTable implements LockState {
         KeyEntry entry = registry.find(key);
         return entry == null
                 ? List.of()
-                : entry.queue.first(limit).stream().map(WaiterView::of).toList();
+                : entry.waiters(limit).stream().map(WaiterView::of).toList();
     }
 
     @Override
-    public List<Key> keys() {
-        return registry.entries().stream().map(entry -> entry.key).toList();
+    public List<Key> keys(int shard) {
+        return registry.keysOf(shard);
+    }
+
+    @Override
+    public List<Key> contendedKeys(int shard) {
+        return registry.contendedKeysOf(shard);
     }
 
     /** Shows every request that waits, each once, in no order. The visitor must not apply commands. */
@@ -176,12 +178,7 @@ public final class LockTable implements LockState {
     }
 
     @Override
-    public void forEachHolderConnection(LongConsumer visitor) {
-        for (KeyEntry entry : registry.entries()) {
-            Grant grant = entry.grant();
-            if (grant != null) {
-                visitor.accept(grant.requester().connection());
-            }
-        }
+    public boolean holdsAny(long connection) {
+        return registry.holdsAny(connection);
     }
 }

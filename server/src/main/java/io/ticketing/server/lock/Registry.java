@@ -4,12 +4,9 @@ import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.MatrixRow;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -19,16 +16,19 @@ import org.jspecify.annotations.Nullable;
  * among the lapsed.
  */
 final class Registry {
-    private final Map<Key, KeyEntry> entries = new HashMap<>();
+    private final KeyMap<KeyEntry> entries = new KeyMap<>();
+    private final KeyMap<KeyEntry> contended = new KeyMap<>();
+    private final Map<Long, Integer> grantsByConnection = new HashMap<>();
     private final Map<Long, WaitQueue> waitersByConnection = new HashMap<>();
     private final DeadlineHeap<Grant> leases = new DeadlineHeap<>();
     private final DeadlineHeap<Waiter> waits = new DeadlineHeap<>();
-    private final Set<Grant> lapsed = new LinkedHashSet<>();
+    private final DeadlineHeap<Grant> lapsed = new DeadlineHeap<>();
     private final boolean leasesBeginAtOnce;
     private long highestToken;
     private long arrivals;
-    private int waiters;
     private int holders;
+    private int grantedKeys;
+    private int lapsedKeys;
 
     /**
      * An empty one.
@@ -47,8 +47,12 @@ final class Registry {
         return entries.get(key);
     }
 
-    Collection<KeyEntry> entries() {
-        return entries.values();
+    List<Key> keysOf(int shard) {
+        return entries.keys(shard);
+    }
+
+    List<Key> contendedKeysOf(int shard) {
+        return contended.keys(shard);
     }
 
     /** The entries of these keys in their order; those that are missing are made. */
@@ -64,12 +68,17 @@ final class Registry {
     }
 
     private KeyEntry register(Key key) {
-        return entries.computeIfAbsent(key, KeyEntry::new);
+        KeyEntry entry = entries.get(key);
+        if (entry == null) {
+            entry = new KeyEntry(key);
+            entries.put(key, entry);
+        }
+        return entry;
     }
 
     /** Forgets a key that nobody holds and nobody waits for. */
     void unregister(KeyEntry idle) {
-        entries.remove(idle.key, idle);
+        entries.remove(idle.key);
     }
 
     int keys() {
@@ -90,15 +99,36 @@ final class Registry {
         return null;
     }
 
-    /** Gives the free keys of the request to it, under the next token. */
-    Grant grant(Command.Acquire request, List<KeyEntry> free, MatrixRow row, long nowNanos) {
+    /** Gives the free keys of the request to it, under the next token. The cause is null, and the wait 0, unless it was queued. */
+    Effect.Granted grant(
+            Command.Acquire request,
+            List<KeyEntry> free,
+            MatrixRow row,
+            @Nullable MatrixRow cause,
+            long waitedNanos,
+            long nowNanos) {
         Grant grant = new Grant(request, free, nextToken(), nowNanos);
-        grant.begin(row);
+        long previousToken = grant.begin(row);
         if (leasesBeginAtOnce) {
             beginLease(grant, nowNanos);
         }
-        holders++;
-        return grant;
+        count(grant, 1);
+        return new Effect.Granted(
+                request.requester(),
+                row,
+                cause,
+                request.keys(),
+                request.owner(),
+                grant.token(),
+                previousToken,
+                request.leaseNanos(),
+                waitedNanos);
+    }
+
+    private void count(Grant grant, int change) {
+        holders += change;
+        grantedKeys += change * grant.keyCount();
+        grantsByConnection.merge(grant.connection(), change, (had, more) -> had + more == 0 ? null : had + more);
     }
 
     /** Once for each grant. */
@@ -116,7 +146,7 @@ final class Registry {
         Grant grant = new Grant(held.asRequest(), keys, held.fencingToken(), held.grantedNanos());
         grant.begin(MatrixRow.A1);
         beginLease(grant, held.grantedNanos());
-        holders++;
+        count(grant, 1);
     }
 
     private long nextToken() {
@@ -133,33 +163,45 @@ final class Registry {
     /** Takes the keys away from their holder; they stay registered until unregistered or granted anew. */
     void end(Grant grant, MatrixRow row, long nowNanos) {
         grant.end(row, nowNanos);
-        holders--;
-        if (grant.isLapsed()) {
-            removeLapsed(grant);
-        } else if (grant.leaseRuns()) {
-            leases.forget();
-        }
+        count(grant, -1);
+        leases.remove(grant);
+        removeLapsed(grant);
     }
 
-    /** Takes a grant whose lease has ended out of the heap and puts it among the lapsed; null when there is none. */
+    /** The first grant whose lease has ended and that is not among the lapsed; null when there is none. */
     @Nullable
-    Grant pollEndedLease(long nowNanos) {
-        Grant grant = leases.pollEnded(nowNanos);
-        if (grant != null) {
-            grant.setLapsed(true);
-            lapsed.add(grant);
-        }
-        return grant;
+    Grant firstEndedLease(long nowNanos) {
+        return leases.firstEnded(nowNanos);
     }
 
-    private void removeLapsed(Grant grant) {
-        grant.setLapsed(false);
-        lapsed.remove(grant);
+    /** Its lease has ended and nobody waits: it is due no more, and stays for the sweep. */
+    void lapse(Grant grant) {
+        leases.remove(grant);
+        lapsed.add(grant);
+        lapsedKeys += grant.keyCount();
     }
 
-    /** A copy of the grants whose ended lease was polled and that are still there: so many at most, the oldest first. */
-    List<Grant> lapsed(int limit) {
-        return lapsed.stream().limit(limit).toList();
+    private boolean removeLapsed(Grant grant) {
+        boolean wasLapsed = lapsed.remove(grant);
+        lapsedKeys -= wasLapsed ? grant.keyCount() : 0;
+        return wasLapsed;
+    }
+
+    /** Of the lapsed, the one whose lease ended first; there must be one. */
+    Grant firstLapsed() {
+        return lapsed.first();
+    }
+
+    boolean holdsAny(long connection) {
+        return grantsByConnection.containsKey(connection);
+    }
+
+    int grantedKeys() {
+        return grantedKeys;
+    }
+
+    int lapsedKeys() {
+        return lapsedKeys;
     }
 
     int holders() {
@@ -173,41 +215,42 @@ final class Registry {
         WaitQueue own = waitersByConnection.computeIfAbsent(request.requester().connection(), _ -> new WaitQueue());
         Waiter waiter = new Waiter(request, keys, own, ++arrivals, nowNanos);
         waits.add(waiter);
-        waiters++;
-        keys.forEach(this::makeDueAgain);
+        for (KeyEntry entry : keys) {
+            contended.put(entry.key, entry);
+            makeDueAgain(entry);
+        }
         return waiter;
     }
 
     private void makeDueAgain(KeyEntry entry) {
         Grant grant = entry.grant();
-        if (grant != null && grant.isLapsed()) {
-            removeLapsed(grant);
+        if (grant != null && removeLapsed(grant)) {
             leases.add(grant);
         }
     }
 
-    /** Takes the waiter out of all its queues; it has not been polled. */
+    /** Takes the waiter out of all its queues. */
     void dequeue(Waiter waiter, MatrixRow row, long nowNanos) {
-        waits.forget();
-        leave(waiter, row, nowNanos);
+        waits.remove(waiter);
+        waiter.leave(row, nowNanos);
+        for (KeyEntry entry : waiter.entries()) {
+            if (entry.waiterCount() == 0) {
+                contended.remove(entry.key);
+            }
+        }
+        if (waiter.ofConnection().isEmpty()) {
+            waitersByConnection.remove(waiter.connection());
+        }
     }
 
     /** Takes out the first waiter whose wait has ended; null when there is none. */
     @Nullable
     Waiter pollEndedWait(MatrixRow row, long nowNanos) {
-        Waiter waiter = waits.pollEnded(nowNanos);
+        Waiter waiter = waits.firstEnded(nowNanos);
         if (waiter != null) {
-            leave(waiter, row, nowNanos);
+            dequeue(waiter, row, nowNanos);
         }
         return waiter;
-    }
-
-    private void leave(Waiter waiter, MatrixRow row, long nowNanos) {
-        waiter.leave(row, nowNanos);
-        waiters--;
-        if (waiter.connection().isEmpty()) {
-            waitersByConnection.remove(waiter.request().requester().connection());
-        }
     }
 
     /** The waiters of a connection in the order of their arrival. */
@@ -221,7 +264,7 @@ final class Registry {
     }
 
     int waiters() {
-        return waiters;
+        return waits.size();
     }
 
     // ---- deadlines
@@ -231,7 +274,7 @@ final class Registry {
         return Math.min(leases.nextNanos(), waits.nextNanos());
     }
 
-    /** How many deadlines are kept, stale ones too. */
+    /** How many deadlines are kept. */
     int deadlineEntries() {
         return leases.size() + waits.size();
     }

@@ -34,7 +34,7 @@ final class ReleaseRules {
 
     /** One key that is among the keys of a grant of one key is that key. */
     private static boolean isOf(Grant grant, KeySet someOfThem) {
-        boolean isSingle = grant.keys().isSingle() && someOfThem.isSingle();
+        boolean isSingle = grant.keyCount() == 1 && someOfThem.isSingle();
         return isSingle || grant.keys().equals(someOfThem);
     }
 
@@ -49,7 +49,7 @@ final class ReleaseRules {
     private void release(Command.Release request, Grant grant, MatrixRow row, long nowNanos) {
         registry.end(grant, row, nowNanos);
         sink.accept(new Effect.Released(
-                request.requester(), row, grant.keys(), grant.owner(), grant.token(), grant.heldNanos(nowNanos)));
+                request.requester(), row, request.keys(), grant.owner(), grant.token(), grant.heldNanos(nowNanos)));
         handOver.offer(grant.entries(), row, nowNanos);
     }
 

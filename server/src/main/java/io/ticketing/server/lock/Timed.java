@@ -1,18 +1,25 @@
 package io.ticketing.server.lock;
 
-/** Something that ends at an instant unless it has ended otherwise before. */
-interface Timed {
-    /** When it ends, by the clock of the table's commands. Does not change once it is in a {@link DeadlineHeap}. */
-    long endNanos();
+/** Something that ends at an instant, and can wait for that in one {@link DeadlineHeap} at a time. */
+abstract class Timed {
+    static final int IN_NO_HEAP = -1;
+
+    /** Written by the heap alone. */
+    int heapIndex = IN_NO_HEAP;
+
+    /** When it ends, by the clock of the table's commands. Does not change while it is in a heap. */
+    abstract long endNanos();
 
     /** Unsigned; of two that end at one instant, the lower goes first. Does not change. */
-    long order();
+    abstract long order();
 
-    /** Whether its end still matters. Once false, never true again. */
-    boolean isPending();
+    /** Whether it is in a heap; its time runs only then. */
+    final boolean isPending() {
+        return heapIndex != IN_NO_HEAP;
+    }
 
     /** Whether it has ended at this instant: the end belongs to the time after it. */
-    default boolean hasEnded(long nowNanos) {
-        return nowNanos >= endNanos();
+    final boolean hasEnded(long nowNanos) {
+        return isPending() && nowNanos >= endNanos();
     }
 }

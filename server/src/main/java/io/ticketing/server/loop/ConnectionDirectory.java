@@ -5,22 +5,21 @@ import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Who is connected, and who was: a connection that has closed stays known at least as long as it holds a lock, so that a
  * holder can be shown with the address that it came from. Used on the loop only.
  *
- * <p>Closed connections are not counted down grant by grant, which would cost every grant and release a look-up. They
- * are kept, and whenever their number has doubled those that hold nothing any more are forgotten: one pass over the
- * holders for each doubling, and at most twice as many entries as there are holders (or {@value #DEPARTED_AT_LEAST}).
+ * <p>Whenever the number of closed connections has doubled, those that hold nothing any more are forgotten: there are
+ * at most twice as many entries as there are holders (or {@value #DEPARTED_AT_LEAST}).
  */
 public final class ConnectionDirectory {
     /** So many closed connections are kept before anybody looks whether they hold something. */
     public static final int DEPARTED_AT_LEAST = 1_024;
 
-    private final Consumer<LongConsumer> holdingConnections;
+    private final LongPredicate holdsAny;
     private final LongObjectHashMap<OpenConnection> open = new LongObjectHashMap<>();
     private LongObjectHashMap<ConnectionInfo> departed = new LongObjectHashMap<>();
     private int pruneAt = DEPARTED_AT_LEAST;
@@ -29,10 +28,10 @@ public final class ConnectionDirectory {
     /**
      * A directory without connections.
      *
-     * @param holdingConnections calls back with the connection of each holder, repeated as often as it holds
+     * @param holdsAny whether the connection of a number holds a lock
      */
-    public ConnectionDirectory(Consumer<LongConsumer> holdingConnections) {
-        this.holdingConnections = holdingConnections;
+    public ConnectionDirectory(LongPredicate holdsAny) {
+        this.holdsAny = holdsAny;
     }
 
     /** A connection has come. Its replies go to the sink. */
@@ -56,9 +55,8 @@ public final class ConnectionDirectory {
 
     private void forgetThoseThatHoldNothing() {
         LongObjectHashMap<ConnectionInfo> holding = new LongObjectHashMap<>();
-        holdingConnections.accept(number -> {
-            ConnectionInfo known = departed.get(number);
-            if (known != null) {
+        departed.forEach((number, known) -> {
+            if (holdsAny.test(number)) {
                 holding.put(number, known);
             }
         });

@@ -28,7 +28,7 @@ public abstract class LockService implements Executor {
     protected LockService(LoopThread thread, LongSupplier nanoTime) {
         this.thread = thread;
         this.nanoTime = nanoTime;
-        this.connections = new ConnectionDirectory(visitor -> state().forEachHolderConnection(visitor));
+        this.connections = new ConnectionDirectory(number -> state().holdsAny(number));
         this.replies = new ReplyRouter(connections);
     }
 

@@ -17,7 +17,7 @@ public interface LockWatcher {
     default void onEffect(Effect effect, long nowNanos) {}
 
     /** Who holds and who waits is told by another state from now on: leadership came or went, a snapshot was loaded. */
-    default void onStateReplaced(LockState before, LockState after, long nowNanos) {}
+    default void onStateReplaced(LockState after, long nowNanos) {}
 
     /** The leader's decision over these keys has come to this follower. */
     default void onReplicated(KeySet keys, long nowNanos) {}

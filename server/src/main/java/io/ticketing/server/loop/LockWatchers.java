@@ -31,9 +31,9 @@ public final class LockWatchers implements LockWatcher {
     }
 
     @Override
-    public void onStateReplaced(LockState before, LockState after, long nowNanos) {
+    public void onStateReplaced(LockState after, long nowNanos) {
         for (LockWatcher watcher : watchers) {
-            watcher.onStateReplaced(before, after, nowNanos);
+            watcher.onStateReplaced(after, nowNanos);
         }
     }
 

@@ -26,7 +26,7 @@ final class ConnectionNames implements LockWatcher {
     private boolean inheritsHolders;
 
     @Override
-    public void onStateReplaced(LockState before, LockState after, long nowNanos) {
+    public void onStateReplaced(LockState after, long nowNanos) {
         inheritsHolders = true;
     }
 

@@ -1,50 +1,37 @@
 package io.ticketing.server.observer;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.UnknownFieldSet;
 import io.netty.channel.Channel;
 import io.ticketing.observer.proto.Clock;
-import io.ticketing.observer.proto.Event;
 import io.ticketing.observer.proto.EventBatch;
 import io.ticketing.observer.proto.EventFilter;
 import io.ticketing.observer.proto.ObserverReply;
-import io.ticketing.observer.proto.Row;
-import java.util.HashSet;
-import java.util.Set;
 import java.util.function.Supplier;
 
 /** One subscriber's events: reads on from where it was, as long as it is read; what the ring lost meanwhile is counted. */
 final class EventStream {
-    private static final int BATCH_EVENTS = 1_000;
-    private static final int BATCHES_A_TICK = 16;
 
     private final Channel channel;
     private final EventRing ring;
-    private final EventTranslator translator;
     private final Supplier<Clock> clock;
-    private EventFilter filter = EventFilter.getDefaultInstance();
-    private Set<ByteString> keys = Set.of();
-    private Set<Row> rows = Set.of();
+    private EventSelection selection = EventSelection.of(EventFilter.getDefaultInstance());
     private long generation;
     private long next;
-    private long missed;
     private boolean subscribed;
     private boolean startIsDue;
 
-    EventStream(Channel channel, EventRing ring, EventTranslator translator, Supplier<Clock> clock) {
+    EventStream(Channel channel, EventRing ring, Supplier<Clock> clock) {
         this.channel = channel;
         this.ring = ring;
-        this.translator = translator;
         this.clock = clock;
     }
 
     void subscribe(long newGeneration, EventFilter wanted) {
         generation = newGeneration;
-        filter = wanted;
-        keys = new HashSet<>(wanted.getKeysList());
-        rows = new HashSet<>(wanted.getRowsList());
+        selection = EventSelection.of(wanted);
         subscribed = true;
         startIsDue = true;
-        missed = 0;
         next = firstOf(wanted.getFromSequence());
     }
 
@@ -61,68 +48,50 @@ final class EventStream {
         subscribed = false;
     }
 
+    boolean isSubscribed() {
+        return subscribed;
+    }
+
     /** Sends what is new, as far as the subscriber reads. True if something was sent. */
-    boolean send() {
+    boolean send(EventRound round) {
         boolean sent = false;
-        for (int i = 0; i < BATCHES_A_TICK && isDue() && channel.isWritable(); i++) {
-            sent |= sendBatch();
+        for (int left = round.batchesFrom(next); left > 0 && isDue(round) && channel.isWritable(); left--) {
+            sent |= sendBatch(round.sliceFrom(next, selection));
         }
         return sent;
     }
 
     /** The first batch is sent even when it is empty: it tells from where the subscriber misses nothing. */
-    private boolean isDue() {
-        return subscribed && (startIsDue || next <= ring.published());
+    private boolean isDue(EventRound round) {
+        return subscribed && (startIsDue || next <= round.newest());
     }
 
-    private boolean sendBatch() {
-        EventBatch.Builder batch = EventBatch.newBuilder();
-        long end = ring.published();
-        for (int read = 0; read < BATCH_EVENTS && next <= end; read++) {
-            if (!readNext(batch)) {
-                break;
-            }
-        }
-        if (batch.getEventsCount() == 0 && missed == 0 && !startIsDue) {
+    private boolean sendBatch(EventRound.Slice slice) {
+        long missed = slice.first() - next;
+        next = slice.next();
+        if (slice.encoded().isEmpty() && missed == 0 && !startIsDue) {
             return false;
         }
-        batch.setGeneration(generation).setClock(clock.get()).setMissed(missed).setNextSequence(next);
-        missed = 0;
         startIsDue = false;
-        var _ = channel.writeAndFlush(
-                ObserverReply.newBuilder().setEvents(batch).build());
+        EventBatch own = EventBatch.newBuilder()
+                .setGeneration(generation)
+                .setClock(clock.get())
+                .setMissed(missed)
+                .setNextSequence(next)
+                .build();
+        // In protobuf, two encoded messages in a row are one with the fields of both.
+        var _ = channel.writeAndFlush(replyOf(own.toByteString().concat(slice.encoded())));
         return true;
     }
 
-    /** False when the batch ends here: a gap in its middle would lose its place, so the gap begins the next one. */
-    private boolean readNext(EventBatch.Builder batch) {
-        RingEntry recorded = ring.read(next);
-        if (recorded != null) {
-            next++;
-            addIfWanted(translator.translate(recorded), batch);
-            return true;
-        }
-        if (batch.getEventsCount() > 0) {
-            return false;
-        }
-        long oldest = Math.max(ring.oldest(), next + 1);
-        missed += oldest - next;
-        next = oldest;
-        return true;
-    }
-
-    private void addIfWanted(Event event, EventBatch.Builder batch) {
-        if (isWanted(event)) {
-            batch.addEvents(event);
-        }
-    }
-
-    private boolean isWanted(Event event) {
-        return (rows.isEmpty() || rows.contains(event.getRow()))
-                && event.getKeysList().stream().anyMatch(this::isWanted);
-    }
-
-    private boolean isWanted(ByteString key) {
-        return (keys.isEmpty() || keys.contains(key)) && key.startsWith(filter.getKeyPrefix());
+    /** Only as an unknown field does a message take bytes that are encoded already. */
+    private static ObserverReply replyOf(ByteString batch) {
+        UnknownFieldSet.Field events =
+                UnknownFieldSet.Field.newBuilder().addLengthDelimited(batch).build();
+        return ObserverReply.newBuilder()
+                .setUnknownFields(UnknownFieldSet.newBuilder()
+                        .addField(ObserverReply.EVENTS_FIELD_NUMBER, events)
+                        .build())
+                .build();
     }
 }

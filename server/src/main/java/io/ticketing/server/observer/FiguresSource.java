@@ -28,6 +28,8 @@ public record FiguresSource(
     NodeFigures.Builder read() {
         LockState state = loop.state();
         NodeFigures.Builder figures = place().setKeys(state.keyCount())
+                .setHeld(state.grantedKeyCount() - state.lapsedCount())
+                .setExpired(state.lapsedCount())
                 .setWaiters(state.waiterCount())
                 .setConnections(frontEnds.openCount())
                 .setHighestToken(state.highestToken())

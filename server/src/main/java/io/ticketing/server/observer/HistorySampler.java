@@ -3,27 +3,34 @@ package io.ticketing.server.observer;
 import io.ticketing.observer.proto.Clock;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.protocol.Key;
+import io.ticketing.server.history.HistoryLimits;
+import io.ticketing.server.loop.LockService;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Collects for the history twice a second, and no more than its rate allows, so that its cost does not grow with the load. Events of a
- * burst wait in the ring, and changed keys in a set, each once. On the observers' loop only.
+ * burst wait in the ring, and changed keys in a set, each once. It has a feed and a mirror of its own, both bounded.
+ * On the observers' loop only.
  */
 final class HistorySampler {
+    private static final Logger LOG = LoggerFactory.getLogger(HistorySampler.class);
     private static final long SECOND = 1_000_000_000L;
     private static final long EVERY_NANOS = SECOND / 2;
 
-    private final Mirror mirror;
+    private final Mirror mirror = new Mirror(this::changed);
+    private final StateFeed feed;
     private final EventRing ring;
     private final HistoryWriter writer;
-    private final int perSecond;
+    private final HistoryLimits limits;
 
     /** The keys that changed, and whether the history has an older state of each. */
     private Map<Key, Boolean> pending = new HashMap<>();
@@ -32,47 +39,61 @@ final class HistorySampler {
     private long nextEvent = 1;
     private long dueNanos;
     private long keysDueNanos;
+    private boolean isMirrorRecent;
+    private boolean hasWarned;
 
-    HistorySampler(Mirror mirror, EventRing ring, HistoryWriter writer, int perSecond) {
-        this.mirror = mirror;
+    HistorySampler(LockService lockLoop, EventRing ring, HistoryWriter writer, HistoryLimits limits) {
+        this.feed = new StateFeed(lockLoop, limits.perSecond(), limits.mostKeys());
         this.ring = ring;
         this.writer = writer;
-        this.perSecond = perSecond;
+        this.limits = limits;
+    }
+
+    /** To be used on the lock loop. */
+    StateFeed feed() {
+        return feed;
     }
 
     HistoryWriter writer() {
         return writer;
     }
 
-    int perSecond() {
-        return perSecond;
+    Mirror mirror() {
+        return mirror;
     }
 
     boolean isDue(long nowNanos) {
         return nowNanos >= dueNanos;
     }
 
-    /** Before the mirror has it. A key that came and went between two samples leaves only its events. */
-    void note(RowBatch batch, long nowNanos) {
-        batch.changed().stream()
-                .filter(row -> !row.equals(mirror.find(row.key())) || row.view().isExpired(nowNanos))
-                .forEach(row -> changed(row.key()));
-        for (Key key : batch.gone()) {
-            if (!pending.remove(key, false) && mirror.find(key) != null) {
-                pending.put(key, true);
-            }
+    /** Takes what its feed has read at the time of these figures, and a sample if that was all. */
+    void accept(RowBatch batch, NodeFigures figures) {
+        mirror.apply(batch);
+        isMirrorRecent =
+                batch.complete() && (!batch.isStale() || !batch.shards().isEmpty());
+        if (batch.keysInAll() > limits.mostKeys() && !hasWarned) {
+            hasWarned = true;
+            LOG.warn(
+                    "While there are more than {} keys, the history keeps events, figures and only the keys that somebody waits for. Raise --history-memory to keep all.",
+                    limits.mostKeys());
+        }
+        if (batch.complete()) {
+            sample(figures);
         }
     }
 
-    void changed(Key key) {
-        pending.putIfAbsent(key, mirror.find(key) != null);
+    /** A key that came and went between two samples leaves only its events. */
+    private void changed(Key key, boolean wasThere) {
+        pending.putIfAbsent(key, wasThere);
+        if (mirror.find(key) == null) {
+            pending.remove(key, false);
+        }
     }
 
-    /** The feed has told all that it has as of these figures. */
-    void sample(NodeFigures figures) {
+    private void sample(NodeFigures figures) {
         dueNanos = figures.getClock().getMonotonicNanos() + EVERY_NANOS;
         if (!writer.isBehind()) {
-            writer.write(collect(figures, Math.ceilDiv(perSecond, 2)));
+            writer.write(collect(figures, Math.ceilDiv(limits.perSecond(), 2)));
         }
     }
 
@@ -92,20 +113,20 @@ final class HistorySampler {
         long firstWanted = nextEvent;
         List<RingEntry> events = takeEvents(mostEvents);
         long missed = nextEvent - firstWanted - events.size();
-        if ((nowNanos < keysDueNanos || !mirror.isComplete()) && !tookOver) {
+        if ((nowNanos < keysDueNanos || !isMirrorRecent) && !tookOver) {
             return new HistorySample(figures, events, missed, null, List.of(), null);
         }
         Set<Key> keys = decides ? pending.keySet() : Set.of();
         pending = new HashMap<>();
-        keysDueNanos = nowNanos + keys.size() * SECOND / perSecond;
-        Collection<KeySnapshot> all = decides ? mirror.rows() : List.of();
+        keysDueNanos = nowNanos + keys.size() * SECOND / limits.perSecond();
+        Stream<KeySnapshot> all = decides ? mirror.rows() : Stream.empty();
         return new HistorySample(
                 figures,
                 events,
                 missed,
                 keys.stream().map(mirror::find).filter(Objects::nonNull).toList(),
                 keys.stream().filter(key -> mirror.find(key) == null).toList(),
-                writer.takeWishForWhole() || tookOver ? List.copyOf(all) : null);
+                writer.takeWishForWhole() || tookOver ? all.toList() : null);
     }
 
     private List<RingEntry> takeEvents(int most) {

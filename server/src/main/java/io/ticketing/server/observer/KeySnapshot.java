@@ -10,10 +10,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * One key as it stood when the feed looked. Immutable, and so free to cross threads.
  *
+ * @param wasExpired tells two looks at a key apart between which nothing happened but the end of its lease
  * @param holderConnection of the holder, open or closed; null when nobody holds the key
  * @param queue only of keys whose queue somebody watches
  */
-record KeySnapshot(KeyView view, @Nullable ConnectionInfo holderConnection, List<QueuedRow> queue) {
+record KeySnapshot(KeyView view, boolean wasExpired, @Nullable ConnectionInfo holderConnection, List<QueuedRow> queue) {
     Key key() {
         return view.key();
     }

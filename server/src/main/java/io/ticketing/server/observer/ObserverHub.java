@@ -8,6 +8,7 @@ import io.ticketing.observer.proto.ReadHistory;
 import io.ticketing.observer.proto.Subscribe;
 import io.ticketing.observer.proto.WatchQueues;
 import io.ticketing.protocol.Key;
+import io.ticketing.server.history.HistoryLimits;
 import io.ticketing.server.history.ServerHistory;
 import io.ticketing.server.loop.Clocks;
 import io.ticketing.server.loop.LockService;
@@ -15,14 +16,17 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the observers. Every tick it asks the lock loop for what changed, one request at a time, keeps its mirror, and
- * sends each subscriber what that one is due. On the observers' loop only, but for what it hands to the lock loop.
+ * Serves the observers. Every tick it asks the lock loop for what changed, one request at a time, keeps a mirror
+ * while somebody wants keys, and sends each subscriber what that one is due. The history asks likewise, at its own pace. On the
+ * observers' loop only, but for what it hands to the lock loop.
  */
 final class ObserverHub {
     /** The least time between two deltas to one observer. */
@@ -41,13 +45,17 @@ final class ObserverHub {
     private final EventRing ring;
     private final ConnectionNames names = new ConnectionNames();
     private final StateFeed feed;
-    private final Mirror mirror = new Mirror();
+    private final Mirror mirror = new Mirror((key, _) -> changed(key));
     private final Map<Channel, Subscriber> subscribers = new LinkedHashMap<>();
     private volatile int observers;
     private boolean asked;
+    private boolean askedForHistory;
+    private boolean mirrors;
+    private boolean areEventsDue;
     private boolean queuesChanged;
     private boolean stopped;
     private long epoch;
+    private long newestEvent;
     private long servedNanos;
     private @Nullable Runnable onFinalStateSent;
     private @Nullable HistorySampler history;
@@ -70,14 +78,15 @@ final class ObserverHub {
         });
     }
 
-    /** From now on the mirror follows the table without observers too, at the history's pace. */
-    void keepHistory(ServerHistory kept, Executor thread, ObserverSignal.Connected welcome, int perSecond) {
-        if (isIdle()) {
-            activate();
-        }
-        history = new HistorySampler(mirror, ring, new HistoryWriter(kept, thread, welcome, names), perSecond);
-        limitFeed();
-        tick();
+    /** From now on, with or without observers. */
+    void keepHistory(ServerHistory kept, Executor thread, ObserverSignal.Connected welcome, HistoryLimits limits) {
+        history = new HistorySampler(lockLoop, ring, new HistoryWriter(kept, thread, welcome, names), limits);
+        StateFeed itsFeed = history.feed();
+        lockLoop.execute(() -> {
+            lockLoop.watch(itsFeed);
+            itsFeed.activate();
+        });
+        askForHistory();
     }
 
     boolean keepsHistory() {
@@ -88,20 +97,14 @@ final class ObserverHub {
         Objects.requireNonNull(history).writer().send(wanted, channel, lockLoop.nowNanos());
     }
 
-    private void limitFeed() {
-        if (history != null) {
-            int perSecond = subscribers.isEmpty() ? history.perSecond() : StateFeed.UNLIMITED;
-            lockLoop.execute(() -> feed.limit(perSecond));
+    private void mirrorIfWanted() {
+        if (mirrors != subscribers.values().stream().anyMatch(subscriber -> subscriber.state.isSubscribed())) {
+            mirrors = !mirrors;
+            epoch++;
+            queuesChanged = true;
+            mirror.clear();
+            lockLoop.execute(mirrors ? feed::activate : feed::deactivate);
         }
-    }
-
-    private boolean isIdle() {
-        return subscribers.isEmpty() && history == null;
-    }
-
-    private void activate() {
-        long newEpoch = ++epoch;
-        lockLoop.execute(() -> feed.activate(newEpoch));
     }
 
     /** The table is frozen before the lock loop takes another task from here. {@code sent} runs once or more, when nobody lacks it. */
@@ -153,15 +156,11 @@ final class ObserverHub {
     }
 
     void welcome(Channel channel) {
-        if (isIdle()) {
-            activate();
-        }
+
         if (subscribers.isEmpty()) {
             servedNanos = lockLoop.nowNanos();
-            mirror.markBehind();
         }
         subscribers.put(channel, new Subscriber(channel, mirror, ring, names, this::clock));
-        limitFeed();
         observers = subscribers.size();
     }
 
@@ -171,17 +170,14 @@ final class ObserverHub {
         }
         observers = subscribers.size();
         queuesChanged = true;
-        limitFeed();
-        if (isIdle()) {
-            lockLoop.execute(feed::deactivate);
-            mirror.clear();
-        }
+        mirrorIfWanted();
     }
 
     void subscribe(Channel channel, Subscribe wanted) {
         Subscriber subscriber = subscribers.get(channel);
         if (subscriber != null) {
             subscriber.subscribe(wanted);
+            mirrorIfWanted();
         }
     }
 
@@ -195,8 +191,31 @@ final class ObserverHub {
 
     void tick() {
         reportFinalStateSent();
-        boolean isSampleDue = history != null && history.isDue(lockLoop.nowNanos());
-        if ((subscribers.isEmpty() && !isSampleDue) || asked || stopped) {
+        Set<Long> series = names.series().takeChanged();
+        mirror.seriesChanged(series);
+        if (history != null) {
+            history.mirror().seriesChanged(series);
+        }
+        areEventsDue = true;
+        askForHistory();
+        askForSubscribers();
+    }
+
+    private void askForHistory() {
+        HistorySampler sampler = history;
+        if (sampler == null || !sampler.isDue(lockLoop.nowNanos()) || askedForHistory || stopped) {
+            return;
+        }
+        askedForHistory = true;
+        ask(sampler.feed(), (batch, read) -> {
+            askedForHistory = false;
+            sampler.accept(batch, read.setClock(clock()).build());
+            askForHistory();
+        });
+    }
+
+    private void askForSubscribers() {
+        if (subscribers.isEmpty() || asked || stopped) {
             return;
         }
         asked = true;
@@ -206,8 +225,14 @@ final class ObserverHub {
             lockLoop.execute(() -> feed.watchQueues(limits));
         }
         boolean frozen = onFinalStateSent != null;
-        boolean withFigures = frozen || isSampleDue || wantsFigures(lockLoop.nowNanos());
-        lockLoop.execute(() -> readOnLockLoop(withFigures, frozen));
+        long askedEpoch = epoch;
+        ask(feed, (batch, read) -> {
+            asked = false;
+            // Otherwise it was read before the feed began anew, for a mirror that is no more.
+            if (askedEpoch == epoch) {
+                serve(batch, read, frozen);
+            }
+        });
     }
 
     private Map<Key, Integer> watchedQueues() {
@@ -218,76 +243,55 @@ final class ObserverHub {
         return limits;
     }
 
-    private boolean wantsFigures(long nowNanos) {
-        return subscribers.values().stream().anyMatch(subscriber -> subscriber.wantsFigures(nowNanos));
+    /** Reads on the lock loop, and answers on the observers'. */
+    private void ask(StateFeed from, BiConsumer<RowBatch, NodeFigures.Builder> answer) {
+        lockLoop.execute(() -> {
+            RowBatch batch = from.take();
+            NodeFigures.Builder read = figures.read().setChanges(batch.changes());
+            try {
+                observersLoop.execute(() -> answer.accept(batch, withOwnFigures(read)));
+            } catch (RejectedExecutionException _) {
+                // The port was closed while the state was read for it: nobody is left to be served.
+            }
+        });
     }
 
-    private void readOnLockLoop(boolean withFigures, boolean frozen) {
-        RowBatch batch = feed.take();
-        NodeFigures.Builder read = withFigures ? figures.read() : null;
-        try {
-            observersLoop.execute(() -> serve(batch.withVanished(mirror.keys()), read, frozen));
-        } catch (RejectedExecutionException _) {
-            // The port was closed while the state was read for it: nobody is left to be served.
-        }
-    }
-
-    private void serve(RowBatch batch, NodeFigures.@Nullable Builder read, boolean frozen) {
-        asked = false;
-        // Of an earlier epoch: read before the feed began anew, for a mirror that is no more.
-        if (isIdle() || batch.epoch() != epoch) {
-            return;
-        }
+    private void serve(RowBatch batch, NodeFigures.Builder read, boolean frozen) {
         servedNanos = lockLoop.nowNanos();
-        if (history != null) {
-            history.note(batch, servedNanos);
-        }
         mirror.apply(batch);
-        noteChanges(batch);
-        if (history != null && read != null && batch.complete() && history.isDue(servedNanos)) {
-            addCounts(read, servedNanos);
-            history.sample(read.setClock(clock()).build());
-        }
-        if (read != null && mirror.isComplete() && !frozen && wantsFigures(servedNanos)) {
+        if (!frozen) {
             sendFigures(read, servedNanos);
         }
-        subscribers.values().forEach(subscriber -> subscriber.tick(servedNanos, HEARTBEAT_NANOS * 3 / 4));
+        EventRound events = areEventsDue ? nextEventRound() : null;
+        areEventsDue = false;
+        subscribers.values().forEach(subscriber -> subscriber.tick(events, servedNanos, HEARTBEAT_NANOS * 3 / 4));
         if (!batch.complete()) {
-            tick();
-        } else if (frozen && read != null) {
-            addCounts(read, servedNanos);
+            askForSubscribers();
+        } else if (frozen && !batch.isStale()) {
             subscribers.values().forEach(subscriber -> subscriber.confirmFinalState(read));
             reportFinalStateSent();
         }
     }
 
-    private void noteChanges(RowBatch batch) {
-        batch.changed().forEach(row -> changed(row.key()));
-        batch.gone().forEach(this::changed);
-        // A holder whose connection closed or was found is shown so, though nothing changed in the table.
-        for (Key key : mirror.heldBy(batch.closed(), names.series().takeChanged())) {
-            changed(key);
-            if (history != null) {
-                history.changed(key);
-            }
-        }
+    private EventRound nextEventRound() {
+        long readers = subscribers.values().stream()
+                .filter(subscriber -> subscriber.events.isSubscribed())
+                .count();
+        EventRound round = new EventRound(ring, new EventTranslator(names), (int) readers, newestEvent);
+        newestEvent = round.newest();
+        return round;
     }
 
     private void changed(Key key) {
         subscribers.values().forEach(subscriber -> subscriber.state.changed(key));
     }
 
-    private void addCounts(NodeFigures.Builder read, long nowNanos) {
-        HoldingCounts counts = HoldingCounts.of(mirror.rows(), nowNanos);
-        read.setHeld(counts.held())
-                .setExpired(counts.expired())
-                .setObservers(subscribers.size())
-                .setHistoryMillis(history == null ? 0 : history.writer().ageMillis(nowNanos))
-                .setChanges(mirror.changes());
+    private NodeFigures.Builder withOwnFigures(NodeFigures.Builder read) {
+        return read.setObservers(subscribers.size())
+                .setHistoryMillis(history == null ? 0 : history.writer().ageMillis(lockLoop.nowNanos()));
     }
 
     private void sendFigures(NodeFigures.Builder read, long nowNanos) {
-        addCounts(read, nowNanos);
         for (Subscriber subscriber : subscribers.values()) {
             if (subscriber.wantsFigures(nowNanos)) {
                 subscriber.sendFigures(read, nowNanos);

@@ -82,8 +82,8 @@ public final class ObserverPort implements AutoCloseable {
         address.filter(_ -> limits.memoryBytes() > 0).ifPresent(own -> {
             ServerHistory kept = new ServerHistory(limits);
             history = Optional.of(kept);
-            thread.execute(() -> hub.keepHistory(
-                    kept, historyThread, new ObserverSignal.Connected(own, welcome), limits.perSecond()));
+            thread.execute(
+                    () -> hub.keepHistory(kept, historyThread, new ObserverSignal.Connected(own, welcome), limits));
         });
     }
 

@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * connection at most. Written on the lock loop, read on the observers' loop.
  */
 final class OwnerSeries {
-    /** Reached only while nobody observes, and the next observer reads everything anyway. */
+    /** Far more than connect between two ticks. */
     private static final int MOST_CHANGED = 16_384;
 
     private final Map<Long, Long> connectionOfSeries = new ConcurrentHashMap<>();

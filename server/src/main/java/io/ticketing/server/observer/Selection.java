@@ -3,11 +3,11 @@ package io.ticketing.server.observer;
 import io.ticketing.observer.proto.KeyOrder;
 import io.ticketing.observer.proto.StateFilter;
 import io.ticketing.protocol.Key;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Which keys a subscriber sees: a filter, and where it asked for the first few only, an order. Immutable. */
 final class Selection {
@@ -48,17 +48,15 @@ final class Selection {
     }
 
     /** The first few of all rows that pass; equal ones by key, so that the choice is stable. */
-    Set<Key> window(Collection<KeySnapshot> rows, long nowNanos) {
+    Set<Key> window(Stream<KeySnapshot> rows, long nowNanos) {
         Comparator<KeySnapshot> firstFirst = comparator().thenComparing(KeySnapshot::key);
         PriorityQueue<KeySnapshot> best = new PriorityQueue<>(firstFirst.reversed());
-        for (KeySnapshot row : rows) {
-            if (passes(row, nowNanos)) {
-                best.add(row);
-                if (best.size() > firstCount) {
-                    best.poll();
-                }
+        rows.filter(row -> passes(row, nowNanos)).forEach(row -> {
+            best.add(row);
+            if (best.size() > firstCount) {
+                best.poll();
             }
-        }
+        });
         Set<Key> keys = new LinkedHashSet<>();
         best.forEach(row -> keys.add(row.key()));
         return keys;

@@ -4,6 +4,7 @@ import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.MatrixRow;
 import io.ticketing.server.lock.Effect;
+import io.ticketing.server.lock.KeyMap;
 import io.ticketing.server.lock.KeyView;
 import io.ticketing.server.lock.KeyView.WaiterView;
 import io.ticketing.server.lock.LockState;
@@ -11,9 +12,8 @@ import io.ticketing.server.loop.ConnectionInfo;
 import io.ticketing.server.loop.LockService;
 import io.ticketing.server.loop.LockWatcher;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
-import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -26,30 +26,47 @@ import org.jspecify.annotations.Nullable;
  * Notes which keys changed, and reads them when asked. A key that changes a thousand times between two looks is read
  * once. On the lock loop only; while nobody looks it notes nothing.
  *
- * <p>A note for each change costs a busy loop a tenth of its time. While the history alone looks, notes therefore end at a limit, and
- * the whole table is read in their place, the less often the larger it is.
+ * <p>A note for each change costs a busy loop a tenth of its time. Notes therefore end where it is cheaper to read the
+ * whole table anew, shard by shard, and at the feed's rate, which also makes that the rarer the larger the table is.
  */
 final class StateFeed implements LockWatcher {
-    /** So many keys are read in one go, that the loop is never away from its clients for long. */
+    /** About so many keys are read in one go, that the loop is never away from its clients for long. */
     static final int SLICE_KEYS = 2_000;
 
-    static final int UNLIMITED = Integer.MAX_VALUE;
+    private static final int MOST_DIRTY = 65_536;
+    /** To read a key costs about as much as so many notes. */
+    private static final int NOTES_FOR_A_READ = 4;
 
     private final LockService loop;
+    private final int perSecond;
+    private final int mostKeys;
     private final LinkedHashSet<Key> dirty = new LinkedHashSet<>();
-    private Iterator<Key> unread = Collections.emptyIterator();
     private Set<Long> closed = new HashSet<>();
     private Map<Key, Integer> watchedQueues = Map.of();
     private boolean active;
-    private long epoch;
+    private boolean contendedOnly;
     private long changes;
-    private int perSecond = UNLIMITED;
-    private int notes;
+    private long notesLeft;
     private boolean hasLostTrack;
+    private int nextShard = KeyMap.SHARDS;
+    private int rereadKeys;
     private long rereadNanos;
 
+    /** Of all keys, as fast as it is asked. */
     StateFeed(LockService loop) {
+        this(loop, Integer.MAX_VALUE, Integer.MAX_VALUE);
+    }
+
+    /**
+     * A bounded one.
+     *
+     * @param perSecond about so many keys are read, at two looks a second
+     * @param mostKeys of a larger table only the keys that somebody waits for are read, and no more than so many
+     */
+    StateFeed(LockService loop, int perSecond, int mostKeys) {
         this.loop = loop;
+        this.perSecond = perSecond;
+        this.mostKeys = mostKeys;
     }
 
     @Override
@@ -60,11 +77,9 @@ final class StateFeed implements LockWatcher {
     }
 
     @Override
-    public void onStateReplaced(LockState before, LockState after, long nowNanos) {
+    public void onStateReplaced(LockState after, long nowNanos) {
         if (active) {
-            dirty.addAll(before.keys());
-            dirty.addAll(after.keys());
-            rereadNanos = 0;
+            beginRereading();
         }
     }
 
@@ -76,16 +91,13 @@ final class StateFeed implements LockWatcher {
     private void note(KeySet keys) {
         changes++;
         if (active && !hasLostTrack) {
-            dirty.addAll(keys.keys());
-            notes++;
-            hasLostTrack = notes > perSecond / 2;
+            hasLostTrack = contendedOnly || --notesLeft < 0 || dirty.size() >= MOST_DIRTY;
+            if (hasLostTrack) {
+                dirty.clear();
+            } else {
+                dirty.addAll(keys.keys());
+            }
         }
-    }
-
-    /** To about so many keys a second, at two looks a second; or {@link #UNLIMITED}. */
-    void limit(int keysPerSecond) {
-        perSecond = keysPerSecond;
-        rereadNanos = 0;
     }
 
     /** Refusals change nothing that is shown; a lease that lapses changes what its key is shown as. */
@@ -105,17 +117,15 @@ final class StateFeed implements LockWatcher {
 
     @Override
     public void onConnectionClosed(ConnectionInfo connection, long nowNanos) {
-        if (active) {
+        if (active && loop.state().holdsAny(connection.number())) {
             closed.add(connection.number());
         }
     }
 
     /** Begins to take notes; every key that is there now will be read once. */
-    void activate(long newEpoch) {
-        deactivate();
+    void activate() {
         active = true;
-        epoch = newEpoch;
-        unread = loop.state().keys().iterator();
+        beginRereading();
     }
 
     /** Stops taking notes. */
@@ -123,7 +133,8 @@ final class StateFeed implements LockWatcher {
         active = false;
         dirty.clear();
         closed.clear();
-        unread = Collections.emptyIterator();
+        hasLostTrack = false;
+        nextShard = KeyMap.SHARDS;
         watchedQueues = Map.of();
     }
 
@@ -133,51 +144,79 @@ final class StateFeed implements LockWatcher {
         dirty.addAll(limits.keySet());
     }
 
-    /** Reads what changed, one slice at most. */
+    /** Reads a slice of what changed, and one of the table if that is being read anew. */
     RowBatch take() {
-        notes = 0;
-        List<Key> present = hasLostTrack && loop.nowNanos() >= rereadNanos ? beginRereading() : null;
-        List<KeySnapshot> changed = new ArrayList<>();
+        long nowNanos = loop.nowNanos();
+        int keyCount = loop.state().keyCount();
+        plan(keyCount, nowNanos);
+        Map<Key, KeySnapshot> rows = new LinkedHashMap<>();
+        List<Integer> shards = new ArrayList<>();
+        while (isRereading() && rows.size() < SLICE_KEYS) {
+            shards.add(nextShard);
+            takeShard().forEach(key -> read(key, rows, nowNanos));
+        }
         List<Key> gone = new ArrayList<>();
-        for (int i = 0; i < SLICE_KEYS && hasMore(); i++) {
-            read(nextKey(), changed, gone);
+        for (int i = 0; i < SLICE_KEYS && !dirty.isEmpty(); i++) {
+            Key key = dirty.removeFirst();
+            if (!read(key, rows, nowNanos)) {
+                gone.add(key);
+            }
         }
         Set<Long> closedSince = closed;
         closed = new HashSet<>();
         return new RowBatch(
-                epoch, changed, gone, closedSince, !hasMore(), loop.state().keyCount(), changes, hasLostTrack, present);
+                rows, gone, shards, closedSince, dirty.isEmpty() && !isRereading(), keyCount, changes, hasLostTrack);
     }
 
-    private List<Key> beginRereading() {
-        List<Key> all = loop.state().keys();
-        hasLostTrack = false;
-        dirty.clear();
-        unread = all.iterator();
-        rereadNanos = loop.nowNanos() + TimeUnit.SECONDS.toNanos(all.size()) / perSecond;
-        return all;
-    }
-
-    private boolean hasMore() {
-        return !dirty.isEmpty() || unread.hasNext();
-    }
-
-    private Key nextKey() {
-        return dirty.isEmpty() ? unread.next() : dirty.removeFirst();
-    }
-
-    private void read(Key key, List<KeySnapshot> changed, List<Key> gone) {
-        Optional<KeyView> view = loop.state().view(key);
-        if (view.isPresent()) {
-            changed.add(row(view.get()));
-        } else {
-            gone.add(key);
+    private void plan(int keyCount, long nowNanos) {
+        notesLeft = Math.min(perSecond / 2, KeyMap.SHARDS + (long) NOTES_FOR_A_READ * keyCount);
+        // A table that stays near the limit must not be read anew at each look.
+        boolean isTooLarge = keyCount > (contendedOnly ? mostKeys - mostKeys / 10 : mostKeys);
+        boolean isRereadDue = hasLostTrack
+                && !isRereading()
+                && nowNanos - rereadNanos >= TimeUnit.SECONDS.toNanos(1) / perSecond * rereadKeys;
+        if (isRereadDue || isTooLarge != contendedOnly) {
+            contendedOnly = isTooLarge;
+            beginRereading();
         }
     }
 
-    private KeySnapshot row(KeyView view) {
+    private void beginRereading() {
+        hasLostTrack = false;
+        dirty.clear();
+        nextShard = 0;
+        rereadKeys = 0;
+        rereadNanos = loop.nowNanos();
+    }
+
+    private boolean isRereading() {
+        return nextShard < KeyMap.SHARDS;
+    }
+
+    private List<Key> takeShard() {
+        List<Key> keys = contendedOnly
+                ? loop.state().contendedKeys(nextShard)
+                : loop.state().keys(nextShard);
+        int taken = contendedOnly ? Math.min(keys.size(), mostKeys - rereadKeys) : keys.size();
+        nextShard++;
+        rereadKeys += taken;
+        return keys.subList(0, taken);
+    }
+
+    /** False if the key is not in the table. */
+    private boolean read(Key key, Map<Key, KeySnapshot> rows, long nowNanos) {
+        Optional<KeyView> found = loop.state().view(key);
+        found.ifPresent(view -> rows.put(view.key(), row(view, nowNanos)));
+        return found.isPresent();
+    }
+
+    private KeySnapshot row(KeyView view, long nowNanos) {
         KeyView.HolderView holder = view.holder();
         return new KeySnapshot(
-                view, holder == null ? null : connection(holder.requester().connection()), queue(view.key()));
+                view,
+                view.isExpired(nowNanos),
+                holder == null ? null : connection(holder.requester().connection()),
+                queue(view.key()));
     }
 
     private List<KeySnapshot.QueuedRow> queue(Key key) {

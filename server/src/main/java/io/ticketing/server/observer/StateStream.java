@@ -132,7 +132,7 @@ final class StateStream {
         if (selection.isWindow()) {
             windowKeys = selection.window(mirror.rows(), nowNanos);
         }
-        mirror.rows().stream()
+        mirror.rows()
                 .filter(row -> belongs(row, nowNanos))
                 .map(KeySnapshot::key)
                 .forEach(snapshot::add);

@@ -36,7 +36,7 @@ final class Subscriber {
         this.channel = channel;
         this.clock = clock;
         this.state = new StateStream(channel, mirror, new StateTranslator(names), clock);
-        this.events = new EventStream(channel, ring, new EventTranslator(names), clock);
+        this.events = new EventStream(channel, ring, clock);
     }
 
     void subscribe(Subscribe wanted) {
@@ -109,10 +109,10 @@ final class Subscriber {
                 .build());
     }
 
-    /** Sends all that is due, and a heartbeat when nothing was for a while. */
-    void tick(long nowNanos, long heartbeatNanos) {
+    /** Sends all that is due, events only with a round, and a heartbeat when nothing was for a while. */
+    void tick(@Nullable EventRound round, long nowNanos, long heartbeatNanos) {
         boolean spoke = state.send(nowNanos);
-        spoke |= events.send();
+        spoke |= round != null && events.send(round);
         if (spoke) {
             spokeNanos = nowNanos;
         } else if (nowNanos - spokeNanos >= heartbeatNanos && channel.isWritable()) {

@@ -3,16 +3,14 @@ package io.ticketing.server.replica;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import io.ticketing.server.lock.Held;
+import io.ticketing.server.lock.KeyMap;
 import io.ticketing.server.lock.KeyView;
 import io.ticketing.server.lock.KeyView.HolderView;
 import io.ticketing.server.lock.KeyView.WaiterView;
 import io.ticketing.server.lock.LockState;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.LongConsumer;
 
 /**
  * The holders as the log tells them. Every node that has applied the same entries has the same replica, but for the
@@ -23,7 +21,7 @@ import java.util.function.LongConsumer;
  * <p>Thread-safe: one thread applies, others read between two entries.
  */
 public final class Replica implements LockState {
-    private final Map<Key, Held> holders = new HashMap<>();
+    private KeyMap<Held> holders = new KeyMap<>();
     private Progress progress = Progress.NEW;
     private GrantTimes grantTimes = GrantTimes.NONE;
     private int grants;
@@ -140,7 +138,7 @@ public final class Replica implements LockState {
      * @throws IllegalStateException if that does not add up to the checksum that it tells
      */
     public synchronized void load(Copy snapshot) {
-        holders.clear();
+        holders = new KeyMap<>();
         grants = 0;
         checksum = 0;
         progress = snapshot.progress();
@@ -208,6 +206,17 @@ public final class Replica implements LockState {
     }
 
     @Override
+    public int grantedKeyCount() {
+        return keyCount();
+    }
+
+    /** Only the leader finds that a lease has ended. */
+    @Override
+    public int lapsedCount() {
+        return 0;
+    }
+
+    @Override
     public int waiterCount() {
         return 0;
     }
@@ -235,11 +244,18 @@ public final class Replica implements LockState {
     }
 
     @Override
-    public synchronized List<Key> keys() {
-        return List.copyOf(holders.keySet());
+    public synchronized List<Key> keys(int shard) {
+        return holders.keys(shard);
     }
 
-    /** Calls back for none: no connection of this node holds what the log tells. */
     @Override
-    public void forEachHolderConnection(LongConsumer visitor) {}
+    public List<Key> contendedKeys(int shard) {
+        return List.of();
+    }
+
+    /** No connection of this node holds what the log tells. */
+    @Override
+    public boolean holdsAny(long connection) {
+        return false;
+    }
 }

@@ -90,7 +90,7 @@ public final class LockLoop extends LockService {
     private void sweep() {
         apply(new Command.Sweep());
         // Requests come in between; without that they would wait until a million keys are gone.
-        nextSweep = thread.schedule(this::sweep, table.hasLapsed() ? 0 : SWEEP_EVERY_NANOS);
+        nextSweep = thread.schedule(this::sweep, table.lapsedCount() > 0 ? 0 : SWEEP_EVERY_NANOS);
         flush();
     }
 }

@@ -29,7 +29,7 @@ class HistoryLimitsTest {
 
         assertThat(HistoryLimits.of(read.config().settings()))
                 .isEqualTo(new HistoryLimits(
-                        2 << 20, Optional.of(folder.resolve("past")), 3 << 20, Duration.ofMinutes(90), 50));
+                        1 << 20, Optional.of(folder.resolve("past")), 3 << 20, Duration.ofMinutes(90), 50));
     }
 
     @Test

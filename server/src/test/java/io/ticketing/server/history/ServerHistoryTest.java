@@ -157,4 +157,12 @@ class ServerHistoryTest {
         assertThat(Files.getPosixFilePermissions(folder.resolve("history-20251201T120001.000Z.rec")))
                 .isEqualTo(PosixFilePermissions.fromString("rw-------"));
     }
+
+    @Test
+    void aCheckFindsThatAnotherServerUsesTheDirectory() throws IOException {
+        ServerHistory running = run(history(8_000, 80_000, 60), 1);
+        assertThat(HistoryDirectory.problemOf(folder).orElseThrow()).contains("another server uses it");
+        running.close();
+        assertThat(HistoryDirectory.problemOf(folder)).isEmpty();
+    }
 }

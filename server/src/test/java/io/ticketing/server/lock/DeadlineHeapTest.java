@@ -7,18 +7,16 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Deadlines come in order, stale ones never, and released long leases take no memory. */
+/** Deadlines come in order, and removed ones never. */
 class DeadlineHeapTest {
     private static final Comparator<Item> IN_ORDER =
             Comparator.comparingLong(Item::endNanos).thenComparing(Item::order, Long::compareUnsigned);
 
-    private static final class Item implements Timed {
+    private static final class Item extends Timed {
         private final long end;
         private final long order;
-        private boolean pending = true;
 
         Item(long end, long order) {
             this.end = end;
@@ -36,11 +34,6 @@ class DeadlineHeapTest {
         }
 
         @Override
-        public boolean isPending() {
-            return pending;
-        }
-
-        @Override
         public String toString() {
             return end + "#" + Long.toUnsignedString(order);
         }
@@ -48,7 +41,7 @@ class DeadlineHeapTest {
 
     enum Act {
         ADD,
-        FORGET,
+        REMOVE,
         POLL
     }
 
@@ -63,13 +56,13 @@ class DeadlineHeapTest {
             for (Move move : moves(random)) {
                 switch (move.act()) {
                     case ADD -> add(new Item(move.figure(), ++orders), heap, model);
-                    case FORGET -> forget(move.figure(), heap, model);
-                    case POLL -> assertThat(heap.pollEnded(move.figure())).isEqualTo(poll(move.figure(), model));
+                    case REMOVE -> remove(move.figure(), heap, model);
+                    case POLL -> poll(move.figure(), heap, model);
                 }
                 assertThat(heap.nextNanos())
                         .isEqualTo(
                                 model.stream().mapToLong(Item::endNanos).min().orElse(DeadlineHeap.NEVER));
-                assertThat(heap.size()).isBetween(model.size(), 2 * model.size() + 64);
+                assertThat(heap.size()).isEqualTo(model.size());
             }
         });
     }
@@ -79,38 +72,36 @@ class DeadlineHeapTest {
         model.add(item);
     }
 
-    private static void forget(int index, DeadlineHeap<Item> heap, List<Item> model) {
+    private static void remove(int index, DeadlineHeap<Item> heap, List<Item> model) {
         if (!model.isEmpty()) {
-            model.remove(index % model.size()).pending = false;
-            heap.forget();
+            assertThat(heap.remove(model.remove(index % model.size()))).isTrue();
         }
     }
 
-    private static @Nullable Item poll(long nowNanos, List<Item> model) {
+    private static void poll(long nowNanos, DeadlineHeap<Item> heap, List<Item> model) {
         Item first = model.stream()
                 .filter(item -> item.hasEnded(nowNanos))
                 .min(IN_ORDER)
                 .orElse(null);
-        model.remove(first);
-        return first;
+        assertThat(heap.firstEnded(nowNanos)).isSameAs(first);
+        if (first != null) {
+            remove(model.indexOf(first), heap, model);
+        }
     }
 
     private static List<Move> moves(Random random) {
-        List<Act> acts = List.of(Act.ADD, Act.ADD, Act.ADD, Act.ADD, Act.FORGET, Act.FORGET, Act.FORGET, Act.POLL);
+        List<Act> acts = List.of(Act.ADD, Act.ADD, Act.ADD, Act.ADD, Act.REMOVE, Act.REMOVE, Act.POLL);
         return Seeds.list(random, 300, () -> new Move(Seeds.oneOf(random, acts), random.nextInt(51)));
     }
 
     @Test
-    void longLeasesThatAreReleasedAtOnceLeaveNothingBehind() {
+    void anItemOfAnotherHeapOrOfNoneIsNotRemoved() {
         DeadlineHeap<Item> heap = new DeadlineHeap<>();
-        int largest = 0;
-        for (int i = 1; i <= 1_000_000; i++) {
-            Item item = new Item(30_000_000_000L + i, i);
-            heap.add(item);
-            item.pending = false;
-            heap.forget();
-            largest = Math.max(largest, heap.size());
-        }
-        assertThat(largest).isLessThanOrEqualTo(64);
+        heap.add(new Item(1, 1));
+        Item other = new Item(2, 2);
+        assertThat(heap.remove(other)).isFalse();
+        new DeadlineHeap<Item>().add(other);
+        assertThat(heap.remove(other)).isFalse();
+        assertThat(heap.nextNanos()).isOne();
     }
 }

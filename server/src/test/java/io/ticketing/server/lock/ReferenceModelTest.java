@@ -14,6 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,6 +48,7 @@ class ReferenceModelTest {
             assertSameFigures(run.table, model);
             Step.KEYS.forEach(key -> assertSameKey(key, run.table, model, changes));
         }
+        assertIndexesAgree(run.table);
     }
 
     private static void assertSameFigures(LockTable table, ReferenceTable model) {
@@ -57,6 +61,25 @@ class ReferenceModelTest {
                         .mapToInt(grant -> grant.request().keys().size())
                         .sum());
         assertThat(table.keys()).containsExactlyInAnyOrderElementsOf(model.registered());
+    }
+
+    /** The views equal the model's, and these must agree with the views. */
+    private static void assertIndexesAgree(LockTable table) {
+        List<KeyView> views =
+                table.keys().stream().flatMap(key -> table.view(key).stream()).toList();
+        List<Long> holding = views.stream()
+                .flatMap(view -> Stream.ofNullable(view.holder()))
+                .map(holder -> holder.requester().connection())
+                .toList();
+        assertThat(table.grantedKeyCount()).isEqualTo(holding.size());
+        assertThat(LongStream.range(0, 20).filter(table::holdsAny)).hasSameElementsAs(holding);
+        assertThat(IntStream.range(0, KeyMap.SHARDS)
+                        .mapToObj(table::contendedKeys)
+                        .flatMap(List::stream))
+                .containsExactlyInAnyOrderElementsOf(views.stream()
+                        .filter(view -> view.waiters() > 0)
+                        .map(KeyView::key)
+                        .toList());
     }
 
     private static void assertSameKey(Key key, LockTable table, ReferenceTable model, Map<Key, Change> changes) {

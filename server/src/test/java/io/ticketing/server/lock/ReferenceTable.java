@@ -267,7 +267,10 @@ public final class ReferenceTable {
 
     private void sweep(long now) {
         advance(now);
-        List.copyOf(lapsed).forEach(old -> expire(old, now));
+        lapsed.stream()
+                .sorted(Comparator.comparingLong(Held::endNanos).thenComparingLong(Held::token))
+                .toList()
+                .forEach(old -> expire(old, now));
     }
 
     private void expire(Held old, long now) {

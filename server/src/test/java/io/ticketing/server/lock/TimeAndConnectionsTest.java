@@ -94,7 +94,7 @@ class TimeAndConnectionsTest {
         for (int i = 0; i < 10_000; i++) {
             driver.release(driver.hold(1, 30, "k"), "k");
         }
-        assertThat(driver.table.deadlineEntries()).isLessThanOrEqualTo(64);
+        assertThat(driver.table.deadlineEntries()).isOne();
     }
 
     @Test
@@ -108,7 +108,7 @@ class TimeAndConnectionsTest {
             driver.disconnect(3);
             held = granted(driver.release(held, "k")).fencingToken();
         }
-        assertThat(driver.table.deadlineEntries()).isLessThanOrEqualTo(2 * 64);
+        assertThat(driver.table.deadlineEntries()).isEqualTo(3);
     }
 
     @Test

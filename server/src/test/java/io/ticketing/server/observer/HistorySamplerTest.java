@@ -3,6 +3,7 @@ package io.ticketing.server.observer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.observer.proto.ObserverReply;
@@ -30,6 +31,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class HistorySamplerTest {
+    private static final HistoryLimits LIMITS =
+            new HistoryLimits(1 << 20, Optional.empty(), 1 << 20, Duration.ofHours(1), 100);
     private static final ObserverRequest READ = ObserverRequest.newBuilder()
             .setReadHistory(ReadHistory.newBuilder().setReachMillis(-1).setMaxBytes(-1))
             .build();
@@ -43,10 +46,10 @@ class HistorySamplerTest {
 
     private void keep(Executor thread) {
         bench.hub.keepHistory(
-                new ServerHistory(new HistoryLimits(1 << 20, Optional.empty(), 1 << 20, Duration.ofHours(1), 100)),
+                new ServerHistory(LIMITS),
                 thread,
                 new ObserverSignal.Connected(new HostPort("db7", 5325), Welcome.getDefaultInstance()),
-                100);
+                LIMITS);
         bench.pass(1);
     }
 
@@ -175,6 +178,22 @@ class HistorySamplerTest {
         assertThat(observer.read())
                 .flatMap(reply -> reply.getSnapshot().getKeysList())
                 .hasSize(300);
+    }
+
+    @Test
+    void ofATableTooLargeForItsMemoryItKeepsFiguresAndContendedKeys() throws IOException {
+        keep(Runnable::run);
+        hold(LIMITS.mostKeys() + 1);
+        bench.pass(1);
+        bench.acquire(2, 2, 30, 30, "k7");
+        bench.pass(1);
+
+        assertThat(kept(ObserverSignal.Delta.class))
+                .flatMap(ObserverSignal.Delta::changed)
+                .extracting(ObservedKey::key)
+                .containsExactly(Key.of("k7"));
+        assertThat(kept(ObserverSignal.Figures.class).getLast().figures().getHeld())
+                .isEqualTo(LIMITS.mostKeys() + 1);
     }
 
     private void churn() {

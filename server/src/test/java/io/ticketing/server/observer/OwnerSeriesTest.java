@@ -46,7 +46,7 @@ final class OwnerSeriesTest {
     void onlyOwnersThatTheClientChoseTellWhoItIs(WireVersion wire, long found) {
         ConnectionNames names = new ConnectionNames();
         LockTable table = new LockTable(LockLimits.DEFAULT, 0, List.of(), _ -> {});
-        names.onStateReplaced(table, table, 0);
+        names.onStateReplaced(table, 0);
         names.onConnectionOpened(new ConnectionInfo(7, HostPort.DEFAULT, wire), 0);
         names.onCommand(new Command.Acquire(new Requester(7, 1), KeySet.of(Key.of("k")), OWNER + 1, 0, 1), 0);
         assertThat(names.series().connectionOf(OWNER)).isEqualTo(found);

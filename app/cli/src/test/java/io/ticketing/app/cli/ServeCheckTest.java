@@ -151,4 +151,26 @@ class ServeCheckTest {
             assertThat(out.toString()).contains("is in use by another process");
         }
     }
+
+    @Test
+    void theHistoryDirectoryIsTriedAndNotMade() throws Exception {
+        Path above = folder.resolve("above");
+        String[] flags = {
+            "--listen",
+            "0.3=127.0.0.1:0",
+            "--observer",
+            "127.0.0.1:0",
+            "--history",
+            above.resolve("past").toString()
+        };
+        assertThat(check(flags)).isZero();
+        assertThat(lines("ok")).anyMatch(line -> line.contains("past can be used"));
+        assertThat(above).doesNotExist();
+
+        Files.createFile(above);
+        assertThat(check(flags)).isZero();
+        assertThat(lines("warn"))
+                .anyMatch(line -> line.contains(
+                        above + " is no directory that this user can write; name another with --history."));
+    }
 }

@@ -28,7 +28,7 @@ final class QueueOrder implements LockWatcher {
 
     /** Only a leader's own table takes commands; what the last leader term has not published yet may still be. */
     @Override
-    public void onStateReplaced(LockState before, LockState after, long nowNanos) {
+    public void onStateReplaced(LockState after, long nowNanos) {
         if (after instanceof Replica) {
             reference = null;
         } else {

@@ -1,0 +1,66 @@
+package io.ticketing.server.lock;
+
+import io.ticketing.protocol.Key;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A map of keys in {@value #SHARDS} shards, so that nothing has to go over a million keys at once: it grows shard by shard, and can
+ * be read shard by shard while it changes in between. A key is in the same shard of every such map. Not thread-safe.
+ */
+public final class KeyMap<V> {
+    /** Numbered from 0. */
+    public static final int SHARDS = 509;
+
+    private final List<Map<Key, V>> shards =
+            Stream.<Map<Key, V>>generate(HashMap::new).limit(SHARDS).toList();
+    private int size;
+
+    /** The value of this key, or null. */
+    public @Nullable V get(Key key) {
+        return shardOf(key).get(key);
+    }
+
+    /** Returns the value before, or null. */
+    public @Nullable V put(Key key, V value) {
+        V before = shardOf(key).put(key, value);
+        size += before == null ? 1 : 0;
+        return before;
+    }
+
+    /** Returns the value before, or null. */
+    public @Nullable V remove(Key key) {
+        V before = shardOf(key).remove(key);
+        size -= before == null ? 0 : 1;
+        return before;
+    }
+
+    /** How many keys there are. */
+    public int size() {
+        return size;
+    }
+
+    /** A copy of the keys of one shard, in no order. */
+    public List<Key> keys(int shard) {
+        return List.copyOf(shards.get(shard).keySet());
+    }
+
+    /** In no order; the map must not change meanwhile. */
+    public Stream<V> values() {
+        return shards.stream().flatMap(shard -> shard.values().stream());
+    }
+
+    /** In no order; the visitor must not change the map. */
+    public void forEach(BiConsumer<Key, V> visitor) {
+        shards.forEach(shard -> shard.forEach(visitor));
+    }
+
+    /** Keys that are numbered in a row stay together, which spares the processor's cache; the prime spreads the rest. */
+    private Map<Key, V> shardOf(Key key) {
+        return shards.get((key.hashCode() >>> Byte.SIZE) % SHARDS);
+    }
+}

@@ -1,0 +1,26 @@
+package io.ticketing.server.observer;
+
+import com.google.protobuf.ByteString;
+import io.ticketing.observer.proto.Event;
+import io.ticketing.observer.proto.EventFilter;
+import io.ticketing.observer.proto.Row;
+import java.util.HashSet;
+import java.util.Set;
+
+/** Which events a subscriber sees; an empty set lets all pass. Immutable. */
+record EventSelection(Set<Row> rows, Set<ByteString> keys, ByteString keyPrefix) {
+    static EventSelection of(EventFilter filter) {
+        return new EventSelection(
+                new HashSet<>(filter.getRowsList()), new HashSet<>(filter.getKeysList()), filter.getKeyPrefix());
+    }
+
+    boolean passes(Event event) {
+        return (rows.isEmpty() || rows.contains(event.getRow()))
+                && ((keys.isEmpty() && keyPrefix.isEmpty())
+                        || event.getKeysList().stream().anyMatch(this::passes));
+    }
+
+    private boolean passes(ByteString key) {
+        return (keys.isEmpty() || keys.contains(key)) && key.startsWith(keyPrefix);
+    }
+}

@@ -1,0 +1,93 @@
+package io.ticketing.server.observer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.protocol.Key;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class StateFeedTest {
+    private final Bench bench = new Bench();
+    private final List<Key> changed = new ArrayList<>();
+    private final Mirror mirror = new Mirror((key, _) -> changed.add(key));
+
+    private StateFeed watching(StateFeed feed) {
+        bench.loop.watch(feed);
+        feed.activate();
+        return feed;
+    }
+
+    private void hold(int from, int to) {
+        IntStream.range(from, to).forEach(i -> bench.hold(i, 60, "k" + i));
+    }
+
+    /** Returns the most keys that were read in one go. */
+    private int catchUp(StateFeed feed) {
+        int most = 0;
+        RowBatch batch;
+        do {
+            batch = feed.take();
+            mirror.apply(batch);
+            most = Math.max(most, batch.rows().size());
+        } while (!batch.complete() || batch.isStale());
+        return most;
+    }
+
+    @Test
+    void aReplacedStateIsReadInSlicesAndOnlyItsDifferencesAreTold() {
+        hold(0, 20_000);
+        StateFeed feed = new StateFeed(bench.loop);
+        feed.activate();
+        catchUp(feed);
+        changed.clear();
+        bench.release(1, "k0");
+        bench.hold(1, 60, "new");
+
+        feed.onStateReplaced(bench.loop.state(), 0);
+
+        assertThat(catchUp(feed)).isLessThan(2 * StateFeed.SLICE_KEYS);
+        assertThat(changed).containsExactlyInAnyOrder(Key.of("k0"), Key.of("new"));
+        assertThat(mirror.find(Key.of("k0"))).isNull();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 20_000})
+    void whatChangesWhileTheTableIsReadIsNotLostAmongSoManyOtherChanges(int others) {
+        hold(0, 6_000);
+        StateFeed feed = watching(new StateFeed(bench.loop));
+        mirror.apply(feed.take());
+        IntStream.range(0, others).forEach(i -> bench.release(bench.hold(i, 60, "brief"), "brief"));
+        IntStream.range(0, 3_000).forEach(i -> bench.release(2L * i + 1, "k" + 2 * i));
+        hold(6_000, 9_000);
+
+        catchUp(feed);
+
+        assertThat(mirror.rows().map(KeySnapshot::key).sorted().toList())
+                .isEqualTo(bench.loop.state().keys().stream().sorted().toList());
+    }
+
+    @Test
+    void aBoundedFeedLetsGoOfATableThatOutgrowsItAndTakesItUpAgain() {
+        StateFeed feed = watching(new StateFeed(bench.loop, Integer.MAX_VALUE, 10));
+        hold(0, 10);
+        catchUp(feed);
+        assertThat(mirror.rows()).hasSize(10);
+
+        hold(10, 20);
+        catchUp(feed);
+        assertThat(mirror.rows()).isEmpty();
+
+        IntStream.range(0, 20).forEach(i -> bench.acquire(2, i, 30, 30, "k" + i));
+        catchUp(feed);
+        assertThat(mirror.rows()).hasSize(10);
+
+        bench.reconnect(2);
+        IntStream.range(0, 11).forEach(i -> bench.release(i + 1L, "k" + i));
+        catchUp(feed);
+        assertThat(mirror.rows()).hasSize(9);
+    }
+}
