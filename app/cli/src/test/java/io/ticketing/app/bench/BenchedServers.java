@@ -3,8 +3,10 @@ package io.ticketing.app.bench;
 import io.ticketing.app.boot.Main;
 import io.ticketing.protocol.HostPort;
 import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +14,8 @@ import java.util.stream.Stream;
 
 /** Our servers and {@link BareResponder}s, each in a process of its own that ends with this. */
 final class BenchedServers implements AutoCloseable {
+
+    static final File LOG = new File("target/bench-servers.log");
 
     private final List<Process> processes = new ArrayList<>();
 
@@ -29,19 +33,22 @@ final class BenchedServers implements AutoCloseable {
     }
 
     private HostPort start(String beforePort, Class<?> main, String... arguments) throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                ProcessHandle.current().info().command().orElse("java"),
-                "--enable-native-access=ALL-UNNAMED",
-                "--sun-misc-unsafe-memory-access=allow",
-                "-cp",
-                System.getProperty("java.class.path"),
-                main.getName()));
-        command.addAll(List.of(arguments));
-        Process process = new ProcessBuilder(command)
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
-                .start();
+        Process process = java(
+                Stream.concat(Stream.of(main.getName()), Stream.of(arguments)).toList());
         processes.add(process);
         return new HostPort("127.0.0.1", port(process, beforePort));
+    }
+
+    /** With the options of this process, which are those of the product. */
+    static Process java(List<String> arguments) throws IOException {
+        List<String> command = new ArrayList<>();
+        command.add(ProcessHandle.current().info().command().orElse("java"));
+        command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+        command.addAll(List.of("-cp", System.getProperty("java.class.path")));
+        command.addAll(arguments);
+        return new ProcessBuilder(command)
+                .redirectError(ProcessBuilder.Redirect.appendTo(LOG))
+                .start();
     }
 
     private static int port(Process process, String before) throws IOException {

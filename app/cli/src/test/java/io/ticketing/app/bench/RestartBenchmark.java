@@ -4,10 +4,14 @@ import io.ticketing.app.localcluster.ClusterPlan;
 import io.ticketing.app.localcluster.LocalCluster;
 import io.ticketing.app.localcluster.LocalNode;
 import io.ticketing.app.localcluster.NodeEvents;
+import io.ticketing.client.AcquireOutcome;
+import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.protocol.IdentityFingerprint;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.WireVersion;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,15 +20,19 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
 
 /**
  * How long a node of three needs, from its start after a kill -9 until it has applied all that the others had committed, when the
- * cluster has taken so many acquires and releases: after a thousandth of them and after all. Not a test: run {@code ./bench restart}.
+ * cluster has taken so many acquires and releases: after a thousandth of them and after all; or when it holds a million keys. Not a test: run
+ * {@code ./bench restart [MILLIONS|held]}.
  */
 final class RestartBenchmark {
     private static final int FIRST_PORT = 23_325;
     private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final int RESTARTS = 5;
+    private static final int AT_ONCE = 1_000;
+    private static final int LONGEST_LEASE_SECONDS = 250;
     private static final long MILLION = 1_000_000;
 
     private final LocalCluster cluster;
@@ -38,20 +46,42 @@ final class RestartBenchmark {
     }
 
     public static void main(String[] arguments) throws Exception {
-        long millions = arguments.length == 0 ? 10 : Long.parseLong(arguments[0]);
+
         Path directory = Files.createTempDirectory("ticketing-bench-");
         System.out.println("The nodes' data is in " + directory + "; remove it when you have seen it.");
-        new RestartBenchmark(directory).run(millions * MILLION);
+        new RestartBenchmark(directory).run(arguments.length == 0 ? "10" : arguments[0]);
     }
 
-    private void run(long operations) throws IOException, InterruptedException {
+    private void run(String wanted) throws IOException, InterruptedException {
         try (cluster) {
             cluster.start();
             cluster.awaitWhole(ObserverToken.NONE, PATIENCE);
-            load(operations / 1_000);
-            report(operations / 1_000);
-            load(operations - operations / 1_000);
-            report(operations);
+            if (wanted.equals("held")) {
+                holdAMillion();
+                report("with 1,000,000 held keys");
+            } else {
+                long operations = Long.parseLong(wanted) * MILLION;
+                load(operations / 1_000);
+                report("after %,d acquires and releases".formatted(operations / 1_000));
+                load(operations - operations / 1_000);
+                report("after %,d acquires and releases".formatted(operations));
+            }
+        }
+    }
+
+    private void holdAMillion() {
+        try (NettyTicketingClient open = NettyTicketingClient.open(client)) {
+            for (long first = 0; first < MILLION; first += AT_ONCE) {
+                var asked = LongStream.range(first, first + AT_ONCE)
+                        .mapToObj(i -> open.acquire(
+                                new AcquireRequest(KeySet.of(Key.of("orders/" + i)), 30, LONGEST_LEASE_SECONDS, i + 1)))
+                        .toList();
+                for (var outcome : asked) {
+                    if (!(outcome.join() instanceof AcquireOutcome.Granted)) {
+                        throw new IllegalStateException("Not granted: " + outcome.join());
+                    }
+                }
+            }
         }
     }
 
@@ -63,14 +93,14 @@ final class RestartBenchmark {
         }
     }
 
-    private void report(long operations) throws IOException, InterruptedException {
+    private void report(String when) throws IOException, InterruptedException {
         List<Long> millis = new ArrayList<>();
         for (int i = 0; i < RESTARTS; i++) {
             millis.add(restart(cluster.node(i % cluster.plan().size())));
         }
         System.out.printf(
-                "after %,d acquires and releases a killed node was back and had caught up in %s ms, median %,d ms%n",
-                operations, millis, millis.stream().sorted().toList().get(RESTARTS / 2));
+                "%s a killed node was back and had caught up in %s ms, median %,d ms%n",
+                when, millis, millis.stream().sorted().toList().get(RESTARTS / 2));
     }
 
     private long restart(LocalNode node) throws IOException, InterruptedException {

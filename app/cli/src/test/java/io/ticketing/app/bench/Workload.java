@@ -27,7 +27,7 @@ import org.HdrHistogram.Histogram;
  */
 final class Workload {
     private static final int TASKS = 64;
-    private static final int OPERATIONS = 40_000;
+    static final int OPERATIONS = 40_000;
 
     private final TicketingClient client;
     private final OwnerSource owners = new OwnerSource(new Random());

@@ -1,0 +1,39 @@
+package io.ticketing.app.bench;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
+
+/** Turns with something and without it, in pairs. Which goes first alternates, so that a machine that drifts favours neither. */
+record Rounds(List<Turn> with, List<Turn> without) {
+    static Rounds run(int count, Callable<Turn> with, Callable<Turn> without) throws Exception {
+        Rounds rounds = new Rounds(new ArrayList<>(), new ArrayList<>());
+        for (int i = 0; i < count; i++) {
+            if (i % 2 == 0) {
+                rounds.with.add(with.call());
+                rounds.without.add(without.call());
+            } else {
+                rounds.without.add(without.call());
+                rounds.with.add(with.call());
+            }
+        }
+        return rounds;
+    }
+
+    /** Of this figure with to without. */
+    Estimate ratio(ToDoubleFunction<Turn> figure) {
+        return Estimate.of(IntStream.range(0, with.size())
+                .mapToDouble(i -> figure.applyAsDouble(with.get(i)) / figure.applyAsDouble(without.get(i)))
+                .toArray());
+    }
+
+    Turn allWith() {
+        return with.stream().reduce(Turn::plus).orElseThrow();
+    }
+
+    Turn allWithout() {
+        return without.stream().reduce(Turn::plus).orElseThrow();
+    }
+}
