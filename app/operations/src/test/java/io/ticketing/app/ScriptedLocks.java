@@ -90,6 +90,20 @@ public final class ScriptedLocks {
         return this;
     }
 
+    /** As a new leader shows its holders: without connection and address. */
+    public ScriptedLocks inherit() {
+        holders.replaceAll((_, was) -> new ObservedHolder(
+                was.fencingToken(),
+                was.owner(),
+                0,
+                "",
+                was.leaseMillis(),
+                was.leaseEndsNanos(),
+                was.grantedNanos(),
+                was.wire()));
+        return this;
+    }
+
     public ObservedKey[] keys() {
         return queues.keySet().stream().map(this::state).toArray(ObservedKey[]::new);
     }

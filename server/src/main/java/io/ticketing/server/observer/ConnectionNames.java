@@ -39,7 +39,7 @@ final class ConnectionNames implements LockWatcher {
         }
     }
 
-    /** On wire 0.4 an owner is made of the connection's number, which means another client at each node. */
+    /** On wire 0.4 an owner stands for one connection, and says nothing of the client's next. */
     private boolean choosesOwners(long number) {
         ConnectionInfo connection = find(number);
         return connection != null && connection.wire() == WireVersion.V0_3 && isOpen(number);

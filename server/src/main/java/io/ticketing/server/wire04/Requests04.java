@@ -23,10 +23,12 @@ final class Requests04 implements ServerWire.Requests {
     private static final long WAIT_MARGIN_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private final ClientConnection connection;
+    private final int ownerOffset;
     private long lastRequestId;
 
-    Requests04(ClientConnection connection) {
+    Requests04(ClientConnection connection, int ownerOffset) {
         this.connection = connection;
+        this.ownerOffset = ownerOffset;
     }
 
     @Override
@@ -60,8 +62,8 @@ final class Requests04 implements ServerWire.Requests {
                 out -> ReplyEncoder.encode(new ErrorReply(malformed.requestId(), malformed.code()), out));
     }
 
-    /** This wire has no owners; observers see the connection's number and, in the lower half, the request id. */
+    /** This wire has no owners; observers see one whose upper half stands for the connection and whose lower half is the request id. */
     private long ownerOf(long requestId) {
-        return (connection.number() << CONNECTION_SHIFT) | (requestId & ID_MASK);
+        return ((ownerOffset + connection.number()) << CONNECTION_SHIFT) | (requestId & ID_MASK);
     }
 }

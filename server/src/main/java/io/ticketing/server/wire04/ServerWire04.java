@@ -13,10 +13,14 @@ import io.ticketing.wire.v04.ReplyEncoder;
 import io.ticketing.wire.v04.RequestDecoder;
 import io.ticketing.wire.v04.reply.LeaderChanged;
 import java.security.SecureRandom;
+import java.util.concurrent.ThreadLocalRandom;
 
 /** Wire 0.4. Source: {@code docs/wire.md}, wire 0.4. */
 public final class ServerWire04 implements ServerWire {
     private final Identity identity;
+
+    /** Each node counts its connections from 1; without this, an inherited holder would look like another client of the next leader. */
+    private final int ownerOffset = ThreadLocalRandom.current().nextInt(1 << 30);
 
     /** A wire that says hello as this server. */
     public ServerWire04(Identity identity) {
@@ -40,7 +44,7 @@ public final class ServerWire04 implements ServerWire {
 
     @Override
     public Requests requests(ClientConnection connection) {
-        return new Requests04(connection);
+        return new Requests04(connection, ownerOffset);
     }
 
     @Override

@@ -109,6 +109,29 @@ class ObserverEndToEndTest {
     }
 
     @Test
+    void onWire04TheFirstClientsOfTwoServersDoNotLookLikeOne() {
+        assertThat(seriesOfAFirstClient()).isNotEqualTo(seriesOfAFirstClient());
+    }
+
+    private long seriesOfAFirstClient() {
+        HostPort clients = TestPorts.next();
+        HostPort observers = TestPorts.next();
+        StartOutcome outcome = TicketingServer.start(new ServerConfig(
+                List.of(new Listener(WireVersion.V0_4, clients)),
+                Optional.of(observers),
+                LockLimits.DEFAULT,
+                ClientToken.NONE));
+        try (TicketingServer _ = ((StartOutcome.Started) outcome).server();
+                NettyTicketingClient first = NettyTicketingClient.open(ClientOptions.to(clients))) {
+            acquire(first, 1, 0);
+            try (Eye eye = new Eye(observers, ObserverSubscription.EVERYTHING)) {
+                await().until(() -> !eye.keys.isEmpty());
+                return OwnerSeries.of(eye.holder().owner());
+            }
+        }
+    }
+
+    @Test
     void aCutObserverComesBackToAFullSnapshotWithoutDoubledRows() {
         acquire(client, 1, 0);
         try (Eye eye = new Eye(observerAddress(), ObserverSubscription.EVERYTHING)) {

@@ -1,5 +1,6 @@
 package io.ticketing.app.insight;
 
+import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.protocol.Key;
@@ -32,6 +33,7 @@ final class BlockerFinder {
     private final OpenWaits open;
     private final AbandonedWaits abandoned;
     private final HeatCounter lastMinute;
+    private final Map<Long, ObservedEvent> grantsByToken;
     private final long nowNanos;
     private final Parties parties = new Parties();
     private final Map<Party, List<ObservedKey>> held = new LinkedHashMap<>();
@@ -39,10 +41,16 @@ final class BlockerFinder {
     private final Map<Party, Set<Party>> waitsFor = new HashMap<>();
     private final Map<Key, Long> causedByKey = new HashMap<>();
 
-    BlockerFinder(OpenWaits open, AbandonedWaits abandoned, HeatCounter lastMinute, long nowNanos) {
+    BlockerFinder(
+            OpenWaits open,
+            AbandonedWaits abandoned,
+            HeatCounter lastMinute,
+            Map<Long, ObservedEvent> grantsByToken,
+            long nowNanos) {
         this.open = open;
         this.abandoned = abandoned;
         this.lastMinute = lastMinute;
+        this.grantsByToken = grantsByToken;
         this.nowNanos = nowNanos;
     }
 
@@ -80,8 +88,10 @@ final class BlockerFinder {
         return Objects.requireNonNull(state.holder());
     }
 
+    /** A new leader has no address of a holder that it inherited; that of the grant still tells whom to call. */
     private Party party(ObservedHolder holder) {
-        return parties.of(holder.owner(), holder.connection(), holder.address());
+        ObservedEvent grant = holder.address().isEmpty() ? grantsByToken.get(holder.fencingToken()) : null;
+        return parties.of(holder.owner(), holder.connection(), grant == null ? holder.address() : grant.address());
     }
 
     private void addHeld(ObservedKey state) {

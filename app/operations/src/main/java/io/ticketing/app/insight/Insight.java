@@ -336,7 +336,7 @@ public final class Insight {
                 nowNanos,
                 query,
                 contention.figures(query, coverage.fromNanos(nowNanos), nowNanos),
-                new BlockerFinder(open, abandoned, heat(Window.MINUTE), nowNanos).find(),
+                new BlockerFinder(open, abandoned, heat(Window.MINUTE), holds, nowNanos).find(),
                 activity.read(open, nowNanos),
                 heat(query.window()).read(open.byKey(nowNanos), nowNanos),
                 query.selected()

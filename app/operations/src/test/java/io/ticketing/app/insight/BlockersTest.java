@@ -4,6 +4,7 @@ import static io.ticketing.app.Observed.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.ScriptedLocks;
+import io.ticketing.observer.ObservedHolder;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -42,6 +43,17 @@ class BlockersTest {
                         .victims())
                 .extracting(victim -> victim.party().owner())
                 .containsExactly(4L);
+    }
+
+    @Test
+    void aHolderThatANewLeaderHasNotSeenKeepsTheAddressOfItsGrant() {
+        locks.hold(1, "k").queue(2, "k").after(1);
+        String address = worst().party().address();
+
+        locks.inherit().after(5);
+
+        assertThat(worst().holder().presence()).isEqualTo(ObservedHolder.Presence.NOT_SEEN);
+        assertThat(worst().party().address()).isNotEmpty().isEqualTo(address);
     }
 
     @Test

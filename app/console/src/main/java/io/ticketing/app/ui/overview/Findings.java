@@ -111,7 +111,6 @@ final class Findings {
 
     private void add(Blocker blocker) {
         List<Key> keys = blocker.keys().stream().map(Blocker.BlockedKey::key).toList();
-        ObservedHolder holder = blocker.holder();
         String course = blocker.isGrowing() ? "growing" : "steady";
         String sentence = texts.text(
                 (isGone(blocker) ? "gone." : "blocks.") + course,
@@ -122,8 +121,9 @@ final class Findings {
                         blocker.clients(),
                         blocker.waiting()),
                 situation.time(blocker.sinceNanos()));
-        found.add(new Finding(Finding.Severity.WRONG, sentence, keys, holder.address(), to -> to.subject()
-                .accept(new Subject.OfKey(keys.getFirst()))));
+        found.add(new Finding(
+                Finding.Severity.WRONG, sentence, keys, blocker.party().address(), to -> to.subject()
+                        .accept(new Subject.OfKey(keys.getFirst()))));
     }
 
     private void add(WaitCycle cycle) {
