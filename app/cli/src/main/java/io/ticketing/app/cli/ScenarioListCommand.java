@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 /** {@code ticketing scenario list}. */
 @CommandLine.Command(
         name = "list",
-        description = "List the scenarios that come with the program, with the rows that they show.",
+        description = "List the scenarios and lessons that come with the program, with the rows that they show.",
         footer = "  ticketing scenario list --json | jq -r 'select(.rows | index(\"A5\")).name'")
 final class ScenarioListCommand extends BaseCommand {
     @Option(names = "--json", description = "Print JSON, one scenario a line.")
@@ -18,7 +18,7 @@ final class ScenarioListCommand extends BaseCommand {
 
     @Override
     ExitCode run() {
-        List<Scenario> scenarios = ScenarioFiles.readable();
+        List<Scenario> scenarios = ScenarioFiles.all();
         int widest = scenarios.stream()
                 .mapToInt(scenario -> scenario.name().length())
                 .max()

@@ -76,6 +76,15 @@ class ScenarioCommandTest {
     }
 
     @Test
+    void aLessonIsListedAndRunByItsName() {
+        assertThat(run("scenario", "list")).isZero();
+        assertThat(run("scenario", "run", "lesson-8-fencing")).isZero();
+        assertThat(out.toString())
+                .contains("Why a lock alone is not enough")
+                .endsWith("passed  lesson-8-fencing, 6 steps\n");
+    }
+
+    @Test
     void theListIsJsonOnDemand() {
         assertThat(run("scenario", "list", "--json")).isZero();
         assertThat(out.toString())

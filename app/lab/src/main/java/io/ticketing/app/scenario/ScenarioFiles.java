@@ -25,17 +25,18 @@ public final class ScenarioFiles {
 
     private ScenarioFiles() {}
 
-    /** Their names without the ending, in order; lessons are not among them. */
-    public static List<String> names() {
-        return allNames().stream().filter(name -> !name.startsWith(LESSON)).toList();
+    /** All of them, lessons too, in order of their names. */
+    public static List<Scenario> all() {
+        return readAll(names().stream());
     }
 
     /** The lessons, in the order in which they are taught. */
     public static List<Scenario> lessons() {
-        return readAll(allNames().stream().filter(name -> name.startsWith(LESSON)));
+        return readAll(names().stream().filter(name -> name.startsWith(LESSON)));
     }
 
-    private static List<String> allNames() {
+    /** The names of all of them without the ending, in order. */
+    public static List<String> names() {
         URL folder = ScenarioFiles.class.getClassLoader().getResource(FOLDER);
         return folder == null ? List.of() : names(folder);
     }
@@ -97,9 +98,9 @@ public final class ScenarioFiles {
                 .collect(Collectors.toUnmodifiableMap(i -> lines.get(2 * i), i -> lines.get(2 * i + 1)));
     }
 
-    /** Reads all of them that can be read, in order of their names. */
-    public static List<Scenario> readable() {
-        return readAll(names().stream());
+    /** Those that show a row or a rule of the specification, in order of their names. */
+    public static List<Scenario> ofSpecification() {
+        return readAll(names().stream().filter(name -> !name.startsWith(LESSON)));
     }
 
     private static List<Scenario> readAll(Stream<String> names) {

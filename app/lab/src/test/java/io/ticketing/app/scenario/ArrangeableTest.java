@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class ArrangeableTest {
     private static String problem(String name, boolean cluster, long mostSeconds) {
-        return ScenarioFiles.readable().stream()
+        return ScenarioFiles.ofSpecification().stream()
                 .filter(scenario -> scenario.name().equals(name))
                 .findFirst()
                 .flatMap(scenario -> Arrangeable.problem(scenario, cluster, mostSeconds))
@@ -15,7 +15,7 @@ class ArrangeableTest {
     }
 
     private static List<String> onASingleServer() {
-        return ScenarioFiles.readable().stream()
+        return ScenarioFiles.ofSpecification().stream()
                 .filter(scenario -> Arrangeable.problem(scenario, false, 60).isEmpty())
                 .map(Scenario::name)
                 .toList();

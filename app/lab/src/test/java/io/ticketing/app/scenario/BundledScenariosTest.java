@@ -7,7 +7,6 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -40,7 +39,7 @@ class BundledScenariosTest {
     @Test
     void everyRowIsShownByOneAtLeast() {
         Set<MatrixRow> shown = EnumSet.noneOf(MatrixRow.class);
-        ScenarioFiles.readable().forEach(scenario -> shown.addAll(scenario.rows()));
+        ScenarioFiles.ofSpecification().forEach(scenario -> shown.addAll(scenario.rows()));
 
         assertThat(shown).containsExactlyInAnyOrder(MatrixRow.values());
     }
@@ -62,13 +61,12 @@ class BundledScenariosTest {
     @Test
     void whatTheyTellIsToldInGermanTooAndNothingElseIs() {
         Set<String> told = new HashSet<>();
-        Stream.concat(ScenarioFiles.readable().stream(), ScenarioFiles.lessons().stream())
-                .forEach(scenario -> {
-                    told.addAll(List.of(scenario.title(), scenario.explanation(), scenario.summary()));
-                    scenario.steps()
-                            .forEach(step -> told.addAll(
-                                    List.of(step.note().ask(), step.note().say())));
-                });
+        ScenarioFiles.all().forEach(scenario -> {
+            told.addAll(List.of(scenario.title(), scenario.explanation(), scenario.summary()));
+            scenario.steps()
+                    .forEach(step ->
+                            told.addAll(List.of(step.note().ask(), step.note().say())));
+        });
         told.remove("");
 
         assertThat(ScenarioFiles.german().keySet()).isEqualTo(told);

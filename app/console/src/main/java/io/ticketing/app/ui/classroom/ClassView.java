@@ -23,6 +23,7 @@ import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.ButtonBar;
 import javafx.scene.control.ButtonType;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Dialog;
 import javafx.scene.control.DialogPane;
@@ -59,11 +60,19 @@ public final class ClassView extends BorderPane implements View {
         Label how = Labels.paragraph(texts.text("how"), "hint");
         status.setStyle("-fx-font-size: 20px;");
         line.setStyle("-fx-font-size: 16px; -fx-padding: 4 8;");
-        how.setStyle("-fx-font-size: 13px;");
-        VBox joining = new VBox(4, status, line, how);
+        how.setStyle("-fx-font-size: 16px;");
+
+        // Once all have joined, their names need the room.
+        CheckBox shows = new CheckBox(texts.text("show"));
+        shows.setId("class-show");
+        shows.setSelected(true);
+        VBox instructions = new VBox(4, line, how);
+        instructions.visibleProperty().bind(shows.selectedProperty());
+        List.of(instructions, start).forEach(part -> part.managedProperty().bind(part.visibleProperty()));
+        VBox joining = new VBox(4, status, instructions);
         joining.setPadding(new Insets(0, 12, 0, 12));
         setCenter(stage);
-        setBottom(new VBox(joining, Panes.flowingBar(start, open, stop, copy)));
+        setBottom(new VBox(joining, Panes.flowingBar(start, open, stop, copy, shows)));
         EventHandler<WindowEvent> closed = _ -> model.stop();
         sceneProperty().flatMap(Scene::windowProperty).addListener((_, _, window) -> {
             if (window != null) {
@@ -101,7 +110,7 @@ public final class ClassView extends BorderPane implements View {
     @Override
     public void tick(long nowNanos) {
         Optional<HostPort> address = model.address();
-        start.setDisable(address.isPresent());
+        start.setVisible(address.isEmpty());
         stop.setDisable(address.isEmpty());
         copy.setDisable(address.isEmpty());
         line.setText(address.map(ClassRoster::joinLine).orElse(""));

@@ -23,8 +23,8 @@ public final class StageDrawing {
     private static final double HEIGHT = 450;
     private static final double RING_Y = 215;
     private static final double RING_RADIUS = 135;
-    private static final double SIDE_X = 315;
-    private static final double SIDE_WIDTH = 300;
+    private static final double SIDE_X = 320;
+    private static final double SIDE_WIDTH = 305;
     private static final int DRAWN_WAITERS = 3;
     private static final int DRAWN_BYSTANDERS = 4;
     private static final double COLUMN = 192;
@@ -91,16 +91,16 @@ public final class StageDrawing {
         Ink ink = key.expired() ? Ink.EXPIRED : Ink.HELD;
         sketch.person(0, RING_Y - 50, ink);
         sketch.heading(0, RING_Y - 28, key.holder(), Ink.TEXT, 32, 215);
-        sketch.heading(0, RING_Y + 35, Formats.unsigned(key.fencingToken()), ink, 96, 190);
-        sketch.note(0, RING_Y + 92, texts.text("token"), Ink.MUTED, 120);
+        sketch.heading(0, RING_Y + 29, Formats.unsigned(key.fencingToken()), ink, 96, 190);
+        sketch.note(0, RING_Y + 87, texts.text("token"), Ink.MUTED, 120);
         sketch.heading(
                 0,
                 378,
                 key.expired() ? texts.text("expired") : texts.text("lease", seconds(key.leaseLeftNanos())),
                 ink,
-                26,
-                310);
-        sketch.note(0, 412, status(state.person(key.holder())), Ink.WAITING, SIDE_WIDTH);
+                31,
+                320);
+        sketch.note(0, 414, status(state.person(key.holder())), Ink.WAITING, SIDE_WIDTH);
     }
 
     private String status(Person person) {
@@ -111,13 +111,13 @@ public final class StageDrawing {
         List<String> waiters = state.key().waiters();
         double floor = RING_Y;
         sketch.note(-SIDE_X, 125, texts.text("queue", waiters.size()), Ink.MUTED, SIDE_WIDTH);
-        sketch.line(-465, floor, -152, floor, Ink.LINE, 4);
-        sketch.line(-164, floor - 10, -152, floor, Ink.LINE, 4);
-        sketch.line(-164, floor + 10, -152, floor, Ink.LINE, 4);
+        sketch.line(-465, floor, -152, floor, Ink.MUTED, 3);
+        sketch.line(-164, floor - 10, -152, floor, Ink.MUTED, 3);
+        sketch.line(-164, floor + 10, -152, floor, Ink.MUTED, 3);
         for (int place = 0; place < Math.min(DRAWN_WAITERS, waiters.size()); place++) {
             double x = -210 - 105.0 * place;
             sketch.person(x, floor - 5, Ink.WAITING);
-            sketch.heading(x, floor + 26, waiters.get(place), Ink.TEXT, 28, 103);
+            sketch.heading(x, floor + 26, waiters.get(place), Ink.TEXT, 32, 103);
         }
     }
 
@@ -125,12 +125,12 @@ public final class StageDrawing {
         Ink ink = resource.write()
                 .map(write -> write.isStale() ? Ink.ALARM : Ink.HELD)
                 .orElse(Ink.MUTED);
-        double left = SIDE_X - 135;
-        double width = 285;
+        double left = SIDE_X - 155;
+        double width = SIDE_WIDTH;
         double x = left + width / 2;
         sketch.box(left, 20, width, 200, ink, 0.1);
         sketch.box(left, 20, width, 5, ink, 1);
-        sketch.heading(x, 52, resource.name(), Ink.TEXT, 30, width);
+        sketch.heading(x, 50, resource.name(), Ink.TEXT, 32, width);
         sketch.note(x, 88, texts.text(resource.fencing() ? "highest" : "unfenced"), Ink.TEXT, width);
         if (resource.fencing()) {
             sketch.heading(
@@ -142,7 +142,7 @@ public final class StageDrawing {
                     width);
         }
         resource.write().ifPresent(write -> {
-            sketch.heading(x, resource.fencing() ? 195 : 155, verdict(write), ink, 26, width);
+            sketch.heading(x, resource.fencing() ? 195 : 155, verdict(write), ink, 31, width);
             arrow(write, ink);
         });
     }
@@ -161,10 +161,10 @@ public final class StageDrawing {
     private void arrow(WriteResult write, Ink ink) {
         String writer = write.step().actor();
         if (writer.equals(state.key().holder())) {
-            sketch.line(132, 160, 164, 160, ink, 6);
-            tip(write, 164, 160, 0.25, ink);
+            sketch.line(126, 150, 149, 150, ink, 6);
+            tip(write, 149, 150, 0.25, ink);
         } else if (!state.key().waiters().contains(writer)) {
-            sketch.line(bystanderX(0), 282, bystanderX(0), 240, ink, 6);
+            sketch.line(bystanderX(0), 278, bystanderX(0), 240, ink, 6);
             tip(write, bystanderX(0), 240, 0, ink);
         }
     }
@@ -180,8 +180,14 @@ public final class StageDrawing {
         }
     }
 
-    private static double bystanderX(int place) {
-        return (place < 2 ? 1 : -1) * (place % 2 == 0 ? 240 : 398);
+    /** The first has the right corner, the second the left one; a third shares the left, a fourth the right. */
+    private double bystanderX(int place) {
+        double fromMiddle = sharesCorner(place) ? SIDE_X + (place < 2 ? -80 : 80) : SIDE_X;
+        return place == 1 || place == 2 ? -fromMiddle : fromMiddle;
+    }
+
+    private boolean sharesCorner(int place) {
+        return state.bystanders().size() > (place == 1 || place == 2 ? 2 : 3);
     }
 
     /** Who writes comes first, to stand below the resource. */
@@ -200,13 +206,14 @@ public final class StageDrawing {
         for (int place = 0; place < Math.min(DRAWN_BYSTANDERS, people.size()); place++) {
             Person person = people.get(place);
             double x = bystanderX(place);
+            double room = sharesCorner(place) ? 170 : SIDE_WIDTH;
             boolean isStale = person.staleToken() != 0;
-            sketch.person(x, 350, isStale ? Ink.EXPIRED : Ink.MUTED);
-            sketch.heading(x, 371, person.name(), Ink.TEXT, 28, 155);
+            sketch.person(x, 344, isStale ? Ink.EXPIRED : Ink.MUTED);
+            sketch.heading(x, 365, person.name(), Ink.TEXT, 32, room - 15);
             if (isStale) {
-                sketch.note(x, 402, texts.text("stale", Formats.unsigned(person.staleToken())), Ink.EXPIRED, 180);
+                sketch.note(x, 398, texts.text("stale", Formats.unsigned(person.staleToken())), Ink.EXPIRED, room + 10);
             }
-            sketch.note(x, isStale ? 429 : 402, status(person), Ink.WAITING, 170);
+            sketch.note(x, isStale ? 430 : 398, status(person), Ink.WAITING, room);
         }
     }
 

@@ -6,8 +6,11 @@ import io.ticketing.app.drawing.Sketch;
 
 /** The shapes of the stage in units of its own, scaled to fill a sketch: x counts from the middle, y from the top. */
 final class StageSketch {
-    /** No text is smaller, so that the last row reads it. */
-    static final double SMALL = 22;
+    /** Of labels: in a window of 1280 by 800 as large as the controls at 200 %. */
+    private static final double LABEL = 31;
+
+    /** Of lists, and of what is too long for its place. No text is smaller. */
+    private static final double SMALL = 22;
 
     private static final double LETTER_EMS = 0.58;
     private static final double BOLD_LETTER_EMS = 0.7;
@@ -26,16 +29,17 @@ final class StageSketch {
         return Math.min(sketch.width() / width, sketch.height() / height);
     }
 
-    /** Small and centred. */
+    /** Centred; it shrinks before it is cut. */
     void note(double x, double y, String text, Ink ink, double room) {
+        double size = Math.clamp(room / (LETTER_EMS * Math.max(1, text.length())), SMALL, LABEL);
         sketch.add(new Mark.CentredText(
-                pixelX(x), pixelY(y), cut(text, room / (LETTER_EMS * SMALL)), ink, SMALL * scale, false));
+                pixelX(x), pixelY(y), cut(text, room / (LETTER_EMS * SMALL)), ink, size * scale, false));
     }
 
-    /** Bold and centred; it shrinks before it is cut. */
+    /** Bold and centred; where that would be smaller than a note, it becomes one. */
     void heading(double x, double y, String text, Ink ink, double size, double room) {
         double fitting = Math.floor(room / (BOLD_LETTER_EMS * Math.max(1, text.length())));
-        if (fitting < SMALL) {
+        if (fitting < LABEL) {
             note(x, y, text, ink, room);
         } else {
             sketch.add(new Mark.CentredText(pixelX(x), pixelY(y), text, ink, Math.min(size, fitting) * scale, true));

@@ -19,7 +19,8 @@ class ScenarioShelfTest {
     @TempDir
     Path folder;
 
-    private final ScenarioShelf shelf = new ScenarioShelf(ScenarioFiles.readable(), Runnable::run, Runnable::run);
+    private final ScenarioShelf shelf =
+            new ScenarioShelf(ScenarioFiles.ofSpecification(), Runnable::run, Runnable::run);
 
     private Path write(String name, String text) throws IOException {
         return Files.writeString(folder.resolve(name), text);
@@ -85,15 +86,17 @@ class ScenarioShelfTest {
         Path page = folder.resolve("page.html");
         lessons.savePage(page, () -> {});
         assertThat(Files.readString(page))
-                .containsSubsequence(
-                        "1. One key",
-                        "8. Why a lock",
-                        "Who stops her?",
-                        "The ledger does",
-                        "<svg",
-                        "refused: 1 &lt; 2",
-                        "Remember: Send the token",
-                        "&lt;script&gt;")
+                .containsPattern("(?s)"
+                        + String.join(
+                                ".*?",
+                                "1\\. One key",
+                                "8\\. Why a lock",
+                                "Who stops her\\?",
+                                "The ledger does",
+                                "<svg",
+                                "refused: 1 &lt; 2",
+                                "Remember: Send the token",
+                                "&lt;script&gt;"))
                 .doesNotContain("<script>", "\"null\"");
     }
 

@@ -29,7 +29,7 @@ class ScenarioViewModelTest {
     }
 
     static List<Scenario> all() {
-        return ScenarioFiles.readable();
+        return ScenarioFiles.ofSpecification();
     }
 
     @Test

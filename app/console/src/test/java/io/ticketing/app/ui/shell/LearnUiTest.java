@@ -235,6 +235,9 @@ class LearnUiTest {
                     .endsWith("29 waiting"));
             Screenshots.take("learn-class", console.window);
             enlargeInGerman(robot);
+            robot.clickOn("#class-show");
+            await().until(() ->
+                    onFx(() -> robot.lookup("#stage").query().getLayoutBounds().getHeight()) > 505);
             Screenshots.take("learn-class-200", console.window);
             robot.clickOn("#class-stop");
             await().until(() -> text(robot, "#class-line").isEmpty());
