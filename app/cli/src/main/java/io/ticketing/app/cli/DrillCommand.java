@@ -3,7 +3,9 @@ package io.ticketing.app.cli;
 import io.ticketing.app.drill.ConfirmedTransfer;
 import io.ticketing.app.drill.Drill;
 import io.ticketing.app.drill.DrillPlan;
+import io.ticketing.app.drill.DrillRecord;
 import io.ticketing.app.drill.DrillResult;
+import io.ticketing.app.drill.DrillResults;
 import io.ticketing.app.drill.Fault;
 import io.ticketing.app.drill.FaultInjector;
 import io.ticketing.app.drill.HistoryFile;
@@ -17,6 +19,7 @@ import io.ticketing.app.localcluster.ClusterPlan;
 import io.ticketing.app.localcluster.LocalCluster;
 import io.ticketing.app.localcluster.NodeEvents;
 import io.ticketing.app.localcluster.Transfers;
+import io.ticketing.app.settings.SettingsFile;
 import io.ticketing.app.state.Safeguards;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.words.AppProblem;
@@ -48,6 +51,9 @@ import picocli.CommandLine.Option;
         })
 final class DrillCommand extends BaseCommand {
     private static final Duration WHOLE_PATIENCE = Duration.ofSeconds(90);
+
+    /** In the console's list. Not that of its own local cluster, whose results differ by its wire and its steady load. */
+    private static final String LOCAL_NAME = "ticketing drill";
 
     @Option(
             names = "--fault",
@@ -242,18 +248,29 @@ final class DrillCommand extends BaseCommand {
     private DrillResult drill(ClientOptions clients, List<HostPort> observers, FaultInjector faults, Fault what)
             throws IOException, InterruptedException {
         DrillStrip strip = new DrillStrip(err());
-        DrillResult result = new Drill(
-                        clients,
-                        observers,
-                        tokens.observerToken(),
-                        faults,
-                        DrillPlan.of(what, workers, keys, seconds),
-                        moment -> strip.show(moment, what))
-                .run(calls -> checked = calls);
+        Drill drill = new Drill(
+                clients,
+                observers,
+                tokens.observerToken(),
+                faults,
+                DrillPlan.of(what, workers, keys, seconds),
+                moment -> strip.show(moment, what));
+        DrillResult result = drill.run(calls -> checked = calls);
         strip.end();
         print(ReportText.ENGLISH.lines(result));
         words().line("");
+        keep(drill.recordOf(result, attach.isGiven() ? attach.target().clientText() : LOCAL_NAME));
         return result;
+    }
+
+    /** For the console's list. A pipeline may have no place for that, which does not fail its drill. */
+    private void keep(DrillRecord result) {
+        SettingsFile.standard().ifPresent(settings -> {
+            DrillResults kept = new DrillResults();
+            kept.keepBeside(settings.path());
+            kept.add(result);
+            kept.problem().ifPresent(problem -> warn(problem.toString()));
+        });
     }
 
     private void print(List<ReportText.Line> lines) {

@@ -4,13 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.console.ConsoleApp;
-import io.ticketing.app.drawing.Mark;
-import io.ticketing.app.export.Exportable;
-import io.ticketing.app.export.Instants;
-import io.ticketing.app.ui.kit.View;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
@@ -22,6 +18,7 @@ import javafx.scene.control.ComboBox;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TextField;
 import javafx.stage.Stage;
+import javafx.stage.Window;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -42,12 +39,15 @@ final class LabUiTest {
     private Application console;
 
     @BeforeEach
-    void startThreeNodes() throws Exception {
+    void openTheRoom() throws Exception {
         stage = FxToolkit.registerPrimaryStage();
         console = FxToolkit.setupApplication(ConsoleApp.class, "--settings=" + folder.resolve("settings.json"));
         press("#rail-cluster");
-        press("#lab-start-3");
-        awaitText("#cluster-headline", "3 of 3");
+    }
+
+    private void startNodes(int count) {
+        press("#lab-start-" + count);
+        awaitText("#cluster-headline", "leads; " + count + " of " + count);
     }
 
     @AfterEach
@@ -59,7 +59,8 @@ final class LabUiTest {
     }
 
     @Test
-    void aKilledLeadersOutageIsTheSameInThePictureAndInTheList() throws InterruptedException {
+    void aKilledLeadersOutageIsTheSameInThePictureTheListAndAnExport() {
+        startNodes(3);
         int killed = leader();
         press("#fault-sigkill-" + killed);
         awaitLane(killed, "away");
@@ -69,16 +70,15 @@ final class LabUiTest {
         assertThat(result.newLeaderMillis()).isPresent();
         String outage = ReportText.SPOKEN.millis(result.outageMillis());
         awaitText("#drill-list .table-cell", outage);
-        assertThat(drawn()).contains(outage);
-        // Exports run on virtual threads, which the readers of the nodes' output must leave a carrier.
-        assertThat(Thread.startVirtualThread(() -> {}).join(PATIENCE)).isTrue();
+        assertThat(exportLanes()).content(StandardCharsets.UTF_8).contains(">" + outage + "<");
         press("#fault-sigterm-" + killed);
-        awaitLane(killed, "follows");
+        awaitAllThree();
     }
 
     @Test
     @Tag("failures")
     void aLeaderHandsOverWhenItsDiskIsSlowAndEndsWhenItIsFull() {
+        startNodes(3);
         int slow = leader();
         press("#fault-slow-disk-" + slow);
         awaitLane(slow, "follows");
@@ -89,13 +89,14 @@ final class LabUiTest {
         press("#fault-full-disk-" + full);
         awaitLane(full, "away");
         press("#fault-sigterm-" + full);
-        awaitLane(full, "follows");
+        awaitAllThree();
         assertThat(awaitResult(2).soundness()).isEqualTo(Soundness.SOUND);
     }
 
     @Test
     @Tag("failures")
     void aPlanByHandSeesEachStepDone() {
+        startNodes(3);
         int leader = leader();
         onFx(() -> {
             ((ComboBox<?>) stage.getScene().lookup("#drill-fault"))
@@ -116,6 +117,7 @@ final class LabUiTest {
     @Test
     @Tag("failures")
     void aLeaderThatIsCutOffIsReplacedAndADrillHandsOverAfterwards() {
+        startNodes(3);
         int cut = leader();
         press("#fault-cut-peers-" + cut);
         assertThat(awaitResult(1).newLeaderMillis()).isPresent();
@@ -134,6 +136,31 @@ final class LabUiTest {
         assertThat(result.newLeaderMillis()).isPresent();
     }
 
+    @Test
+    @Tag("failures")
+    void fiveNodesKeepClientsWaitingWhileTheirLeaderIsCutFromThemAndOutliveTwoKills() {
+        startNodes(5);
+        int cut = leader();
+        press("#fault-cut-clients-" + cut);
+        awaitText("#cluster-headline", "No grant seen for");
+        awaitLane(cut, "leads");
+        press("#fault-cut-clients-" + cut);
+        assertThat(awaitResult(1).firstGrantMillis()).isPresent();
+
+        for (int kills = 1; kills <= 2; kills++) {
+            press("#fault-sigkill-" + leader());
+            DrillResult result = awaitResult(1 + kills);
+            assertThat(result.soundness()).isEqualTo(Soundness.SOUND);
+            assertThat(result.firstGrantMillis()).isPresent();
+        }
+        awaitText("#cluster-headline", "leads; 3 of 5");
+    }
+
+    /** Whoever leads: on a busy machine a node that comes back may win an election before the console hears it follow. */
+    private void awaitAllThree() {
+        awaitText("#cluster-headline", "leads; 3 of 3");
+    }
+
     private int leader() {
         return Character.digit(awaitText("#cluster-headline", " leads;").charAt(1), 10);
     }
@@ -142,22 +169,24 @@ final class LabUiTest {
     private DrillResult awaitResult(int count) {
         DrillResults kept = new DrillResults();
         await().atMost(PATIENCE).until(() -> {
-            kept.keepIn(folder.resolve("drills"));
+            kept.keepBeside(folder.resolve("settings.json"));
             return kept.all().size() == count;
         });
         return kept.all().getFirst().result();
     }
 
-    private List<String> drawn() {
-        return onFx(() -> {
-            View room = (View) stage.getScene().lookup(".cluster-view");
-            Exportable.Chart lanes =
-                    (Exportable.Chart) room.exports(() -> new Instants(0, 0)).getFirst();
-            return lanes.drawing().get().marks().stream()
-                    .filter(Mark.Text.class::isInstance)
-                    .map(mark -> ((Mark.Text) mark).whole())
-                    .toList();
+    private Path exportLanes() {
+        Path file = folder.resolve("lanes.svg");
+        press("#export");
+        press("#export-svg");
+        TextField name = (TextField) awaitNode("#export-file", _ -> true);
+        onFx(() -> {
+            name.setText(file.toString());
+            return null;
         });
+        press("#export-button");
+        awaitText("#export-note", file.toString());
+        return file;
     }
 
     private void press(String id) {
@@ -183,8 +212,8 @@ final class LabUiTest {
         return awaitFound(selector, () -> nodes(selector).filter(wanted).findFirst());
     }
 
-    private Stream<Node> nodes(String selector) {
-        return stage.getScene().getRoot().lookupAll(selector).stream();
+    private static Stream<Node> nodes(String selector) {
+        return Window.getWindows().stream().flatMap(window -> window.getScene().getRoot().lookupAll(selector).stream());
     }
 
     private static <T> T awaitFound(String what, Callable<Optional<T>> search) {

@@ -125,7 +125,7 @@ public final class ConsoleApp extends Application {
                 .map(port -> new EmbeddedSandbox(story::start, Integer.parseInt(port), System.err::println))
                 .orElseGet(() -> new EmbeddedSandbox(story::start));
         drills = new DrillRunner(sandbox.lab());
-        drills.results().keepIn(file.path().resolveSibling("drills"));
+        drills.results().keepBeside(file.path());
         runner = new IntentRunner(
                 store,
                 new TappedNetwork(new TcpNetwork(secrets.identity()), recorder.tap()),

@@ -74,6 +74,16 @@ public final class Drill {
         }
     }
 
+    /** What it has just come to as it is kept, under this name of its cluster. */
+    public DrillRecord recordOf(DrillResult result, String clusterName) {
+        return new DrillRecord(
+                System.currentTimeMillis(),
+                nodes.release(),
+                DrillRecord.Setup.of(clusterName, observers.size(), plan),
+                false,
+                result);
+    }
+
     private DrillResult underLoad(Load load, QueueProbe queue) throws IOException, InterruptedException {
 
         Injection injection;

@@ -19,13 +19,11 @@ public record DrillOrder(Cluster cluster, Fault fault, int workers, int keys, in
     /**
      * Where it is to run.
      *
-     * @param release of its servers
      * @param clients all its client addresses in slot order, and what they ask for
      * @param observers its observer ports in slot order
      */
     public record Cluster(
             String name,
-            String release,
             ClientOptions clients,
             List<HostPort> observers,
             ObserverToken observerToken,

@@ -1,7 +1,9 @@
 package io.ticketing.app.drill;
 
 import io.ticketing.history.Operation;
+import io.ticketing.history.Violation;
 import io.ticketing.problem.Problem;
+import java.util.List;
 import java.util.Map;
 import java.util.MissingResourceException;
 import java.util.function.Function;
@@ -21,8 +23,16 @@ final class DrillRecordJson {
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
             .addModule(stored(Problem.class, DrillRecordJson::fields, DrillRecordJson::problem))
+            .addModule(stored(Violation.class, StoredViolation::of, DrillRecordJson::violation))
             .addModule(stored(Operation.class, HistoryJson::line, node -> HistoryJson.operation(node.asString())))
             .build();
+
+    /** A violation's own component is only its English sentence. */
+    private record StoredViolation(Violation.Rule rule, Problem problem, List<Operation> evidence) {
+        static StoredViolation of(Violation violation) {
+            return new StoredViolation(violation.rule(), violation.problem(), violation.evidence());
+        }
+    }
 
     private DrillRecordJson() {}
 
@@ -33,6 +43,11 @@ final class DrillRecordJson {
     /** @throws JacksonException if it is none */
     static DrillRecord read(String text) {
         return JSON.treeToValue(JSON.readTree(text).requireNonNull(), DrillRecord.class);
+    }
+
+    private static Violation violation(JsonNode node) {
+        StoredViolation stored = JSON.treeToValue(node, StoredViolation.class);
+        return new Violation(stored.rule(), stored.problem(), stored.evidence());
     }
 
     private static Map<String, Object> fields(Problem problem) {

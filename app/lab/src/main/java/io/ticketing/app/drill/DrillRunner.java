@@ -66,17 +66,10 @@ public final class DrillRunner implements Drills {
         // A person takes minutes, and a cluster that is not ours has other work.
         boolean isAutomatic = local.isPresent() && order.fault() != Fault.BY_HAND;
         DrillPlan plan = isAutomatic ? full : full.light();
-        DrillResult result =
-                isAutomatic ? inLab(local.get(), cluster, plan, listener) : withOperator(cluster, plan, listener);
-        return new DrillRecord(
-                System.currentTimeMillis(),
-                cluster.release(),
-                DrillRecord.Setup.of(cluster.name(), cluster.observers().size(), plan),
-                false,
-                result);
+        return isAutomatic ? inLab(local.get(), cluster, plan, listener) : withOperator(cluster, plan, listener);
     }
 
-    private static DrillResult inLab(
+    private static DrillRecord inLab(
             LabCluster local, DrillOrder.Cluster cluster, DrillPlan plan, DrillListener listener)
             throws IOException, InterruptedException {
         local.awaitWhole();
@@ -89,7 +82,7 @@ public final class DrillRunner implements Drills {
         }
     }
 
-    private DrillResult withOperator(DrillOrder.Cluster cluster, DrillPlan plan, DrillListener listener)
+    private DrillRecord withOperator(DrillOrder.Cluster cluster, DrillPlan plan, DrillListener listener)
             throws IOException, InterruptedException {
         if (plan.fault() == Fault.TRANSFER) {
             Transfers transfers = Transfers.among(cluster.clients().addresses());
@@ -106,11 +99,12 @@ public final class DrillRunner implements Drills {
         }
     }
 
-    private static DrillResult drill(
+    private static DrillRecord drill(
             DrillOrder.Cluster cluster, FaultInjector faults, DrillPlan plan, DrillListener listener)
             throws IOException, InterruptedException {
-        return new Drill(cluster.clients(), cluster.observers(), cluster.observerToken(), faults, plan, listener::at)
-                .run();
+        Drill drill =
+                new Drill(cluster.clients(), cluster.observers(), cluster.observerToken(), faults, plan, listener::at);
+        return drill.recordOf(drill.run(), cluster.name());
     }
 
     private boolean confirm(int leaderSlot, DrillListener listener) throws InterruptedException {

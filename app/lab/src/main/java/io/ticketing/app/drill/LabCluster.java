@@ -43,7 +43,7 @@ final class LabCluster implements FaultInjector, AutoCloseable {
                 NettyTicketingClient.open(plan.clientOptions().withoutRetry()),
                 nodes,
                 (result, combined) -> results.add(
-                        new DrillRecord(System.currentTimeMillis(), processes.release(), setup, combined, result)));
+                        new DrillRecord(System.currentTimeMillis(), nodes.release(), setup, combined, result)));
         this.ticks = new RepeatingTask(TICK_MILLIS, this::tick);
         tick();
     }

@@ -5,14 +5,28 @@ import io.ticketing.app.words.AppProblem;
 import io.ticketing.problem.ProblemException;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
-/** Which nodes led while a drill went on. Thread-safe. */
+/** Which nodes led while a drill went on, and what they ran. Thread-safe. */
 final class NodesSeen implements LeaderWatch.Listener {
     private static final long LEADER_PATIENCE_SECONDS = 90;
 
     private final List<LeaderSeen> leaders = new ArrayList<>();
+    private final Map<Integer, String> releases = new HashMap<>();
+
+    @Override
+    public synchronized void runs(int slot, String release) {
+        releases.put(slot, release);
+    }
+
+    /** More than one in the middle of an upgrade. */
+    synchronized String release() {
+        return releases.values().stream().distinct().sorted().collect(Collectors.joining(", "));
+    }
 
     @Override
     public synchronized void leads(int slot, long term, long atNanos) {

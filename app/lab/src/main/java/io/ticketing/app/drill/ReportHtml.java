@@ -4,13 +4,15 @@ import io.ticketing.app.words.Markup;
 import io.ticketing.app.words.Texts;
 import io.ticketing.history.Violation;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 
 /** Results for people, as a page that needs nothing else. */
 public final class ReportHtml {
-    private static final int BAR_WIDTH = 6;
+    private static final int LABEL_HEIGHT = 20;
+    private static final int MOST_AXIS_LABELS = 10;
     private static final int STRIP_HEIGHT = 120;
 
     private final ReportText words;
@@ -36,15 +38,16 @@ public final class ReportHtml {
                 :root { color-scheme: light dark; font: 15px/1.5 system-ui, sans-serif }
                 body { max-width: 60rem; margin: 2rem auto; padding: 0 1rem }
                 th { text-align: left; padding-right: 2rem; font-weight: 500 } td, th { vertical-align: top }
-                .sound { color: #1a7f37 } .unchecked { color: #9a6700 } .wrong { color: #cf222e } pre { overflow-x: auto }
-                rect.grants { fill: #0969da } rect.fault { fill: #cf222e } rect.undone { fill: #1a7f37 }
+                h2::first-letter, th::first-letter { text-transform: uppercase } pre { overflow-x: auto }
+                .sound, .undone { color: #1a7f37 } .unchecked { color: #9a6700 } .wrong, .fault, .outage { color: #cf222e }
+                svg { fill: currentColor; font-size: 13px; overflow: visible } .grants { color: #4c8fdc } rect.outage { opacity: .15 }
                 </style>
                 """);
         Soundness soundness = Soundness.of(results);
         page.append("<h1>%s</h1><p>%s</p><p class=\"%s\">%s</p>"
                 .formatted(
                         texts.text("page.title"),
-                        when,
+                        when.truncatedTo(ChronoUnit.SECONDS),
                         soundness.name().toLowerCase(Locale.ROOT),
                         words.verdict(soundness)));
         table(words.summary(results), page);
@@ -73,17 +76,26 @@ public final class ReportHtml {
         page.append("</table>");
     }
 
-    /** Grants in each tenth of a second, and where the fault began. */
+    /** Grants in each tenth of a second, the fault, its end, and the outage. */
     private void strip(DrillResult result, StringBuilder page) {
         List<Integer> grants = result.grantsPerTenth();
         int most = Math.max(1, Collections.max(grants));
-        page.append(
-                "<svg role=\"img\" aria-label=\"%s\" width=\"100%%\" height=\"%3$s\" viewBox=\"0 0 %2$s %3$s\" preserveAspectRatio=\"none\">"
-                        .formatted(texts.text("page.strip", most), grants.size() * BAR_WIDTH, STRIP_HEIGHT));
-        bar(result.faultTenth(), STRIP_HEIGHT, "fault", page);
-        result.undoneTenth().ifPresent(tenth -> bar(tenth, STRIP_HEIGHT, "undone", page));
-        for (int i = 0; i < grants.size(); i++) {
-            bar(i, grants.get(i) * (STRIP_HEIGHT - 10) / most, "grants", page);
+        page.append("<svg role=\"img\" aria-label=\"%s\" width=\"100%%\" height=\"%s\">"
+                .formatted(texts.text("page.strip", most), STRIP_HEIGHT + 2 * LABEL_HEIGHT));
+        Strip strip = new Strip(grants.size(), page);
+        for (int tenth = 0; tenth < grants.size(); tenth++) {
+            strip.bar(tenth, 0.8, grants.get(tenth) * (STRIP_HEIGHT - 10) / most, "grants");
+        }
+        result.firstGrantMillis().ifPresent(endMillis -> {
+            double from = result.faultTenth() + (endMillis - result.outageMillis()) / 100;
+            strip.bar(from, result.outageMillis() / 100, STRIP_HEIGHT, "outage");
+            strip.label(from, 0, words.millis(result.outageMillis()), "outage");
+        });
+        strip.line(result.faultTenth(), "fault");
+        result.undoneTenth().ifPresent(tenth -> strip.line(tenth, "undone"));
+        int step = 10 * Math.ceilDiv(grants.size(), 10 * MOST_AXIS_LABELS);
+        for (int tenth = result.faultTenth(); tenth < grants.size(); tenth += step) {
+            strip.label(tenth, LABEL_HEIGHT + STRIP_HEIGHT, (tenth - result.faultTenth()) / 10 + " s", "axis");
         }
         page.append("</svg><p>%s %s</p>"
                 .formatted(
@@ -91,9 +103,25 @@ public final class ReportHtml {
                         texts.text(result.undoneTenth().isPresent() ? "page.undone" : "page.fault")));
     }
 
-    private static void bar(int tenth, int height, String kind, StringBuilder page) {
-        page.append("<rect class=\"%s\" x=\"%s\" y=\"%s\" width=\"%s\" height=\"%s\"/>"
-                .formatted(kind, tenth * BAR_WIDTH, STRIP_HEIGHT - height, BAR_WIDTH - 1, height));
+    /** Places are tenths of a second, written as shares of the width, so that letters keep their shape in any window. */
+    private record Strip(int tenths, StringBuilder page) {
+        void bar(double from, double length, int height, String kind) {
+            page.append("<rect class=\"%s\" x=\"%s\" y=\"%s\" width=\"%s\" height=\"%s\"/>"
+                    .formatted(kind, share(from), LABEL_HEIGHT + STRIP_HEIGHT - height, share(length), height));
+        }
+
+        void line(int at, String kind) {
+            bar(at, tenths / 400.0, STRIP_HEIGHT, kind);
+        }
+
+        void label(double from, int top, String text, String kind) {
+            page.append("<text class=\"%s\" x=\"%s\" y=\"%s\" dy=\"1.1em\">%s</text>"
+                    .formatted(kind, share(from), top, text));
+        }
+
+        private String share(double length) {
+            return String.format(Locale.ROOT, "%.3f%%", 100 * length / tenths);
+        }
     }
 
     private void append(Violation violation, StringBuilder page) {

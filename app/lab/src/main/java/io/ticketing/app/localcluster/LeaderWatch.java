@@ -32,6 +32,9 @@ public final class LeaderWatch implements AutoCloseable {
 
         /** The node at this slot said how it stands. Called by one thread at a time. */
         default void stands(int slot, NodeFigures node, long atNanos) {}
+
+        /** A node said which release it runs. Called on any thread. */
+        default void runs(int slot, String release) {}
     }
 
     private LeaderWatch(Listener listener) {
@@ -49,6 +52,8 @@ public final class LeaderWatch implements AutoCloseable {
             watch.sessions.add(ObserverClient.open(options, FIGURES, signal -> {
                 if (signal instanceof ObserverSignal.Figures(NodeFigures figures, long atNanos)) {
                     watch.stands(slot, figures, atNanos);
+                } else if (signal instanceof ObserverSignal.Connected connected) {
+                    listener.runs(slot, connected.welcome().getServerVersion());
                 }
             }));
         }

@@ -5,7 +5,6 @@ import io.ticketing.observer.ObserverToken;
 import io.ticketing.problem.ProblemException;
 import io.ticketing.protocol.IdentityFingerprint;
 import io.ticketing.protocol.WireVersion;
-import io.ticketing.server.TicketingServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,11 +62,6 @@ public final class TemporaryCluster implements AutoCloseable {
             }
         }
         throw new ProblemException(AppProblem.of("cluster.noports", FIRST_PORT, LAST_PORT));
-    }
-
-    /** Of its nodes, which run this very program. */
-    public String release() {
-        return TicketingServer.version();
     }
 
     /** Its nodes. */

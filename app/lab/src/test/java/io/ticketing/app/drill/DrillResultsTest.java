@@ -9,18 +9,23 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalDouble;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class DrillResultsTest {
-    @TempDir
     private Path folder;
+
+    @BeforeEach
+    void makeFolder(@TempDir Path home) throws IOException {
+        folder = Files.createDirectory(home.resolve("drills"));
+    }
 
     private DrillResults opened() {
         DrillResults results = new DrillResults();
-        results.keepIn(folder);
+        results.keepBeside(folder.resolveSibling("settings.json"));
         return results;
     }
 
@@ -54,7 +59,7 @@ final class DrillResultsTest {
     @Test
     void aResultThatCannotBeWrittenIsStillListed() throws IOException {
         DrillResults results = new DrillResults();
-        results.keepIn(Files.createFile(folder.resolve("file")));
+        results.keepBeside(Files.createFile(folder.resolve("file")).resolve("settings.json"));
         results.add(DrillStories.kept(1, 0, 900));
 
         assertThat(results.all()).hasSize(1);

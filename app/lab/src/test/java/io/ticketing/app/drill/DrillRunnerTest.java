@@ -41,7 +41,6 @@ final class DrillRunnerTest {
         HostPort nobody = TestPorts.next();
         DrillOrder.Cluster theirs = new DrillOrder.Cluster(
                 LocalLab.NAME,
-                "",
                 ClientOptions.to(nobody),
                 List.of(nobody),
                 ObserverToken.NONE,

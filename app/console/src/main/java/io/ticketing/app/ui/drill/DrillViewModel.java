@@ -26,11 +26,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The drill that is typed and the one that runs, both on the connected cluster, and the kept results. On the JavaFX thread. */
 public final class DrillViewModel {
+    private static final long REFRESH_NANOS = TimeUnit.SECONDS.toNanos(2);
+
     private final Texts texts = Texts.beside(DrillViewModel.class);
     private final Drills drills;
     private final Optional<IdentityFingerprint> identity;
@@ -41,13 +44,14 @@ public final class DrillViewModel {
     private Optional<DrillMoment> running = Optional.empty();
     private Optional<DrillStep> asked = Optional.empty();
     private boolean isStopping;
+    private long refreshDueNanos = Long.MIN_VALUE;
     private Supplier<String> note = () -> "";
 
     /**
      * Before any drill.
      *
      * @param identity of the cluster that clients belong to, if they were told one
-     * @param worker writes reports
+     * @param worker reads results and writes reports
      * @param fx brings what others say to the JavaFX thread
      */
     public DrillViewModel(Drills drills, Optional<IdentityFingerprint> identity, Executor worker, Executor fx) {
@@ -75,6 +79,17 @@ public final class DrillViewModel {
     /** Newest first. */
     public List<DrillRecord> results() {
         return drills.results().all();
+    }
+
+    /** Looks every two seconds for results of the command line and of other consoles; once at a time, however slow the disk is. */
+    void refreshResults(long nowNanos) {
+        if (nowNanos >= refreshDueNanos) {
+            refreshDueNanos = Long.MAX_VALUE;
+            worker.execute(() -> {
+                drills.results().refresh();
+                fx.execute(() -> refreshDueNanos = nowNanos + REFRESH_NANOS);
+            });
+        }
     }
 
     /** How far the drill is that runs. */
@@ -107,7 +122,6 @@ public final class DrillViewModel {
                 .filter(_ -> state.nodes().isCluster())
                 .map(target -> new DrillOrder.Cluster(
                         target.name(),
-                        state.facts().welcome().getServerVersion(),
                         target.clientOptions()
                                 .withAddresses(state.clientAddresses())
                                 .withIdentity(lab().isPresent() ? Optional.empty() : identity),

@@ -67,6 +67,7 @@ public final class DrillsPane extends BorderPane implements View {
     @Override
     public void tick(long nowNanos) {
         form.refresh();
+        model.refreshResults(nowNanos);
         if (!model.results().equals(list.getItems())) {
             list.getItems().setAll(model.results());
             list.getSelectionModel().clearAndSelect(0);

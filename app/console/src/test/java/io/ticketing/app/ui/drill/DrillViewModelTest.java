@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.app.drill.DrillEnd;
 import io.ticketing.app.drill.DrillMoment;
 import io.ticketing.app.drill.DrillPhase;
+import io.ticketing.app.drill.DrillRecord;
+import io.ticketing.app.drill.DrillResults;
 import io.ticketing.app.drill.DrillStep;
 import io.ticketing.app.drill.DrillStories;
 import io.ticketing.app.drill.FakeDrills;
@@ -16,7 +18,9 @@ import io.ticketing.app.state.Safeguards;
 import io.ticketing.app.state.Steps;
 import io.ticketing.problem.Problem;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,6 +48,22 @@ class DrillViewModelTest {
 
     private void type(Fault fault, String name) {
         model.type(new DrillForm(fault, "16", "8", "8", name));
+    }
+
+    @Test
+    void aResultOfAnotherProcessJoinsTheListOfAnOpenConsole() {
+        DrillRecord own = DrillStories.kept(2, 0, 900);
+        DrillRecord theirs = DrillStories.kept(1, 0, 800);
+        DrillResults command = new DrillResults();
+        List.of(command, drills.results()).forEach(each -> each.keepBeside(folder.resolve("settings.json")));
+        drills.results().add(own);
+        model.refreshResults(0);
+
+        command.add(theirs);
+        model.refreshResults(1);
+        assertThat(model.results()).containsExactly(own);
+        model.refreshResults(TimeUnit.SECONDS.toNanos(2));
+        assertThat(model.results()).containsExactly(own, theirs);
     }
 
     @Test

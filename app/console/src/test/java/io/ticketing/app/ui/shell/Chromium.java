@@ -26,8 +26,8 @@ final class Chromium {
         assumeTrue(isThere, reason);
     }
 
-    /** The document as the browser has built it; leaves a picture of it in target/screenshots. */
-    String open(Path page, String pictureName) throws Exception {
+    /** The document as the browser has built it; leaves a picture of it, so many pixels high, in target/screenshots. */
+    String open(Path page, String pictureName, int height) throws Exception {
         Path picture = Files.createDirectories(Path.of("target", "screenshots"))
                 .resolve(pictureName + ".png")
                 .toAbsolutePath();
@@ -41,7 +41,7 @@ final class Chromium {
                 "--no-proxy-server",
                 "--host-resolver-rules=MAP * ~NOTFOUND",
                 "--user-data-dir=" + scratch.resolve("profile"),
-                "--window-size=1280,2400",
+                "--window-size=1280," + height,
                 "--screenshot=" + picture,
                 "--dump-dom",
                 page.toUri().toString());

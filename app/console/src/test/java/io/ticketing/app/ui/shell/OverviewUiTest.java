@@ -177,7 +177,7 @@ class OverviewUiTest {
         forceRelease("refund:batch", "it died");
         Path page = saveIncident();
 
-        String document = new Chromium(folder).open(page, "incident");
+        String document = new Chromium(folder).open(page, "incident", 2_400);
 
         assertThat(document)
                 .contains(

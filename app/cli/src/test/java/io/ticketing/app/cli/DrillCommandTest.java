@@ -1,0 +1,37 @@
+package io.ticketing.app.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.drill.DrillRecord;
+import io.ticketing.app.drill.DrillResults;
+import io.ticketing.app.drill.ReportText;
+import io.ticketing.app.localcluster.FreePorts;
+import io.ticketing.protocol.WireVersion;
+import io.ticketing.server.TicketingServer;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class DrillCommandTest {
+    /** The workers of a drill, like exports, are virtual threads. They never run if watching three nodes takes both carriers. */
+    @Test
+    @Tag("clusters")
+    void aDrillThatKillsANodeEndsOnTwoCoresAndIsKeptForTheConsole(@TempDir Path folder) throws Exception {
+        int port = FreePorts.planOn(WireVersion.V0_4, folder).client(0).port();
+
+        String output = new Shell(folder)
+                .run("JAVA_TOOL_OPTIONS='-XX:ActiveProcessorCount=2 -Djdk.virtualThreadScheduler.maxPoolSize=2'"
+                        + " ticketing drill --workers 2 --seconds 3 --port " + port + "; echo exit $?");
+
+        assertThat(output).endsWith("exit 0\n");
+        DrillResults listed = new DrillResults();
+        listed.keepBeside(folder.resolve("home/ticketing/settings.json"));
+        assertThat(listed.all()).singleElement().satisfies(kept -> {
+            assertThat(kept.release()).isEqualTo(TicketingServer.version());
+            assertThat(kept.setup()).isEqualTo(new DrillRecord.Setup("ticketing drill", 3, 2, 8, 0));
+            assertThat(kept.result().grantsPerTenth()).anyMatch(grants -> grants > 0);
+            assertThat(output).contains(ReportText.ENGLISH.millis(kept.result().outageMillis()));
+        });
+    }
+}

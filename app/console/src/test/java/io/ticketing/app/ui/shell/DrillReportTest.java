@@ -1,0 +1,33 @@
+package io.ticketing.app.ui.shell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.drill.DrillStories;
+import io.ticketing.app.drill.ReportHtml;
+import io.ticketing.app.drill.ReportText;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A drill's report in a browser, and its picture for the manual. */
+class DrillReportTest {
+    @Test
+    @Tag("clients")
+    void theOutageIsShadedAndNamedWhereItWas(@TempDir Path folder) throws Exception {
+        String page = ReportHtml.of(
+                List.of(DrillStories.sound()), Instant.parse("2025-12-01T12:00:00.123Z"), ReportText.ENGLISH);
+
+        String document =
+                new Chromium(folder).open(Files.writeString(folder.resolve("drill.html"), page), "drill-report", 920);
+
+        // Of 15 s, from 2.992 s on.
+        assertThat(document)
+                .contains(
+                        "<rect class=\"outage\" x=\"19.947%\" y=\"20\" width=\"6.747%\"",
+                        ReportText.ENGLISH.millis(1_012.0) + "</text>", "12:00:00Z");
+    }
+}
