@@ -1,38 +1,28 @@
 package io.ticketing.app.bench;
 
+import static io.ticketing.app.bench.BenchedConsole.onFx;
+import static io.ticketing.app.bench.BenchedConsole.option;
+import static io.ticketing.app.bench.BenchedConsole.press;
+
 import io.ticketing.app.archive.EventLine;
-import io.ticketing.app.console.ConsoleLauncher;
-import io.ticketing.app.console.ConsoleSecrets;
 import io.ticketing.app.fx.FxBridge;
-import io.ticketing.app.state.Tokens;
 import io.ticketing.app.ui.shell.ConsoleWindow;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStreamReader;
 import java.lang.management.ManagementFactory;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 import javafx.event.ActionEvent;
 import javafx.scene.Node;
-import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Label;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TableView;
 import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
-import javafx.stage.Window;
 
 /**
  * How busy the console is with a {@link CrowdedServer}, in each of its views: the whole program, connected as a person would
- * connect it. The server is a process of its own, so the heap is the console's. Not a test: run {@code ./bench console}.
+ * connect it. Not a test: run {@code ./bench console}.
  */
 final class ConsoleBenchmark {
 
@@ -50,86 +40,24 @@ final class ConsoleBenchmark {
     public static void main(String[] arguments) throws Exception {
         double minutes = option(List.of(arguments), "--minutes", 0);
         double secondsEach = option(List.of(arguments), "--seconds", 8);
-        Process server = start();
-        String[] ready = awaitReady(server);
-        Path settings = Files.createTempDirectory("ticketing-bench-").resolve("console.json");
-        Thread.ofPlatform().daemon().start(() -> new ConsoleBenchmark(minutes, secondsEach).measure());
-        ConsoleLauncher.launch(
-                List.of("--client=" + ready[1], "--observer=" + ready[2], "--settings=" + settings),
-                new ConsoleSecrets(Tokens.NONE, Optional.empty()));
+        BenchedConsole.launch(100_000, 10_000, console -> new ConsoleBenchmark(minutes, secondsEach).measure(console));
     }
 
-    private static double option(List<String> arguments, String name, double usual) {
-        int at = arguments.indexOf(name);
-        return at < 0 ? usual : Double.parseDouble(arguments.get(at + 1));
-    }
-
-    private static Process start() throws IOException {
-        return new ProcessBuilder(
-                        ProcessHandle.current().info().command().orElse("java"),
-                        "--enable-native-access=ALL-UNNAMED",
-                        "--sun-misc-unsafe-memory-access=allow",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        CrowdedServer.class.getName())
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
-    }
-
-    private static String[] awaitReady(Process server) throws IOException {
-        BufferedReader lines =
-                new BufferedReader(new InputStreamReader(server.getInputStream(), StandardCharsets.UTF_8));
-        for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-            if (line.startsWith("ready ")) {
-                return line.split(" ");
-            }
-        }
-        throw new IllegalStateException("The server did not start.");
-    }
-
-    private void measure() {
-        try {
-            ConsoleWindow window = awaitKeys();
-            onFx(() -> {
-                screen.start();
-                window.keys().selectedKeyProperty().set(CrowdedServer.CROWDED);
-                return null;
-            });
-            Thread.sleep(each.multipliedBy(4));
-            System.out.println(
-                    "view           busy  frames/s  cpu a frame  longest cpu    longest  heap after GC  said of what is left out");
-            do {
-                round(window);
-            } while (System.nanoTime() - endNanos < 0);
-            Runtime.getRuntime().halt(0);
-        } catch (Exception | AssertionError failed) {
-            failed.printStackTrace();
-            Runtime.getRuntime().halt(1);
-        }
-    }
-
-    private static ConsoleWindow awaitKeys() throws Exception {
-        while (true) {
-            Thread.sleep(500);
-            Optional<ConsoleWindow> window =
-                    Window.getWindows().isEmpty() ? Optional.empty() : onFx(ConsoleBenchmark::window);
-            if (window.isPresent() && onFx(() -> keysShown(window.get())) >= CrowdedServer.KEYS * 9 / 10) {
-                return window.get();
-            }
-        }
-    }
-
-    private static int keysShown(ConsoleWindow window) {
-        window.open("keys");
-        return window.keys().shown().size();
-    }
-
-    private static Optional<ConsoleWindow> window() {
-        return Window.getWindows().stream()
-                .map(window -> window.getScene().getRoot())
-                .filter(ConsoleWindow.class::isInstance)
-                .map(ConsoleWindow.class::cast)
-                .findFirst();
+    private void measure(BenchedConsole console) throws Exception {
+        console.fillForm();
+        console.connect();
+        ConsoleWindow window = console.window();
+        onFx(() -> {
+            screen.start();
+            window.keys().selectedKeyProperty().set(CrowdedServer.CROWDED);
+            return null;
+        });
+        Thread.sleep(each.multipliedBy(4));
+        System.out.println(
+                "view           busy  frames/s  cpu a frame  longest cpu    longest  heap after GC  said of what is left out");
+        do {
+            round(window);
+        } while (System.nanoTime() - endNanos < 0);
     }
 
     private void round(ConsoleWindow window) throws Exception {
@@ -146,15 +74,6 @@ final class ConsoleBenchmark {
             press("#overview-wall");
         });
         FxBridge.later(() -> press("#wall-close"));
-    }
-
-    /** The button of this id, in whichever window shows one. */
-    private static void press(String id) {
-        for (Window window : List.copyOf(Window.getWindows())) {
-            if (window.getScene().lookup(id) instanceof ButtonBase button) {
-                button.fire();
-            }
-        }
     }
 
     private void measure(String view, ConsoleWindow window, Runnable open) throws Exception {
@@ -198,17 +117,5 @@ final class ConsoleBenchmark {
                 .mapToLong(line -> line instanceof EventLine.Gap gap ? gap.missed() : 0)
                 .sum();
         return gaps == 0 ? warnings : gaps + " events not in the list; " + warnings;
-    }
-
-    private static <T> T onFx(Callable<T> task) throws Exception {
-        CompletableFuture<T> done = new CompletableFuture<>();
-        FxBridge.later(() -> {
-            try {
-                done.complete(task.call());
-            } catch (Exception | AssertionError failed) {
-                done.completeExceptionally(failed);
-            }
-        });
-        return done.get();
     }
 }

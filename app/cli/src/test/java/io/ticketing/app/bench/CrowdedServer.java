@@ -24,28 +24,32 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * A server with 100,000 held keys, 200 waiters for one of them, and 10,000 events a second: 2,500 times a second a key is
- * released and acquired again, and each release and each acquire is a request and an outcome. Ends when its input ends.
+ * A server with as many held keys and events a second as its two arguments say, and 200 waiters for one key. A change is four
+ * events: a key is released and acquired again, each a request and an outcome. Ends when its input ends.
  */
 final class CrowdedServer {
-    static final int KEYS = 100_000;
+
     static final int WAITERS = 200;
     static final Key CROWDED = Key.of("crowded");
 
-    private static final int CHANGES_PER_SECOND = 2_500;
+    private static final int EVENTS_A_CHANGE = 4;
     private static final int STEP_MILLIS = 10;
     private static final int LONG_SECONDS = 65_000;
     private static final int MAX_UNDER_WAY = 1_000;
 
     private final OwnerSource owners = new OwnerSource(new Random(1));
     private final Random random = new Random(2);
-    private final AtomicLongArray tokens = new AtomicLongArray(KEYS);
+    private final AtomicLongArray tokens;
+    private final int changesPerSecond;
     private final Semaphore places = new Semaphore(MAX_UNDER_WAY);
     private final ScheduledExecutorService pace = Executors.newSingleThreadScheduledExecutor();
     private final HostPort address;
     private final TicketingClient client;
 
-    private CrowdedServer(HostPort address) {
+    private CrowdedServer(HostPort address, int keys, int eventsPerSecond) {
+        // The crowded key is one of them.
+        this.tokens = new AtomicLongArray(keys - 1);
+        this.changesPerSecond = eventsPerSecond / EVENTS_A_CHANGE;
         this.address = address;
         this.client = NettyTicketingClient.open(ClientOptions.to(address));
     }
@@ -55,7 +59,7 @@ final class CrowdedServer {
             throw new IllegalStateException("The server did not start.");
         }
         HostPort address = server.addresses().getFirst().address();
-        new CrowdedServer(address).begin();
+        new CrowdedServer(address, Integer.parseInt(arguments[0]), Integer.parseInt(arguments[1])).begin();
         System.out.println("ready " + address + " " + server.observerAddress().orElseThrow());
         awaitEndOfInput();
         Runtime.getRuntime().halt(0);
@@ -68,7 +72,7 @@ final class CrowdedServer {
     }
 
     private void begin() throws InterruptedException {
-        for (int i = 0; i < KEYS; i++) {
+        for (int i = 0; i < tokens.length(); i++) {
             places.acquire();
             acquire(i).whenComplete((_, _) -> places.release());
         }
@@ -82,8 +86,8 @@ final class CrowdedServer {
     }
 
     private void change() {
-        for (int i = 0; i < CHANGES_PER_SECOND * STEP_MILLIS / 1_000; i++) {
-            int key = random.nextInt(KEYS);
+        for (int i = 0; i < changesPerSecond * STEP_MILLIS / 1_000; i++) {
+            int key = random.nextInt(tokens.length());
             long token = tokens.getAndSet(key, 0);
             if (token != 0 && places.tryAcquire()) {
                 client.release(new ReleaseRequest(keyOf(key), token))

@@ -1,0 +1,131 @@
+package io.ticketing.app.bench;
+
+import io.ticketing.app.console.ConsoleLauncher;
+import io.ticketing.app.console.ConsoleSecrets;
+import io.ticketing.app.fx.FxBridge;
+import io.ticketing.app.state.Tokens;
+import io.ticketing.app.ui.shell.ConsoleWindow;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import javafx.scene.control.ButtonBase;
+import javafx.scene.control.TextField;
+import javafx.stage.Window;
+
+/** The whole console in this process, and a {@link CrowdedServer} in another, so that the memory is the console's. */
+record BenchedConsole(ConsoleWindow window, String client, String observer) {
+    /** What is done with the console, on a thread of its own. */
+    interface Measurement {
+        void run(BenchedConsole console) throws Exception;
+    }
+
+    /** Opens the window once the server holds its keys, and ends the process after the measurement. */
+    static void launch(int keys, int eventsPerSecond, Measurement measurement) throws IOException {
+        String[] ready = awaitReady(start(keys, eventsPerSecond));
+        Path settings = Files.createTempDirectory("ticketing-bench-").resolve("console.json");
+        Thread.ofPlatform().daemon().start(() -> {
+            try {
+                await(() -> !Window.getWindows().isEmpty());
+                ConsoleWindow window = onFx(() -> (ConsoleWindow)
+                        Window.getWindows().getFirst().getScene().getRoot());
+                measurement.run(new BenchedConsole(window, ready[1], ready[2]));
+                System.exit(0);
+            } catch (Exception | AssertionError failed) {
+                failed.printStackTrace();
+                System.exit(1);
+            }
+        });
+        ConsoleLauncher.launch(List.of("--settings=" + settings), new ConsoleSecrets(Tokens.NONE, Optional.empty()));
+    }
+
+    /** Types the server's addresses. */
+    void fillForm() throws Exception {
+        onFx(Executors.callable(() -> {
+            window.open("connect");
+            window.applyCss();
+            ((TextField) window.lookup("#connect-address")).setText(client);
+            ((TextField) window.lookup("#connect-observer")).setText(observer);
+        }));
+    }
+
+    /** Presses Connect, and returns when the table has its rows. */
+    void connect() throws Exception {
+        FxBridge.later(() -> press("#connect-button"));
+        await(() -> onFx(() -> {
+            window.open("keys");
+            return !window.keys().shown().isEmpty();
+        }));
+    }
+
+    /** For a minute at most. */
+    static void await(Callable<Boolean> condition) throws Exception {
+        long endNanos = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+        while (!condition.call()) {
+            if (System.nanoTime() - endNanos > 0) {
+                throw new TimeoutException("The console did not get there within a minute.");
+            }
+            Thread.sleep(20);
+        }
+    }
+
+    static double option(List<String> arguments, String name, double usual) {
+        int at = arguments.indexOf(name);
+        return at < 0 ? usual : Double.parseDouble(arguments.get(at + 1));
+    }
+
+    /** The button of this id, in whichever window shows one. */
+    static void press(String id) {
+        for (Window window : List.copyOf(Window.getWindows())) {
+            if (window.getScene().lookup(id) instanceof ButtonBase button) {
+                button.fire();
+            }
+        }
+    }
+
+    static <T> T onFx(Callable<T> task) throws Exception {
+        CompletableFuture<T> done = new CompletableFuture<>();
+        FxBridge.later(() -> {
+            try {
+                done.complete(task.call());
+            } catch (Exception | AssertionError failed) {
+                done.completeExceptionally(failed);
+            }
+        });
+        return done.get();
+    }
+
+    private static Process start(int keys, int eventsPerSecond) throws IOException {
+        return new ProcessBuilder(
+                        ProcessHandle.current().info().command().orElse("java"),
+                        "--enable-native-access=ALL-UNNAMED",
+                        "--sun-misc-unsafe-memory-access=allow",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        CrowdedServer.class.getName(),
+                        Integer.toString(keys),
+                        Integer.toString(eventsPerSecond))
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+    }
+
+    private static String[] awaitReady(Process server) throws IOException {
+        BufferedReader lines =
+                new BufferedReader(new InputStreamReader(server.getInputStream(), StandardCharsets.UTF_8));
+        for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+            if (line.startsWith("ready ")) {
+                return line.split(" ");
+            }
+        }
+        throw new IllegalStateException("The server did not start.");
+    }
+}

@@ -1,0 +1,112 @@
+package io.ticketing.app.bench;
+
+import static io.ticketing.app.bench.BenchedConsole.await;
+import static io.ticketing.app.bench.BenchedConsole.onFx;
+import static io.ticketing.app.bench.BenchedConsole.option;
+
+import io.ticketing.app.fx.FxBridge;
+import io.ticketing.app.threshold.Alarm;
+import io.ticketing.app.ui.keys.KeysViewModel;
+import io.ticketing.app.ui.kit.LiveRow;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.stream.Stream;
+import javafx.scene.control.TableView;
+import javafx.scene.control.TextField;
+
+/** How soon a console shows a large table, in how much memory, and how it answers then. Not a test: run {@code ./bench watching}. */
+final class WatchingBenchmark {
+    private final ScreenThread screen = new ScreenThread();
+    private final BenchedConsole console;
+    private final KeysViewModel keys;
+
+    private WatchingBenchmark(BenchedConsole console) {
+        this.console = console;
+        this.keys = console.window().keys();
+    }
+
+    public static void main(String[] arguments) throws Exception {
+        List<String> options = List.of(arguments);
+        BenchedConsole.launch(
+                (int) option(options, "--keys", 1_000_000), (int) option(options, "--events", 800), console -> {
+                    console.fillForm();
+                    Thread.sleep(Math.round(1_000 * option(options, "--after", 4)));
+                    new WatchingBenchmark(console).measure(Math.round(1_000 * option(options, "--seconds", 8)));
+                });
+    }
+
+    private void measure(long watchMillis) throws Exception {
+        FxBridge.later(screen::start);
+        System.out.println("step            took    busy  longest cpu    longest  most resident");
+        step("first table", BenchedConsole::connect);
+        step("history", _ -> await(() -> !isReadingHistory()));
+        step("watch", _ -> {
+            FxBridge.later(
+                    () -> keys.reveal(keys.shown().get(keys.shown().size() / 2).key()));
+            Thread.sleep(watchMillis);
+        });
+        step("sort", _ -> {
+            FxBridge.later(() -> keys.sortBy("KEY", true));
+            await(() -> onFx(() -> keys.shown().getLast().key().equals(CrowdedServer.CROWDED)));
+        });
+        step("filter", _ -> {
+            FxBridge.later(() -> ((TextField) console.window().lookup("#key-filter")).setText("crowded"));
+            await(() -> onFx(() -> keys.shown().size() == 1));
+        });
+        System.out.printf(
+                "%d keys, heap after GC %.0f MiB, alarms: %s%n",
+                onFx(keys.totalProperty()::get), Footprint.take(0).heapMb(), alarms());
+    }
+
+    private void step(String name, BenchedConsole.Measurement work) throws Exception {
+        onFx(Executors.callable(screen::reset));
+        long startNanos = System.nanoTime();
+        work.run(console);
+        double seconds = (System.nanoTime() - startNanos) / 1e9;
+        ScreenThread.Measured measured = onFx(screen::measured);
+        System.out.printf(
+                "%-12s %5.2f s  %4.0f %%  %8.0f ms  %6.0f ms  %13s%n",
+                name,
+                seconds,
+                measured.busyPercent(),
+                measured.longestCpuMillis(),
+                measured.longestMillis(),
+                mostResident());
+    }
+
+    private static boolean isReadingHistory() {
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        return Stream.of(threads.getThreadInfo(threads.getAllThreadIds()))
+                .anyMatch(thread -> thread != null && thread.getThreadName().equals("console-backfill"));
+    }
+
+    /** Only Linux tells. */
+    private static String mostResident() throws IOException {
+        Path status = Path.of("/proc/self/status");
+        return (Files.exists(status) ? Files.readAllLines(status) : List.<String>of())
+                .stream()
+                        .filter(line -> line.startsWith("VmHWM"))
+                        .map(line -> Long.parseLong(line.replaceAll("\\D", "")) / 1_024 + " MiB")
+                        .findFirst()
+                        .orElse("unknown");
+    }
+
+    /** The thresholds of those that stand or have ended; the crowded key always has one. */
+    private List<String> alarms() throws Exception {
+        await(() -> !onFx(this::listedAlarms).isEmpty());
+        return onFx(this::listedAlarms);
+    }
+
+    private List<String> listedAlarms() {
+        console.window().open("alarms");
+        return console.window().lookupAll("#alarms-table").stream()
+                .flatMap(table -> ((TableView<?>) table).getItems().stream())
+                .map(row -> ((Alarm) ((LiveRow<?>) row).value()).threshold().text())
+                .toList();
+    }
+}
