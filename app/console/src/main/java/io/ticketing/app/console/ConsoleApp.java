@@ -1,5 +1,6 @@
 package io.ticketing.app.console;
 
+import io.ticketing.app.drill.DrillResults;
 import io.ticketing.app.archive.DiskArchive;
 import io.ticketing.app.audit.AuditFile;
 import io.ticketing.app.audit.AuditTrail;
@@ -68,7 +69,7 @@ public final class ConsoleApp extends Application {
     private final LongSupplier nanoTime = System::nanoTime;
     private final ExecutorService worker = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().name("console-worker").daemon().factory());
-    /** Compares recordings, which may take minutes: tables must not wait for that to be sorted. */
+    /** Reads drill results and compares recordings, which may take minutes: tables must not wait for that to be sorted. */
     private final ExecutorService reader = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().name("console-reader").daemon().factory());
     /** For what may wait for people or for a key ring. */
@@ -125,7 +126,8 @@ public final class ConsoleApp extends Application {
                 .map(port -> new EmbeddedSandbox(story::start, Integer.parseInt(port), System.err::println))
                 .orElseGet(() -> new EmbeddedSandbox(story::start));
         drills = new DrillRunner(sandbox.lab());
-        drills.results().keepBeside(file.path());
+        DrillResults results = drills.results();
+        reader.execute(() -> results.keepBeside(file.path()));
         runner = new IntentRunner(
                 store,
                 new TappedNetwork(new TcpNetwork(secrets.identity()), recorder.tap()),

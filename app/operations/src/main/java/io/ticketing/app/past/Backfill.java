@@ -1,5 +1,6 @@
 package io.ticketing.app.past;
 
+import java.util.ArrayList;
 import io.ticketing.app.insight.InsightFeed;
 import io.ticketing.app.past.JoinedSteps.Step;
 import io.ticketing.app.replay.ReplayInsights;
@@ -37,12 +38,18 @@ public final class Backfill implements AutoCloseable {
     /** For the other nodes of a cluster to answer, after its leader. */
     private static final long NODES_NANOS = 2_000_000_000L;
 
-    private final Store store;
+    private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(5);
+
+private final Store store;
     private final InsightFeed insights;
     private final AlarmFeed alarms;
     private final Consumer<Problem> problems;
     private final Store.Subscription subscription;
     private volatile @Nullable Run run;
+
+/** Also those of earlier connections, which may still be deleting their files. */
+private final List<Thread> readers = new ArrayList<>();
+
 
     /**
      * Follows a store whose clock is {@link System#nanoTime}.
@@ -57,7 +64,7 @@ public final class Backfill implements AutoCloseable {
         this.subscription = store.listen(this::onStep);
     }
 
-    private void onStep(ConsoleState state, Changes changes) {
+    private synchronized void onStep(ConsoleState state, Changes changes) {
         Run current = run;
         if (changes.newServer()) {
             cancel();
@@ -76,11 +83,15 @@ public final class Backfill implements AutoCloseable {
         }
     }
 
-    @Override
-    public void close() {
-        subscription.close();
-        cancel();
-    }
+    /** Returns when the temporary files are deleted, or after some seconds. */
+@Override
+public synchronized void close() {
+subscription.close();
+cancel();
+try {
+for (Thread reader : readers) { var _ = reader.join(CLOSE_PATIENCE); }
+} catch (InterruptedException ending) { Thread.currentThread().interrupt(); }
+}
 
     /** The filling for one connection. */
     private final class Run {
@@ -137,6 +148,8 @@ public final class Backfill implements AutoCloseable {
             }
             if (nodes.stream().anyMatch(NodeState::offersHistory)) {
                 reader = Thread.ofPlatform().name("console-backfill").daemon().start(() -> read(step.state()));
+readers.removeIf(earlier -> !earlier.isAlive());
+readers.add(reader);
             } else {
                 cancel();
             }

@@ -33,13 +33,18 @@ public final class PastReplay implements AutoCloseable {
         return replay;
     }
 
-    @Override
+    /** Returns at once; the disk is left to a thread of its own. */
+@Override
     public void close() {
+Thread.ofVirtual().name("console-history").start(this::closeFiles);
+}
+
+private void closeFiles() {
         replay.close();
         try {
             history.close();
         } catch (IOException left) {
-            LOG.warn("{} could not be deleted.", replay.recorded().file(), left);
+            LOG.warn("{} could not be closed.", replay.recorded().file(), left);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.ticketing.app.ui.shell;
 
+import io.ticketing.app.past.PastReplay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -217,4 +218,17 @@ class GoingBackUiTest {
                 .map(event -> event.keys().getFirst().text() + " " + event.sequence())
                 .toList();
     }
+
+@Test
+void theFilesOfAPastGoWhenItIsClosed() {
+console.connect(target);
+awaitKey(Key.of("today"));
+PastReplay past = HistoryRecordings.replayAt(console.past.live(), whileHeld).join();
+Path files = past.replay().recorded().file().getParent();
+assertThat(files).isNotEmptyDirectory();
+
+past.close();
+
+await().untilAsserted(() -> assertThat(files).doesNotExist());
+}
 }
