@@ -35,8 +35,8 @@ final class EventPrinter {
     /** Until the time is over, the reader goes, or the server refuses; 0 seconds is no limit. */
     ExitCode run(long seconds) throws InterruptedException {
         LinkNotices notices = new LinkNotices(err);
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
-        while (seconds == 0 || System.nanoTime() - end < 0) {
+        WatchTimer timer = new WatchTimer(seconds, System.nanoTime());
+        while (!timer.isOver(observed.nodes(), System.nanoTime())) {
             observed.next(200).ifPresent(this::print);
             notices.tell(observed.nodes());
             if (LinkProblem.isFinal(observed.nodes())) {

@@ -18,14 +18,14 @@ final class FailIf {
     private final Printer err;
     private final LinkNotices notices;
     private final boolean watchesNodes;
-    private final Optional<Long> endNanos;
+    private final WatchTimer timer;
     private long seenNanos;
     private int started;
 
     /**
      * Begins to judge.
      *
-     * @param endNanos when the time is over; empty to end at the first alarm
+     * @param seconds how long to watch; 0 to end at the first alarm
      */
     FailIf(
             List<Threshold> thresholds,
@@ -33,13 +33,13 @@ final class FailIf {
             AlarmPrinter out,
             Printer err,
             Moment now,
-            Optional<Long> endNanos) {
+            long seconds) {
         this.monitor = monitor;
         this.out = out;
         this.err = err;
         this.notices = new LinkNotices(err);
         this.watchesNodes = thresholds.contains(new Threshold.NodeDown());
-        this.endNanos = endNanos;
+        this.timer = new WatchTimer(seconds, now.nanos());
         this.seenNanos = now.nanos();
         monitor.watch(thresholds, now);
     }
@@ -51,17 +51,18 @@ final class FailIf {
         started += (int) news.stream().filter(Alarm::stands).count();
         seenNanos = state.link().isLive() ? now.nanos() : seenNanos;
         notices.tell(state.nodes());
-        if (LinkProblem.isFinal(state.nodes()) || isUnseen(now)) {
+        if (LinkProblem.isFinal(state.nodes()) || isUnseen(state, now)) {
             return Optional.of(unseen(state));
         }
-        boolean firstIsEnough = endNanos.isEmpty() && started > 0;
-        boolean timeIsOver = endNanos.filter(end -> now.nanos() - end >= 0).isPresent();
+        boolean firstIsEnough = !timer.isLimited() && started > 0;
+        boolean timeIsOver = timer.isOver(state.nodes(), now.nanos());
         return firstIsEnough || timeIsOver || out.isClosed() ? Optional.of(over(state)) : Optional.empty();
     }
 
     /** A server that is down is what was asked for, where nodes are watched. */
-    private boolean isUnseen(Moment now) {
-        return !watchesNodes && now.nanos() - seenNanos >= UNSEEN_NANOS;
+    private boolean isUnseen(ConsoleState state, Moment now) {
+long unseenNanos = now.nanos() - seenNanos;
+return !watchesNodes && unseenNanos >= (state.link().isReading() ? WatchTimer.READING_PATIENCE_NANOS : UNSEEN_NANOS);
     }
 
     private ExitCode unseen(ConsoleState state) {

@@ -129,8 +129,8 @@ final class RecordCommand extends BaseCommand {
     private ExitCode record(Recorder recorder, BlockingQueue<Reported> reports, Store store)
             throws InterruptedException, IOException {
         LinkNotices notices = new LinkNotices(errors());
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(endAfter.seconds());
-        while (!isStopped && (endAfter.seconds() == 0 || System.nanoTime() - end < 0)) {
+        WatchTimer timer = new WatchTimer(endAfter.seconds(), System.nanoTime());
+        while (!isStopped && !timer.isOver(store.state().nodes(), System.nanoTime())) {
             Reported report = reports.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
             if (report != null) {
                 take(report, recorder);

@@ -61,8 +61,8 @@ final class TerminalWatch {
     }
 
     private void draw(TableScreen screen, long seconds) throws InterruptedException, IOException {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
-        while (!quit && !screen.isRestored() && (seconds == 0 || System.nanoTime() - end < 0)) {
+        WatchTimer timer = new WatchTimer(seconds, System.nanoTime());
+        while (!quit && !screen.isRestored() && !timer.isOver(observed.nodes(), System.nanoTime())) {
             screen.show(() -> lines(screen.height(), screen.width()));
             waitForFrame(screen);
         }

@@ -82,11 +82,8 @@ final class WatchCommand extends BaseCommand {
             throw wrong("--events and --csv print events, --fail-if alarms. Give one of them.");
         }
         ThresholdMonitor monitor = new ThresholdMonitor(filter.checkedKeys());
-        Moment now = now();
-        Optional<Long> end = endAfter.seconds() == 0
-                ? Optional.empty()
-                : Optional.of(now.nanos() + TimeUnit.SECONDS.toNanos(endAfter.seconds()));
-        FailIf judge = new FailIf(thresholds, monitor, new AlarmPrinter(new Printer(out(), json)), errors(), now, end);
+        
+        FailIf judge = new FailIf(thresholds, monitor, new AlarmPrinter(new Printer(out(), json)), errors(), now(), endAfter.seconds());
         try (Store store = new Store(System::nanoTime)) {
             var _ = store.listen((state, changes) -> monitor.accept(state, changes, System.nanoTime()));
             return watch(store, judge);

@@ -22,7 +22,7 @@ class FailIfTest {
                 new AlarmPrinter(new Printer(new PrintWriter(out), json)),
                 new Printer(new PrintWriter(err), false),
                 server.moment(),
-                seconds == 0 ? Optional.empty() : Optional.of(server.now + seconds * SECOND));
+                seconds);
     }
 
     /** Until it ends, for so long at most. */
@@ -173,4 +173,35 @@ class FailIfTest {
         assertThat(steps(judge, 3)).contains(ExitCode.OK);
         assertThat(err.toString()).contains("warning: 3 events not seen, and not counted.");
     }
+
+@Test
+void theTimeBeginsWhenTheKeysAreRead() {
+FailIf judge = judge(2, false, "waiters>1");
+server.chosen();
+assertThat(steps(judge, 5)).isEmpty();
+server.welcomes();
+assertThat(steps(judge, 20)).isEmpty();
+
+server.back();
+
+assertThat(steps(judge, 1.75)).isEmpty();
+assertThat(steps(judge, 0.25)).contains(ExitCode.OK);
+}
+
+@Test
+void theTimeAlsoBeginsWhenTheServerIsFoundUnreachable() {
+FailIf judge = judge(2, false, "waiters>1");
+server.unreachable();
+
+assertThat(steps(judge, 2)).contains(ExitCode.NO_CONNECTION);
+}
+
+@Test
+void keysThatNeverComeAreAwaitedForAMinute() {
+FailIf judge = judge(2, false, "node-down");
+server.chosen().welcomes();
+
+assertThat(steps(judge, 61)).isEmpty();
+assertThat(steps(judge, 1)).contains(ExitCode.NO_CONNECTION);
+}
 }

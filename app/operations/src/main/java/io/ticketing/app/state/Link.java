@@ -11,8 +11,15 @@ public sealed interface Link {
     /** Nothing is connected. */
     record None() implements Link {}
 
-    /** An attempt is under way. */
-    record Connecting(int attempt) implements Link {}
+    /**
+ * An attempt is under way.
+ *
+ * @param isWelcomed whether the server has answered, and its keys are being read: seconds, for a large table
+ */
+record Connecting(int attempt, boolean isWelcomed) implements Link {
+/** Without an answer so far. */
+public Connecting(int attempt) { this(attempt, false); }
+}
 
     /** Data flows. */
     record Live() implements Link {}
@@ -40,4 +47,9 @@ public sealed interface Link {
     default boolean isLive() {
         return this instanceof Live;
     }
+
+/** Whether the server answers, but has not told all its keys yet. */
+default boolean isReading() {
+return this instanceof Reading || (this instanceof Connecting connecting && connecting.isWelcomed());
+}
 }

@@ -24,7 +24,8 @@ final class Watched {
     private final Map<Key, ObservedKey> contended = new HashMap<>();
     private final Map<HostPort, Long> unseenSince = new HashMap<>();
     private List<LeaderChange> leaderChanges = List.of();
-    private boolean isLive;
+    private List<NodeState> nodes = List.of();
+private boolean isLive;
 
     Watched(Predicate<Key> passes) {
         this.passes = passes;
@@ -48,7 +49,7 @@ final class Watched {
 
     void apply(ConsoleState state, long nowNanos) {
         isLive = state.link().isLive();
-        List<NodeState> nodes = state.nodes().all();
+        nodes = state.nodes().all();
         nodes.forEach(node -> {
             HostPort client = node.endpoint().client();
             if (node.isLive()) {
@@ -108,8 +109,8 @@ final class Watched {
         contended.values().forEach(visitor);
     }
 
-    /** The client address of each, and since when it is not seen. */
+    /** The client address of each, and since when it is not seen. One that is being read is left out, but its time runs on: it may be lost each time. */
     void forEachUnseen(BiConsumer<HostPort, Long> visitor) {
-        unseenSince.forEach(visitor);
+        nodes.stream().filter(node -> !node.link().isReading()).map(node -> node.endpoint().client()).filter(unseenSince::containsKey).forEach(client -> visitor.accept(client, unseenSince(client)));
     }
 }

@@ -59,7 +59,17 @@ public final class WatchedServer {
         return lose();
     }
 
-    /** Its connection is made again. */
+    /** Is chosen, and nothing has come of it yet. */
+public WatchedServer chosen() { reduce(new Action.TargetChosen(SINGLE, false)); return this; }
+
+/** Answers an attempt, and has not told its keys yet. */
+public WatchedServer welcomes() {
+say(new ObserverSignal.Connecting(SINGLE.observer(), 1));
+say(new ObserverSignal.Connected(SINGLE.observer(), Welcome.newBuilder().setServerId("s").build()));
+return this;
+}
+
+/** Its connection is made again. */
     public WatchedServer back(ObservedKey... keys) {
         say(new ObserverSignal.Connected(
                 SINGLE.observer(), Welcome.newBuilder().setServerId("s").build()));
@@ -100,7 +110,7 @@ public final class WatchedServer {
         say(new ObserverSignal.Events(script.take(), missed));
     }
 
-    private void say(ObserverSignal signal) {
+    void say(ObserverSignal signal) {
         reduce(new Action.Observed(SINGLE, signal));
     }
 
