@@ -36,7 +36,9 @@ public record FrameReader(Clock clock, long arrivedNanos) {
                 ago(state.getLongestWaitMillis()),
                 ago(state.getSinceChangeMillis()),
                 row(state.getLastRow()),
-                state.getQueueList().stream().map(this::waiter).toList(),
+                state.getQueueCount() == 0
+                        ? List.of()
+                        : state.getQueueList().stream().map(this::waiter).toList(),
                 keys(state.getSetKeysList()));
     }
 
@@ -48,12 +50,13 @@ public record FrameReader(Clock clock, long arrivedNanos) {
         };
     }
 
+    /** Addresses are interned: a million keys have few between them. */
     private ObservedHolder holder(Holder holder) {
         return new ObservedHolder(
                 holder.getFencingToken(),
                 holder.getOwner(),
                 holder.getConnection(),
-                holder.getAddress(),
+                holder.getAddress().intern(),
                 holder.getLeaseMillis(),
                 ahead(holder.getLeaseRemainingMillis()),
                 ago(holder.getHeldMillis()),
@@ -92,7 +95,7 @@ public record FrameReader(Clock clock, long arrivedNanos) {
                 event.getFencingToken(),
                 event.getPreviousToken(),
                 event.getConnection(),
-                event.getAddress(),
+                event.getAddress().intern(),
                 event.getWaitSeconds(),
                 event.getLeaseSeconds(),
                 event.getWaitedMillis(),
@@ -124,8 +127,13 @@ public record FrameReader(Clock clock, long arrivedNanos) {
         return Key.ofBytes(bytes.toByteArray());
     }
 
+    /** Nearly all have none or one, for which there are smaller lists. */
     static List<Key> keys(List<ByteString> list) {
-        return list.stream().map(FrameReader::key).toList();
+        return switch (list.size()) {
+            case 0 -> List.of();
+            case 1 -> List.of(key(list.get(0)));
+            default -> list.stream().map(FrameReader::key).toList();
+        };
     }
 
     /** What a newer server may add is shown as the nearest thing, an expiry. */

@@ -22,7 +22,6 @@ public final class Key implements Comparable<Key> {
 
     private final byte[] bytes;
     private final int hash;
-    private @Nullable String text;
 
     private Key(byte[] bytes) {
         this.bytes = bytes;
@@ -122,12 +121,7 @@ public final class Key implements Comparable<Key> {
 
     /** The key as text, exact: encoding it gives the same bytes. Not escaped; views show {@link KeyText#escaped}. */
     public String text() {
-        String known = text;
-        if (known == null) {
-            known = new String(bytes, StandardCharsets.UTF_8);
-            text = known;
-        }
-        return known;
+        return new String(bytes, StandardCharsets.UTF_8);
     }
 
     /** By unsigned bytes, the order of key sets on the wire. */

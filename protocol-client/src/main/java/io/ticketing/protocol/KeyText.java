@@ -21,7 +21,7 @@ public final class KeyText {
 
     /** The text with everything invisible escaped. */
     public static String escaped(String text) {
-        if (text.codePoints().allMatch(KeyText::isPlain)) {
+        if (isPlain(text)) {
             return text;
         }
         StringBuilder shown = new StringBuilder(text.length() + 16);
@@ -53,6 +53,16 @@ public final class KeyText {
     public static String forField(Key key) {
         String text = key.text();
         return text.chars().noneMatch(Character::isISOControl) && ofField(text).equals(text) ? text : escaped(text);
+    }
+
+    /** Without a stream, since a filter asks this of a million keys. */
+    private static boolean isPlain(String text) {
+        for (int i = 0; i < text.length(); i += Character.charCount(text.codePointAt(i))) {
+            if (!isPlain(text.codePointAt(i))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static boolean isPlain(int codePoint) {

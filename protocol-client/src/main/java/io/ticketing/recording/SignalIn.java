@@ -145,8 +145,9 @@ record SignalIn(DataInputStream in, long shiftNanos) {
         return List.copyOf(list);
     }
 
+    /** Interned, since nearly all are the addresses of a few clients. */
     private String text() throws IOException {
-        return new String(bytes(), StandardCharsets.UTF_8);
+        return new String(bytes(), StandardCharsets.UTF_8).intern();
     }
 
     private byte[] bytes() throws IOException {

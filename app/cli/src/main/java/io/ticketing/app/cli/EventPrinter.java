@@ -7,7 +7,6 @@ import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.protocol.Key;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /** Prints events as they come, one a line, and says where some are missing. */

@@ -61,8 +61,9 @@ final class FailIf {
 
     /** A server that is down is what was asked for, where nodes are watched. */
     private boolean isUnseen(ConsoleState state, Moment now) {
-long unseenNanos = now.nanos() - seenNanos;
-return !watchesNodes && unseenNanos >= (state.link().isReading() ? WatchTimer.READING_PATIENCE_NANOS : UNSEEN_NANOS);
+        long unseenNanos = now.nanos() - seenNanos;
+        return !watchesNodes
+                && unseenNanos >= (state.link().isReading() ? WatchTimer.READING_PATIENCE_NANOS : UNSEEN_NANOS);
     }
 
     private ExitCode unseen(ConsoleState state) {

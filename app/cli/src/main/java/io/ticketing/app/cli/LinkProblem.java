@@ -30,8 +30,8 @@ final class LinkProblem {
     }
 
     private static Optional<String> ofElection(Nodes nodes) {
-        boolean allWereTried =
-                nodes.all().stream().noneMatch(node -> node.link() instanceof Link.Connecting connecting && connecting.attempt() == 1);
+        boolean allWereTried = nodes.all().stream()
+                .noneMatch(node -> node.link() instanceof Link.Connecting connecting && connecting.attempt() == 1);
         return allWereTried ? Optional.of("No node leads.") : Optional.empty();
     }
 

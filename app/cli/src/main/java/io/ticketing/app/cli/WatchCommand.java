@@ -9,7 +9,6 @@ import io.ticketing.app.threshold.ThresholdMonitor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -82,8 +81,9 @@ final class WatchCommand extends BaseCommand {
             throw wrong("--events and --csv print events, --fail-if alarms. Give one of them.");
         }
         ThresholdMonitor monitor = new ThresholdMonitor(filter.checkedKeys());
-        
-        FailIf judge = new FailIf(thresholds, monitor, new AlarmPrinter(new Printer(out(), json)), errors(), now(), endAfter.seconds());
+
+        FailIf judge = new FailIf(
+                thresholds, monitor, new AlarmPrinter(new Printer(out(), json)), errors(), now(), endAfter.seconds());
         try (Store store = new Store(System::nanoTime)) {
             var _ = store.listen((state, changes) -> monitor.accept(state, changes, System.nanoTime()));
             return watch(store, judge);

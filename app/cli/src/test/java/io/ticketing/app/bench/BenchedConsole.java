@@ -1,5 +1,7 @@
 package io.ticketing.app.bench;
 
+import static org.awaitility.Awaitility.await;
+
 import io.ticketing.app.console.ConsoleLauncher;
 import io.ticketing.app.console.ConsoleSecrets;
 import io.ticketing.app.fx.FxBridge;
@@ -39,7 +41,7 @@ record BenchedConsole(ConsoleWindow window, String client, String observer) {
                 ConsoleWindow window = onFx(() -> (ConsoleWindow)
                         Window.getWindows().getFirst().getScene().getRoot());
                 measurement.run(new BenchedConsole(window, ready[1], ready[2]));
-                System.exit(0);
+                FxBridge.later(() -> System.exit(0));
             } catch (Exception | AssertionError failed) {
                 failed.printStackTrace();
                 System.exit(1);

@@ -82,7 +82,7 @@ final class CrowdedServer {
         for (int i = 0; i <= WAITERS; i++) {
             want(crowd);
         }
-        pace.scheduleAtFixedRate(this::change, STEP_MILLIS, STEP_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = pace.scheduleAtFixedRate(this::change, STEP_MILLIS, STEP_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private void change() {
@@ -90,7 +90,7 @@ final class CrowdedServer {
             int key = random.nextInt(tokens.length());
             long token = tokens.getAndSet(key, 0);
             if (token != 0 && places.tryAcquire()) {
-                client.release(new ReleaseRequest(keyOf(key), token))
+                var _ = client.release(new ReleaseRequest(keyOf(key), token))
                         .thenCompose(_ -> acquire(key))
                         .whenComplete((_, _) -> places.release());
             }
@@ -112,12 +112,12 @@ final class CrowdedServer {
 
     /** Each holds for a second and gets in line again, so that as many wait at any moment. */
     private void want(TicketingClient crowd) {
-        crowd.acquire(new AcquireRequest(KeySet.of(CROWDED), LONG_SECONDS, LONG_SECONDS, owners.next()))
+        var _ = crowd.acquire(new AcquireRequest(KeySet.of(CROWDED), LONG_SECONDS, LONG_SECONDS, owners.next()))
                 .thenAcceptAsync(
                         outcome -> {
                             if (outcome instanceof AcquireOutcome.Granted(long token)) {
                                 want(crowd);
-                                crowd.release(new ReleaseRequest(KeySet.of(CROWDED), token));
+                                var _ = crowd.release(new ReleaseRequest(KeySet.of(CROWDED), token));
                             }
                         },
                         CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS));

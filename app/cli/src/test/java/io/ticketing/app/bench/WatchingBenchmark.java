@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import javafx.scene.control.TableView;
 import javafx.scene.control.TextField;
@@ -43,8 +44,15 @@ final class WatchingBenchmark {
     private void measure(long watchMillis) throws Exception {
         FxBridge.later(screen::start);
         System.out.println("step            took    busy  longest cpu    longest  most resident");
+        Future<?> reading = Executors.newVirtualThreadPerTaskExecutor().submit(() -> {
+            await(WatchingBenchmark::isReadingHistory);
+            return null;
+        });
         step("first table", BenchedConsole::connect);
-        step("history", _ -> await(() -> !isReadingHistory()));
+        step("history", _ -> {
+            reading.get();
+            await(() -> !isReadingHistory());
+        });
         step("watch", _ -> {
             FxBridge.later(
                     () -> keys.reveal(keys.shown().get(keys.shown().size() / 2).key()));

@@ -174,34 +174,34 @@ class FailIfTest {
         assertThat(err.toString()).contains("warning: 3 events not seen, and not counted.");
     }
 
-@Test
-void theTimeBeginsWhenTheKeysAreRead() {
-FailIf judge = judge(2, false, "waiters>1");
-server.chosen();
-assertThat(steps(judge, 5)).isEmpty();
-server.welcomes();
-assertThat(steps(judge, 20)).isEmpty();
+    @Test
+    void theTimeBeginsWhenTheKeysAreRead() {
+        FailIf judge = judge(2, false, "waiters>1");
+        server.chosen();
+        assertThat(steps(judge, 5)).isEmpty();
+        server.welcomes();
+        assertThat(steps(judge, 20)).isEmpty();
 
-server.back();
+        server.back();
 
-assertThat(steps(judge, 1.75)).isEmpty();
-assertThat(steps(judge, 0.25)).contains(ExitCode.OK);
-}
+        assertThat(steps(judge, 1.75)).isEmpty();
+        assertThat(steps(judge, 0.25)).contains(ExitCode.OK);
+    }
 
-@Test
-void theTimeAlsoBeginsWhenTheServerIsFoundUnreachable() {
-FailIf judge = judge(2, false, "waiters>1");
-server.unreachable();
+    @Test
+    void theTimeAlsoBeginsWhenTheServerIsFoundUnreachable() {
+        FailIf judge = judge(2, false, "waiters>1");
+        server.unreachable();
 
-assertThat(steps(judge, 2)).contains(ExitCode.NO_CONNECTION);
-}
+        assertThat(steps(judge, 2)).contains(ExitCode.NO_CONNECTION);
+    }
 
-@Test
-void keysThatNeverComeAreAwaitedForAMinute() {
-FailIf judge = judge(2, false, "node-down");
-server.chosen().welcomes();
+    @Test
+    void keysThatNeverComeAreAwaitedForAMinute() {
+        FailIf judge = judge(2, false, "node-down");
+        server.chosen().welcomes();
 
-assertThat(steps(judge, 61)).isEmpty();
-assertThat(steps(judge, 1)).contains(ExitCode.NO_CONNECTION);
-}
+        assertThat(steps(judge, 61)).isEmpty();
+        assertThat(steps(judge, 1)).contains(ExitCode.NO_CONNECTION);
+    }
 }

@@ -10,10 +10,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What happened since the last frame, coalesced: at most one entry for each key.
+ * What happened since the last frame, coalesced: at most one snapshot, and one entry for each key after it.
  *
- * @param replaceAll whether {@code keys} is all there is
+ * @param replaceAll whether {@code snapshot} and {@code keys} are all there is
  * @param newServer whether events of before are of another server
+ * @param snapshot as it came; empty without {@code replaceAll}
  * @param keys by key, the newest; empty for a key that is gone
  * @param events in order; with {@code missedEvents} lost before the first
  * @param newSource of a cluster: the node that events come from now, if that has changed
@@ -22,6 +23,7 @@ public record Frame(
         ConsoleState state,
         boolean replaceAll,
         boolean newServer,
+        List<ObservedKey> snapshot,
         Map<Key, Optional<ObservedKey>> keys,
         List<ObservedEvent> events,
         long missedEvents,
@@ -42,10 +44,17 @@ public record Frame(
     /** The same as one of this target, for its past. */
     public Frame of(Target target) {
         return new Frame(
-                state.withTarget(Optional.of(target)), replaceAll, newServer, keys, events, missedEvents, newSource);
+                state.withTarget(Optional.of(target)),
+                replaceAll,
+                newServer,
+                snapshot,
+                keys,
+                events,
+                missedEvents,
+                newSource);
     }
 
-    /** Of a source that stays. */
+    /** Of a source that stays, without a snapshot. */
     public Frame(
             ConsoleState state,
             boolean replaceAll,
@@ -53,6 +62,6 @@ public record Frame(
             Map<Key, Optional<ObservedKey>> keys,
             List<ObservedEvent> events,
             long missedEvents) {
-        this(state, replaceAll, newServer, keys, events, missedEvents, Optional.empty());
+        this(state, replaceAll, newServer, List.of(), keys, events, missedEvents, Optional.empty());
     }
 }

@@ -21,6 +21,7 @@ final class FrameCollector {
     private ConsoleState state = ConsoleState.EMPTY;
     private boolean replaceAll;
     private boolean newServer;
+    private List<ObservedKey> snapshot = List.of();
     private Map<Key, Optional<ObservedKey>> keys = new LinkedHashMap<>();
     private List<ObservedEvent> events = new ArrayList<>();
     private long missedEvents;
@@ -35,7 +36,10 @@ final class FrameCollector {
         state = next;
         if (changes.replaceAll()) {
             replaceAll = true;
+            snapshot = changes.keys();
             keys.clear();
+        } else {
+            changes.keys().forEach(key -> keys.put(key.key(), Optional.of(key)));
         }
         if (changes.newServer()) {
             newServer = true;
@@ -43,7 +47,7 @@ final class FrameCollector {
             events.clear();
             missedEvents = 0;
         }
-        changes.keys().forEach(key -> keys.put(key.key(), Optional.of(key)));
+
         changes.gone().forEach(key -> keys.put(key, Optional.empty()));
         if (!changes.newSource().isEmpty()) {
             newSource = Optional.of(new Frame.NewSource(changes.newSource(), events.size()));
@@ -72,9 +76,10 @@ final class FrameCollector {
     }
 
     synchronized Frame take() {
-        Frame frame = new Frame(state, replaceAll, newServer, keys, events, missedEvents, newSource);
+        Frame frame = new Frame(state, replaceAll, newServer, snapshot, keys, events, missedEvents, newSource);
         replaceAll = false;
         newServer = false;
+        snapshot = List.of();
         keys = new LinkedHashMap<>();
         events = new ArrayList<>();
         missedEvents = 0;

@@ -9,13 +9,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** Steps put together, with at most one entry for each key. */
+/** Steps put together, with at most one entry for each key after the last snapshot. */
 final class BacklogPart {
     private final boolean newServer;
     private String newSource;
     private long missed;
     private boolean replaceAll;
+    private List<ObservedKey> snapshot = List.of();
     private final Map<Key, Optional<ObservedKey>> keys = new LinkedHashMap<>();
     private final List<ObservedEvent> events = new ArrayList<>();
 
@@ -29,9 +31,11 @@ final class BacklogPart {
     void add(Changes changes) {
         if (changes.replaceAll()) {
             replaceAll = true;
+            snapshot = changes.keys();
             keys.clear();
+        } else {
+            changes.keys().forEach(key -> keys.put(key.key(), Optional.of(key)));
         }
-        changes.keys().forEach(key -> keys.put(key.key(), Optional.of(key)));
         changes.gone().forEach(key -> keys.put(key, Optional.empty()));
         events.addAll(changes.events());
     }
@@ -49,8 +53,9 @@ final class BacklogPart {
     }
 
     Changes changes() {
-        List<ObservedKey> there =
-                keys.values().stream().flatMap(Optional::stream).toList();
+        List<ObservedKey> there = Stream.concat(
+                        snapshot.stream(), keys.values().stream().flatMap(Optional::stream))
+                .toList();
         List<Key> gone = keys.entrySet().stream()
                 .filter(entry -> entry.getValue().isEmpty())
                 .map(Map.Entry::getKey)

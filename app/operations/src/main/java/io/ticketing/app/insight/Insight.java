@@ -300,7 +300,8 @@ public final class Insight {
 
     /** Time goes by in which nobody asks for a snapshot, as in a replay; to be called after each step. */
     public void pass(long nowNanos) {
-        if (Math.abs(nowNanos - passedNanos) >= SECOND) {
+        // Tidying goes over all holds, and an hour may pass here in a second.
+        if (Math.abs(nowNanos - passedNanos) >= Math.max(SECOND, holds.size() * NANOS_PER_MILLI / 4)) {
             passedNanos = nowNanos;
             tidy(nowNanos);
         }

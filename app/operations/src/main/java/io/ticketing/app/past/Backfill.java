@@ -1,6 +1,5 @@
 package io.ticketing.app.past;
 
-import java.util.ArrayList;
 import io.ticketing.app.insight.InsightFeed;
 import io.ticketing.app.past.JoinedSteps.Step;
 import io.ticketing.app.replay.ReplayInsights;
@@ -20,6 +19,7 @@ import io.ticketing.problem.Problem;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
@@ -40,16 +40,18 @@ public final class Backfill implements AutoCloseable {
 
     private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(5);
 
-private final Store store;
+    /** The present comes first: about so long it takes to show each 100,000 keys. */
+    private static final long TABLE_NANOS = 300_000_000L;
+
+    private final Store store;
     private final InsightFeed insights;
     private final AlarmFeed alarms;
     private final Consumer<Problem> problems;
     private final Store.Subscription subscription;
     private volatile @Nullable Run run;
 
-/** Also those of earlier connections, which may still be deleting their files. */
-private final List<Thread> readers = new ArrayList<>();
-
+    /** Also those of earlier connections, which may still be deleting their files. */
+    private final List<Thread> readers = new ArrayList<>();
 
     /**
      * Follows a store whose clock is {@link System#nanoTime}.
@@ -84,14 +86,18 @@ private final List<Thread> readers = new ArrayList<>();
     }
 
     /** Returns when the temporary files are deleted, or after some seconds. */
-@Override
-public synchronized void close() {
-subscription.close();
-cancel();
-try {
-for (Thread reader : readers) { var _ = reader.join(CLOSE_PATIENCE); }
-} catch (InterruptedException ending) { Thread.currentThread().interrupt(); }
-}
+    @Override
+    public synchronized void close() {
+        subscription.close();
+        cancel();
+        try {
+            for (Thread reader : readers) {
+                var _ = reader.join(CLOSE_PATIENCE);
+            }
+        } catch (InterruptedException ending) {
+            Thread.currentThread().interrupt();
+        }
+    }
 
     /** The filling for one connection. */
     private final class Run {
@@ -142,14 +148,16 @@ for (Thread reader : readers) { var _ = reader.join(CLOSE_PATIENCE); }
 
         private void beginWhenReady(Step step) {
             List<NodeState> nodes = step.state().nodes().all();
-            if (step.atNanos() - seamNanos() < NODES_NANOS
-                    && nodes.stream().anyMatch(node -> node.link() instanceof Link.Connecting)) {
+            long liveNanos = step.atNanos() - seamNanos();
+            if (liveNanos < TABLE_NANOS * (step.state().facts().keysInAll() / 100_000)
+                    || (liveNanos < NODES_NANOS
+                            && nodes.stream().anyMatch(node -> node.link() instanceof Link.Connecting))) {
                 return;
             }
             if (nodes.stream().anyMatch(NodeState::offersHistory)) {
                 reader = Thread.ofPlatform().name("console-backfill").daemon().start(() -> read(step.state()));
-readers.removeIf(earlier -> !earlier.isAlive());
-readers.add(reader);
+                readers.removeIf(earlier -> !earlier.isAlive());
+                readers.add(reader);
             } else {
                 cancel();
             }

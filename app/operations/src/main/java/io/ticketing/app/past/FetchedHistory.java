@@ -1,9 +1,5 @@
 package io.ticketing.app.past;
 
-import java.util.concurrent.ConcurrentHashMap;
-import org.slf4j.Logger;
-import java.util.Set;
-import org.slf4j.LoggerFactory;
 import io.ticketing.app.recording.NodeHistory;
 import io.ticketing.app.recording.Recorder;
 import io.ticketing.app.state.ConsoleState;
@@ -25,27 +21,32 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The history of all nodes around a moment, in temporary files until it is closed or the program ends. It can be read once, by one thread. */
 final class FetchedHistory implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(FetchedHistory.class);
-private static final Duration REACH = Duration.ofHours(1);
+    private static final Duration REACH = Duration.ofHours(1);
 
     /** The threads that fetch and close are not waited for at the program's end. */
-private static final Set<Path> FOLDERS = ConcurrentHashMap.newKeySet();
+    private static final Set<Path> FOLDERS = ConcurrentHashMap.newKeySet();
 
-static {
-Runtime.getRuntime().addShutdownHook(new Thread(() -> FOLDERS.forEach(FetchedHistory::delete), "history-cleanup"));
-}
+    static {
+        Runtime.getRuntime()
+                .addShutdownHook(new Thread(() -> FOLDERS.forEach(FetchedHistory::delete), "history-cleanup"));
+    }
 
-private final Path folder;
+    private final Path folder;
     private final List<NodeHistory> nodes = new ArrayList<>();
     private long nowNanos;
 
     private FetchedHistory(Path folder) {
         this.folder = folder;
-FOLDERS.add(folder);
+        FOLDERS.add(folder);
     }
 
     /**
@@ -140,18 +141,22 @@ FOLDERS.add(folder);
             node.close();
         }
         delete(folder);
-}
+    }
 
-private static synchronized void delete(Path folder) {
-if (!FOLDERS.contains(folder)) { return; }
-try {
-try (Stream<Path> files = Files.list(folder)) {
-for (Path file : files.toList()) { Files.delete(file); }
-}
-Files.delete(folder);
-FOLDERS.remove(folder);
-} catch (IOException left) {
-LOG.warn("{} could not be deleted.", folder, left);
-}
-}
+    private static synchronized void delete(Path folder) {
+        if (!FOLDERS.contains(folder)) {
+            return;
+        }
+        try {
+            try (Stream<Path> files = Files.list(folder)) {
+                for (Path file : files.toList()) {
+                    Files.delete(file);
+                }
+            }
+            Files.delete(folder);
+            FOLDERS.remove(folder);
+        } catch (IOException left) {
+            LOG.warn("{} could not be deleted.", folder, left);
+        }
+    }
 }

@@ -34,12 +34,12 @@ public final class PastReplay implements AutoCloseable {
     }
 
     /** Returns at once; the disk is left to a thread of its own. */
-@Override
+    @Override
     public void close() {
-Thread.ofVirtual().name("console-history").start(this::closeFiles);
-}
+        Thread.ofVirtual().name("console-history").start(this::closeFiles);
+    }
 
-private void closeFiles() {
+    private void closeFiles() {
         replay.close();
         try {
             history.close();

@@ -5,28 +5,31 @@ import io.ticketing.observer.ObservedKey;
 import io.ticketing.protocol.Key;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The keys of a server as last observed, kept up to date from {@link Changes}. One thread at a time. */
 public final class KeyMirror {
-    private final Map<Key, ObservedKey> all = new LinkedHashMap<>();
+    private StatesByKey all = new StatesByKey(0);
     private final Map<Key, ObservedKey> contended = new HashMap<>();
     private boolean isRead;
 
     /** Takes what a step changed. */
     public void apply(Changes changes) {
         if (changes.replaceAll()) {
-            all.clear();
+            all = new StatesByKey(changes.keys().size());
             contended.clear();
             isRead = !changes.newServer();
         }
         for (ObservedKey state : changes.keys()) {
-            all.put(state.key(), state);
-            contended.compute(state.key(), (_, _) -> state.waiters() > 0 ? state : null);
+            all.set(state);
+            if (state.waiters() > 0) {
+                contended.put(state.key(), state);
+            } else {
+                contended.remove(state.key());
+            }
         }
-        changes.gone().forEach(all::remove);
+        changes.gone().forEach(all::delete);
         changes.gone().forEach(contended::remove);
     }
 
@@ -35,9 +38,9 @@ public final class KeyMirror {
         return isRead;
     }
 
-    /** A view of all keys, in the order in which they came. */
+    /** A view of all keys until the next snapshot, in no particular order. */
     public Map<Key, ObservedKey> all() {
-        return Collections.unmodifiableMap(all);
+        return all;
     }
 
     /** A view of the keys that somebody waits for. */

@@ -12,14 +12,16 @@ public sealed interface Link {
     record None() implements Link {}
 
     /**
- * An attempt is under way.
- *
- * @param isWelcomed whether the server has answered, and its keys are being read: seconds, for a large table
- */
-record Connecting(int attempt, boolean isWelcomed) implements Link {
-/** Without an answer so far. */
-public Connecting(int attempt) { this(attempt, false); }
-}
+     * An attempt is under way.
+     *
+     * @param isWelcomed whether the server has answered, and its keys are being read: seconds, for a large table
+     */
+    record Connecting(int attempt, boolean isWelcomed) implements Link {
+        /** Without an answer so far. */
+        public Connecting(int attempt) {
+            this(attempt, false);
+        }
+    }
 
     /** Data flows. */
     record Live() implements Link {}
@@ -48,8 +50,8 @@ public Connecting(int attempt) { this(attempt, false); }
         return this instanceof Live;
     }
 
-/** Whether the server answers, but has not told all its keys yet. */
-default boolean isReading() {
-return this instanceof Reading || (this instanceof Connecting connecting && connecting.isWelcomed());
-}
+    /** Whether the server answers, but has not told all its keys yet. */
+    default boolean isReading() {
+        return this instanceof Reading || (this instanceof Connecting connecting && connecting.isWelcomed());
+    }
 }

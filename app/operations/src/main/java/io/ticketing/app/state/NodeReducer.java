@@ -17,7 +17,9 @@ final class NodeReducer {
                 welcomed(nodes, node, connected.welcome()).read(node, false);
             case ObserverSignal.Refused refused -> nodes.with(node.withLink(new Link.Refused(refused.problem())));
             case ObserverSignal.Silent silent -> nodes.with(node.withLink(new Link.Silent(silent.lastFrameNanos())));
-            case ObserverSignal.Heard _ -> nodes.with(node.withLink(nodes.isCluster() || nodes.isRead() ? new Link.Live() : new Link.Connecting(1, true)));
+            case ObserverSignal.Heard _ ->
+                nodes.with(node.withLink(
+                        nodes.isCluster() || nodes.isRead() ? new Link.Live() : new Link.Connecting(1, true)));
             case ObserverSignal.Lost lost ->
                 nodes.with(node.withLink(new Link.Lost(lost.problem(), lost.nextTryNanos())))
                         .read(node, false);
@@ -36,8 +38,10 @@ final class NodeReducer {
         if (!node.facts().welcome().getServerId().equals(welcome.getServerId())) {
             checksums.forget(welcome.getSlot());
         }
-        Link link = node.link() instanceof Link.Connecting connecting ? new Link.Connecting(connecting.attempt(), true) : node.link();
-NodeState welcomed = node.withLink(link).withFacts(node.facts().withWelcome(welcome));
+        Link link = node.link() instanceof Link.Connecting connecting
+                ? new Link.Connecting(connecting.attempt(), true)
+                : node.link();
+        NodeState welcomed = node.withLink(link).withFacts(node.facts().withWelcome(welcome));
         Nodes next = before.withAll(NodeDiscovery.after(before.all(), welcomed));
         return before.isCluster() || !next.isCluster() ? next : next.withoutSource();
     }

@@ -33,7 +33,7 @@ final class Gauge {
         this.answers = new SlidingWindow<>(threshold.windowNanos(), SLOTS, AtomicLong::new);
     }
 
-    /** Takes the keys that changed, new events, and the instants at which another node took over. */
+    /** Takes the contended keys that changed, new events, and the instants at which another node took over. */
     void see(List<ObservedKey> keys, List<ObservedEvent> events, List<Long> leaderChanges) {
         switch (threshold) {
             case Threshold.Waiters(int limit) -> keys.forEach(key -> note(key.key(), key.waiters(), limit));

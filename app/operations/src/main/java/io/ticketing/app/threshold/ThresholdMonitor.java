@@ -59,8 +59,9 @@ public final class ThresholdMonitor {
                 .filter(atNanos -> atNanos - sinceNanos >= 0)
                 .toList();
         countMissed(changes);
-        List<ObservedKey> keys =
-                changes.keys().stream().filter(key -> passes.test(key.key())).toList();
+        List<ObservedKey> keys = changes.keys().stream()
+                .filter(key -> key.waiters() > 0 && passes.test(key.key()))
+                .toList();
         List<ObservedEvent> events =
                 changes.events().stream().filter(this::counts).toList();
         gauges.values().forEach(gauge -> gauge.see(keys, events, leaderChanges));

@@ -25,7 +25,7 @@ final class Watched {
     private final Map<HostPort, Long> unseenSince = new HashMap<>();
     private List<LeaderChange> leaderChanges = List.of();
     private List<NodeState> nodes = List.of();
-private boolean isLive;
+    private boolean isLive;
 
     Watched(Predicate<Key> passes) {
         this.passes = passes;
@@ -111,6 +111,10 @@ private boolean isLive;
 
     /** The client address of each, and since when it is not seen. One that is being read is left out, but its time runs on: it may be lost each time. */
     void forEachUnseen(BiConsumer<HostPort, Long> visitor) {
-        nodes.stream().filter(node -> !node.link().isReading()).map(node -> node.endpoint().client()).filter(unseenSince::containsKey).forEach(client -> visitor.accept(client, unseenSince(client)));
+        nodes.stream()
+                .filter(node -> !node.link().isReading())
+                .map(node -> node.endpoint().client())
+                .filter(unseenSince::containsKey)
+                .forEach(client -> visitor.accept(client, unseenSince(client)));
     }
 }

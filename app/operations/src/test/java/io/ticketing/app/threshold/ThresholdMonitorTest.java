@@ -263,27 +263,32 @@ class ThresholdMonitorTest {
     }
 
     @Test
-void aServerWhoseKeysAreBeingReadIsNotDownUnlessItFallsSilent() {
-server.watch("node-down");
-assertThat(server.chosen().welcomes().looks(20)).isEmpty();
+    void aServerWhoseKeysAreBeingReadIsNotDownUnlessItFallsSilent() {
+        server.watch("node-down");
+        assertThat(server.chosen().welcomes().looks(20)).isEmpty();
 
-server.say(new ObserverSignal.Silent(server.now));
-assertThat(server.looks(4)).hasSize(1);
+        server.say(new ObserverSignal.Silent(server.now));
+        assertThat(server.looks(4)).hasSize(1);
 
-server.say(new ObserverSignal.Heard());
-assertThat(server.state().link().isReading()).as("its keys are still unknown").isTrue();
-}
+        server.say(new ObserverSignal.Heard());
+        assertThat(server.state().link().isReading())
+                .as("its keys are still unknown")
+                .isTrue();
+    }
 
-@Test
-void aServerThatIsLostEachTimeBeforeItsKeysAreReadIsDown() {
-server.watch("node-down");
-server.chosen();
-for (int attempt = 0; attempt < 3; attempt++) { server.welcomes().looks(1); server.lose().looks(1); }
+    @Test
+    void aServerThatIsLostEachTimeBeforeItsKeysAreReadIsDown() {
+        server.watch("node-down");
+        server.chosen();
+        for (int attempt = 0; attempt < 3; attempt++) {
+            server.welcomes().looks(1);
+            server.lose().looks(1);
+        }
 
-assertThat(server.monitor.snapshot().current()).hasSize(1);
-}
+        assertThat(server.monitor.snapshot().current()).hasSize(1);
+    }
 
-// ---- clusters
+    // ---- clusters
 
     @Test
     void ofAClusterTheNodeThatIsDownIsNamed() {

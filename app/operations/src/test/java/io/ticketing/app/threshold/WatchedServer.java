@@ -60,16 +60,20 @@ public final class WatchedServer {
     }
 
     /** Is chosen, and nothing has come of it yet. */
-public WatchedServer chosen() { reduce(new Action.TargetChosen(SINGLE, false)); return this; }
+    public WatchedServer chosen() {
+        reduce(new Action.TargetChosen(SINGLE, false));
+        return this;
+    }
 
-/** Answers an attempt, and has not told its keys yet. */
-public WatchedServer welcomes() {
-say(new ObserverSignal.Connecting(SINGLE.observer(), 1));
-say(new ObserverSignal.Connected(SINGLE.observer(), Welcome.newBuilder().setServerId("s").build()));
-return this;
-}
+    /** Answers an attempt, and has not told its keys yet. */
+    public WatchedServer welcomes() {
+        say(new ObserverSignal.Connecting(SINGLE.observer(), 1));
+        say(new ObserverSignal.Connected(
+                SINGLE.observer(), Welcome.newBuilder().setServerId("s").build()));
+        return this;
+    }
 
-/** Its connection is made again. */
+    /** Its connection is made again. */
     public WatchedServer back(ObservedKey... keys) {
         say(new ObserverSignal.Connected(
                 SINGLE.observer(), Welcome.newBuilder().setServerId("s").build()));

@@ -4,6 +4,7 @@ import io.ticketing.app.names.Names;
 import io.ticketing.app.names.Service;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
+import io.ticketing.protocol.KeyText;
 import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -39,12 +40,12 @@ public record KeyFilter(String text, boolean contendedOnly, boolean expiredOnly,
     }
 
     /** Whether a row passes at this instant. A wrong expression lets everything pass. */
-    Predicate<RowFacts> at(long nowNanos, Names names) {
+    Predicate<KeyRow> at(long nowNanos, Names names) {
         Predicate<String> matcher = matcher();
-        return facts -> (!contendedOnly || facts.state().waiters() > 0)
-                && (!expiredOnly || facts.status(nowNanos) == KeyStatus.EXPIRED)
-                && (!oursOnly || facts.ours())
-                && (matches(facts, matcher) || matchesService(facts.state(), names, matcher));
+        return row -> (!contendedOnly || row.state().waiters() > 0)
+                && (!expiredOnly || row.status(nowNanos) == KeyStatus.EXPIRED)
+                && (!oursOnly || row.isOurs())
+                && (matches(row, matcher) || (!names.isEmpty() && matchesService(row.state(), names, matcher)));
     }
 
     private static boolean matchesService(ObservedKey state, Names names, Predicate<String> matcher) {
@@ -66,11 +67,15 @@ public record KeyFilter(String text, boolean contendedOnly, boolean expiredOnly,
         return candidate -> candidate.toLowerCase(Locale.ROOT).contains(wanted);
     }
 
-    private boolean matches(RowFacts facts, Predicate<String> matcher) {
-        return text.isBlank()
-                || matcher.test(facts.row().shownKey())
-                || matcher.test(facts.row().key().text())
-                || matchesHolder(facts.state(), matcher);
+    private boolean matches(KeyRow row, Predicate<String> matcher) {
+        if (text.isBlank()) {
+            return true;
+        }
+        String exact = row.key().text();
+        String shown = KeyText.escaped(exact);
+        return matcher.test(exact)
+                || (!shown.equals(exact) && matcher.test(shown))
+                || matchesHolder(row.state(), matcher);
     }
 
     private static boolean matchesHolder(ObservedKey state, Predicate<String> matcher) {

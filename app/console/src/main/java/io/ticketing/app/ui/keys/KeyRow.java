@@ -4,28 +4,45 @@ import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** One row of the table; belongs to its key. A plain object: visible cells read it again on the pulse. */
+/** One row of the table; belongs to its key. A plain object: visible cells read it again on the pulse. Read on any thread. */
 public final class KeyRow {
-    private final Key key;
-    private ObservedKey state;
-    private boolean gone;
-    private boolean ours;
 
-    KeyRow(ObservedKey state) {
-        this.key = state.key();
+    private final LongPredicate isOurToken;
+    private volatile ObservedKey state;
+    private volatile boolean gone;
+
+    // Marks on the row spare their owners sets of a million rows.
+
+    /** Of {@link RowOrder}: the state by which it has its place, or null while it has none. */
+    @Nullable
+    ObservedKey sortedBy;
+
+    /** Of {@link KeyRows}, while it takes a snapshot. */
+    boolean isMissing;
+
+    /** Of {@link KeyRows}: the round in which it was last noted as changed. */
+    int changedIn;
+
+    /** Of {@link SteadyRows}, while it arranges. */
+    boolean isSteady;
+
+    KeyRow(ObservedKey state, LongPredicate isOurToken) {
+        this.isOurToken = isOurToken;
+
         this.state = state;
     }
 
     /** The key, exact. */
     public Key key() {
-        return key;
+        return state.key();
     }
 
     /** The key as it may be shown. */
     public String shownKey() {
-        return KeyText.escaped(key);
+        return KeyText.escaped(key());
     }
 
     /** As last observed. */
@@ -40,7 +57,8 @@ public final class KeyRow {
 
     /** Whether the lock was granted to this console. */
     public boolean isOurs() {
-        return ours;
+        ObservedHolder holder = holder();
+        return holder != null && isOurToken.test(holder.fencingToken());
     }
 
     /** Whether the server has dropped the key, and the row only keeps its place. */
@@ -55,10 +73,6 @@ public final class KeyRow {
 
     void drop() {
         gone = true;
-    }
-
-    void setOurs(boolean isOurs) {
-        ours = isOurs;
     }
 
     /** How the holder stands at this instant. */

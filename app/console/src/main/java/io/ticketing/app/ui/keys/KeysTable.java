@@ -122,7 +122,7 @@ final class KeysTable extends LiveTable<KeyRow> {
         restoring = true;
         try {
             Key selected = model.selectedKeyProperty().get();
-            int index = selected == null ? -1 : indexOf(selected);
+            int index = model.shown().placeOf(selected);
             if (index < 0) {
                 getSelectionModel().clearSelection();
             } else if (getSelectionModel().getSelectedIndex() != index
@@ -133,15 +133,6 @@ final class KeysTable extends LiveTable<KeyRow> {
         } finally {
             restoring = false;
         }
-    }
-
-    private int indexOf(Key key) {
-        for (int i = 0; i < model.shown().size(); i++) {
-            if (model.shown().get(i).key().equals(key)) {
-                return i;
-            }
-        }
-        return -1;
     }
 
     private void holdOrderWhileUsed() {

@@ -2,22 +2,15 @@ package io.ticketing.app.ui.keys;
 
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.names.Names;
-import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.table.KeyColumns;
 import io.ticketing.app.ui.kit.WindowClocks;
-import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.protocol.Key;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.function.Predicate;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyIntegerProperty;
 import javafx.beans.property.ReadOnlyIntegerWrapper;
@@ -36,8 +29,14 @@ public final class KeysViewModel {
     private static final long STRUCTURE_EVERY_NANOS = 200_000_000L;
     private static final long RESORT_EVERY_NANOS = 1_000_000_000L;
 
-    private final Map<Key, KeyRow> rows = new LinkedHashMap<>();
-    private final Map<Key, KeyRow> leaving = new LinkedHashMap<>();
+    /** Each order goes over all rows once: with a million there is one in two seconds. */
+    private static final long REST_NANOS_A_ROW = 2_000;
+
+    /** Some milliseconds of work. A larger frame is left to the worker. */
+    static final int MOST_ROWS_AT_ONCE = 10_000;
+
+    private final KeyRows rows = new KeyRows(this::isOurToken);
+    private final RowOrder rowOrder = new RowOrder();
     private final RowList shown = new RowList();
     private final ReadOnlyIntegerWrapper total = new ReadOnlyIntegerWrapper();
     private final ObjectProperty<@Nullable Key> selectedKey = new SimpleObjectProperty<>();
@@ -53,18 +52,20 @@ public final class KeysViewModel {
     private boolean structureChanged;
     private boolean valuesChanged;
     private boolean ordering;
+    private boolean isNewColumn;
+    private int framesAtWorker;
     /** The operator asked for another order, or another server is shown: no row stays. */
     private boolean startsAfresh;
 
     private long orderedNanos;
 
     private Runnable revealed = () -> {};
-    private Set<Long> ourTokens = Set.of();
+    private volatile Set<Long> ourTokens = Set.of();
 
     /**
      * An empty table.
      *
-     * @param worker where rows are filtered and sorted
+     * @param worker where rows are filtered and sorted, one task after the other
      * @param fx brings the result back to the JavaFX thread
      */
     public KeysViewModel(WindowClocks clocks, Names names, Executor worker, Executor fx) {
@@ -94,7 +95,7 @@ public final class KeysViewModel {
 
     /** Whether there is no key by now, whatever the filter. */
     boolean isEmpty() {
-        return rows.isEmpty();
+        return framesAtWorker == 0 && rows.all().isEmpty();
     }
 
     /** The selected key, or null. It stays selected when its row is filtered out or goes. */
@@ -114,7 +115,7 @@ public final class KeysViewModel {
 
     /** The key with the most waiters, whatever the filter. */
     public Optional<Key> busiest() {
-        return rows.values().stream()
+        return rows.all().stream()
                 .max(Comparator.comparingLong(row -> row.state().waiters()))
                 .map(KeyRow::key);
     }
@@ -126,17 +127,33 @@ public final class KeysViewModel {
 
     /** The row of a key, or empty when the server has none. */
     public Optional<KeyRow> row(Key key) {
-        return Optional.ofNullable(rows.get(key));
+        return rows.find(key);
     }
 
     /** Takes what happened since the last frame. */
     public void accept(Frame frame) {
 
-        noteOurs(frame.state());
-        if (frame.replaceAll()) {
-            dropAllBut(frame.keys());
+        ourTokens = frame.state().ourTokens();
+        int cost = rows.cost(frame);
+        if (cost == 0 && !frame.replaceAll()) {
+            orderWhenDue(false);
+        } else if (framesAtWorker == 0 && cost <= MOST_ROWS_AT_ONCE) {
+            applied(rows.apply(frame));
+        } else {
+            framesAtWorker++;
+            worker.execute(() -> {
+                boolean cameOrWent = rows.apply(frame);
+                fx.execute(() -> {
+                    framesAtWorker--;
+                    applied(cameOrWent);
+                });
+            });
         }
-        frame.keys().forEach((key, state) -> apply(key, state));
+    }
+
+    private void applied(boolean cameOrWent) {
+        structureChanged |= cameOrWent;
+        valuesChanged = true;
         orderWhenDue(false);
     }
 
@@ -147,53 +164,8 @@ public final class KeysViewModel {
         structureChanged = true;
     }
 
-    private void noteOurs(ConsoleState state) {
-        Set<Long> tokens = state.ourTokens();
-        if (!tokens.equals(ourTokens)) {
-            ourTokens = tokens;
-            rows.values().forEach(this::markOurs);
-        }
-    }
-
-    private void markOurs(KeyRow row) {
-        ObservedHolder holder = row.holder();
-        row.setOurs(holder != null && ourTokens.contains(holder.fencingToken()));
-    }
-
-    private void dropAllBut(Map<Key, Optional<ObservedKey>> kept) {
-        List<Key> all = new ArrayList<>(rows.keySet());
-        all.stream().filter(key -> !kept.containsKey(key)).forEach(this::drop);
-    }
-
-    private void apply(Key key, Optional<ObservedKey> state) {
-        if (state.isEmpty()) {
-            drop(key);
-            return;
-        }
-        KeyRow row = rows.get(key);
-        if (row == null) {
-            row = comeBackOrNew(state.get());
-            rows.put(key, row);
-            structureChanged = true;
-        }
-        row.update(state.get());
-        markOurs(row);
-        valuesChanged = true;
-    }
-
-    /** A key that goes and comes between two orders keeps its row, and with it its place. */
-    private KeyRow comeBackOrNew(ObservedKey state) {
-        KeyRow left = leaving.remove(state.key());
-        return left == null ? new KeyRow(state) : left;
-    }
-
-    private void drop(Key key) {
-        KeyRow row = rows.remove(key);
-        if (row != null) {
-            row.drop();
-            leaving.put(key, row);
-            structureChanged = true;
-        }
+    private boolean isOurToken(long token) {
+        return ourTokens.contains(token);
     }
 
     /** Sorts by the column of this id, at once. */
@@ -203,6 +175,7 @@ public final class KeysViewModel {
             return;
         }
         sortColumn = column;
+        isNewColumn = true;
         ascending = isAscending;
         orderAfresh();
     }
@@ -225,13 +198,14 @@ public final class KeysViewModel {
         long since = clocks.paceNanos() - orderedNanos;
         boolean structureDue = structureChanged && since >= STRUCTURE_EVERY_NANOS;
         boolean valuesDue = isOnScreen && valuesChanged && since >= RESORT_EVERY_NANOS;
-        if (structureDue || valuesDue) {
+        boolean hasRested = startsAfresh || since >= total.get() * REST_NANOS_A_ROW;
+        if ((structureDue || valuesDue) && hasRested) {
             orderNow();
         }
     }
 
     private void orderNow() {
-        if (ordering) {
+        if (ordering || framesAtWorker > 0) {
             structureChanged = true;
             return;
         }
@@ -239,36 +213,36 @@ public final class KeysViewModel {
         structureChanged = false;
         valuesChanged = false;
         orderedNanos = clocks.paceNanos();
-        leaving.clear();
-        RowFacts[] facts = rows.values().stream().map(RowFacts::of).toArray(RowFacts[]::new);
+        List<KeyRow> changed = rows.takeChanged();
+        boolean sortsAll = isNewColumn;
+        isNewColumn = false;
         KeyFilter wanted = filter.get();
         long now = clocks.shownNanos();
         boolean isAfresh = startsAfresh;
         startsAfresh = false;
         Comparator<ObservedKey> byColumn = sortColumn.equals(CONTENDED_FIRST)
-                ? Comparator.comparing(key -> key.waiters() == 0)
+                ? (one, other) -> Boolean.compare(one.waiters() == 0, other.waiters() == 0)
                 : KeyColumns.ALL.get(sortColumn).order(ascending, now);
         worker.execute(() -> {
-            KeyRow[] order = order(facts, wanted.at(now, names), byColumn);
-            fx.execute(() -> ordered(order, facts.length, isAfresh));
+            List<KeyRow> all = rowOrder.update(changed, byColumn, sortsAll);
+            List<KeyRow> passed = wanted.equals(KeyFilter.NONE) ? all : rowOrder.passing(wanted.at(now, names));
+            fx.execute(() -> ordered(passed, all.size(), isAfresh));
         });
     }
 
-    private static KeyRow[] order(RowFacts[] facts, Predicate<RowFacts> filter, Comparator<ObservedKey> byColumn) {
-        RowFacts[] passing = Arrays.stream(facts).filter(filter).toArray(RowFacts[]::new);
-        Arrays.sort(passing, Comparator.comparing(RowFacts::state, byColumn.thenComparing(ObservedKey::key)));
-        return Arrays.stream(passing).map(RowFacts::row).toArray(KeyRow[]::new);
-    }
+    private void ordered(List<KeyRow> order, int all, boolean isAfresh) {
 
-    private void ordered(KeyRow[] order, int all, boolean isAfresh) {
-        ordering = false;
         total.set(all);
-        passing.set(order.length);
-        KeyRow[] next = isAfresh
-                ? order
-                : steady.arrange(shown, order, selectedKey.get(), row -> rows.getOrDefault(row.key(), row));
+        passing.set(order.size());
+        shown.swap(next -> {
+            if (isAfresh) {
+                order.forEach(next::add);
+            } else {
+                steady.arrange(shown, order, selectedKey.get(), rows::current, next);
+            }
+        });
         // Rows that are out of their places go there once they are let go, also on a quiet server.
-        valuesChanged |= !Arrays.equals(next, order);
-        shown.swap(next);
+        valuesChanged |= !shown.hasOrder(order);
+        ordering = false;
     }
 }

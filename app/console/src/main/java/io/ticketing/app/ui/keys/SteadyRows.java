@@ -1,14 +1,11 @@
 package io.ticketing.app.ui.keys;
 
 import io.ticketing.protocol.Key;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,34 +36,42 @@ final class SteadyRows {
     }
 
     /**
-     * The sorted rows around those that stay; these move up only when there are too few to stand above them.
+     * Adds to the empty {@code next} the sorted rows around those that stay; these move up only when there are too few to stand above them.
      *
      * @param current the row that the key of a shown one has by now
      */
-    KeyRow[] arrange(List<KeyRow> shown, KeyRow[] sorted, @Nullable Key selected, UnaryOperator<KeyRow> current) {
+    void arrange(
+            RowList shown,
+            List<KeyRow> sorted,
+            @Nullable Key selected,
+            UnaryOperator<KeyRow> current,
+            List<KeyRow> next) {
         int held = nanoTime.getAsLong() - heldUntilNanos < 0 ? heldRows : 0;
-        Map<Key, Integer> places = new LinkedHashMap<>();
-        for (int i = 0; i < shown.size(); i++) {
-            if (i < held
-                    || i == pointedAt
-                    || (selected != null && selected.equals(shown.get(i).key()))) {
-                places.put(shown.get(i).key(), i);
+        IntStream below = IntStream.of(pointedAt, shown.placeOf(selected))
+                .filter(place -> place >= held)
+                .sorted()
+                .distinct();
+        int[] places = IntStream.concat(IntStream.range(0, held), below)
+                .filter(place -> place < shown.size())
+                .toArray();
+        if (places.length == 0) {
+            sorted.forEach(next::add);
+            return;
+        }
+        List<KeyRow> staying =
+                Arrays.stream(places).mapToObj(shown::get).map(current).toList();
+        staying.forEach(row -> row.isSteady = true);
+
+        int placed = 0;
+        for (KeyRow row : sorted) {
+            while (placed < places.length && places[placed] == next.size()) {
+                next.add(staying.get(placed++));
+            }
+            if (!row.isSteady) {
+                next.add(row);
             }
         }
-        if (places.isEmpty()) {
-            return sorted;
-        }
-        Iterator<KeyRow> others = Arrays.stream(sorted)
-                .filter(row -> !places.containsKey(row.key()))
-                .iterator();
-        List<KeyRow> next = new ArrayList<>(sorted.length);
-        for (int place : places.values()) {
-            while (next.size() < place && others.hasNext()) {
-                next.add(others.next());
-            }
-            next.add(current.apply(shown.get(place)));
-        }
-        others.forEachRemaining(next::add);
-        return next.toArray(KeyRow[]::new);
+        next.addAll(staying.subList(placed, places.length));
+        staying.forEach(row -> row.isSteady = false);
     }
 }

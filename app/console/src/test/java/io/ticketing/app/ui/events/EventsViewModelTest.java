@@ -146,6 +146,7 @@ class EventsViewModelTest {
                 ConsoleState.EMPTY,
                 false,
                 false,
+                List.of(),
                 Map.of(),
                 List.of(before, after),
                 0,

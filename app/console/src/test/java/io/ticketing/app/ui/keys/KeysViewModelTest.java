@@ -12,10 +12,16 @@ import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.ui.kit.WindowClocks;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.protocol.Key;
+import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class KeysViewModelTest {
@@ -210,6 +216,55 @@ class KeysViewModelTest {
 
         assertThat(model.shown().get(0).shownKey()).isEqualTo("a\\tb\\u{202E}");
         assertThat(model.shown().get(0).key().text()).isEqualTo("a\tb\u202E");
+    }
+
+    @Test
+    void whateverComesChangesAndGoesTheOrderIsThatOfSortingAllAnew() {
+        Random random = new Random(1);
+        Map<String, Integer> tokens = new TreeMap<>();
+        for (int round = 0; round < 200; round++) {
+            int sign = round / 50 % 2 == 0 ? 1 : -1;
+            model.sortBy("TOKEN", sign > 0);
+            for (int change = 0; change < 10; change++) {
+                String key = "k" + random.nextInt(40);
+                int token = random.nextInt(5);
+                if (token == 0) {
+                    tokens.remove(key);
+                    gone(key);
+                } else {
+                    tokens.put(key, token);
+                    accept(false, held(key, token, now));
+                }
+            }
+            passSeconds(1);
+
+            assertThat(shownKeys())
+                    .isEqualTo(tokens.entrySet().stream()
+                            .sorted(Comparator.comparingInt(entry -> sign * entry.getValue()))
+                            .map(Map.Entry::getKey)
+                            .toList());
+        }
+    }
+
+    @Test
+    void aLargeSnapshotIsLeftToTheWorkerAndWhatFollowsItDoesNotOvertakeIt() {
+        Queue<Runnable> worker = new ArrayDeque<>();
+        KeysViewModel large =
+                new KeysViewModel(WindowClocks.ofPresent(() -> now), NameTable.EMPTY, worker::add, Runnable::run);
+        List<ObservedKey> all = IntStream.rangeClosed(0, KeysViewModel.MOST_ROWS_AT_ONCE)
+                .mapToObj(i -> held("k" + i, 1, now))
+                .toList();
+
+        large.accept(new Frame(ConsoleState.EMPTY, true, false, all, Map.of(), List.of(), 0, Optional.empty()));
+        large.accept(new Frame(ConsoleState.EMPTY, false, false, Map.of(Key.of("k0"), Optional.empty()), List.of(), 0));
+
+        assertThat(large.row(Key.of("k1"))).isEmpty();
+        assertThat(large.isEmpty()).as("nobody is told that no key is held").isFalse();
+        while (!worker.isEmpty()) {
+            worker.remove().run();
+        }
+        assertThat(large.shown()).hasSize(all.size() - 1);
+        assertThat(large.shown().getFirst().shownKey()).isEqualTo("k1");
     }
 
     private List<String> shownKeys() {

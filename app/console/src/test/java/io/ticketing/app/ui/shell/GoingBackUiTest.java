@@ -1,11 +1,11 @@
 package io.ticketing.app.ui.shell;
 
-import io.ticketing.app.past.PastReplay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.archive.EventLine;
 import io.ticketing.app.past.HistoryRecordings;
+import io.ticketing.app.past.PastReplay;
 import io.ticketing.app.recording.Recording;
 import io.ticketing.app.replay.StoreSeeker;
 import io.ticketing.app.settings.ProfileLink;
@@ -219,16 +219,17 @@ class GoingBackUiTest {
                 .toList();
     }
 
-@Test
-void theFilesOfAPastGoWhenItIsClosed() {
-console.connect(target);
-awaitKey(Key.of("today"));
-PastReplay past = HistoryRecordings.replayAt(console.past.live(), whileHeld).join();
-Path files = past.replay().recorded().file().getParent();
-assertThat(files).isNotEmptyDirectory();
+    @Test
+    void theFilesOfAPastGoWhenItIsClosed() {
+        console.connect(target);
+        awaitKey(Key.of("today"));
+        PastReplay past =
+                HistoryRecordings.replayAt(console.past.live(), whileHeld).join();
+        Path files = past.replay().recorded().file().getParent();
+        assertThat(files).isNotEmptyDirectory();
 
-past.close();
+        past.close();
 
-await().untilAsserted(() -> assertThat(files).doesNotExist());
-}
+        await().untilAsserted(() -> assertThat(files).doesNotExist());
+    }
 }

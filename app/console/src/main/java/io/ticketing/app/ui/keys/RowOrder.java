@@ -1,0 +1,67 @@
+package io.ticketing.app.ui.keys;
+
+import io.ticketing.observer.ObservedKey;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+
+/**
+ * All rows, sorted. While the column stays the same, only rows that changed are compared. Its lists are used again, since arrays of a
+ * million rows stay on the heap for long. One thread at a time.
+ */
+final class RowOrder {
+    private final List<KeyRow> sorted = new ArrayList<>();
+    private final List<KeyRow> passing = new ArrayList<>();
+
+    /**
+     * The order after these rows came, changed or went; equal rows stand by name. Valid until the next call.
+     *
+     * @param isNewColumn whether {@code byColumn} orders differently than at the last call
+     */
+    List<KeyRow> update(List<KeyRow> changed, Comparator<ObservedKey> byColumn, boolean isNewColumn) {
+        Comparator<KeyRow> order = (one, other) -> {
+            ObservedKey first = Objects.requireNonNull(one.sortedBy);
+            ObservedKey second = Objects.requireNonNull(other.sortedBy);
+            int result = byColumn.compare(first, second);
+            return result != 0 ? result : first.key().compareTo(second.key());
+        };
+
+        changed.forEach(row -> row.sortedBy = null);
+        KeyRow[] moved = changed.stream().filter(row -> !row.isGone()).toArray(KeyRow[]::new);
+        sorted.removeIf(row -> row.sortedBy == null);
+        if (isNewColumn) {
+            sorted.sort(order);
+        }
+        for (KeyRow row : moved) {
+            row.sortedBy = row.state();
+        }
+        Arrays.sort(moved, order);
+        insert(moved, order);
+        return sorted;
+    }
+
+    /** From the last to the first, so that each of the other rows is shifted once. */
+    private void insert(KeyRow[] moved, Comparator<KeyRow> order) {
+        int end = sorted.size();
+        sorted.addAll(Arrays.asList(moved));
+        for (int i = moved.length - 1; i >= 0; i--) {
+            int found = Collections.binarySearch(sorted.subList(0, end), moved[i], order);
+            int place = found < 0 ? -found - 1 : found;
+            for (; end > place; end--) {
+                sorted.set(end + i, sorted.get(end - 1));
+            }
+            sorted.set(place + i, moved[i]);
+        }
+    }
+
+    /** In their order. Valid until the next call. */
+    List<KeyRow> passing(Predicate<KeyRow> filter) {
+        passing.clear();
+        sorted.stream().filter(filter).forEachOrdered(passing::add);
+        return passing;
+    }
+}

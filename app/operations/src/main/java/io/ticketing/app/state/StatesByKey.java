@@ -1,0 +1,148 @@
+package io.ticketing.app.state;
+
+import io.ticketing.observer.ObservedKey;
+import io.ticketing.protocol.Key;
+import java.util.AbstractMap;
+import java.util.AbstractSet;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A hash table in arrays, without an object for each entry: a console has several copies of the table, and the collector would spend
+ * seconds on their millions of nodes. As a map it is read-only. One thread at a time.
+ */
+final class StatesByKey extends AbstractMap<Key, ObservedKey> {
+    private static final int NONE = -1;
+    private static final int LEAST_BUCKETS = 16;
+
+    /** Clients choose the keys, and could choose many of one {@link Key#hashCode}. */
+    private static final long MULTIPLIER = ThreadLocalRandom.current().nextLong() | 1;
+
+    private final List<ObservedKey> states;
+
+    /** By bucket, the place of its first state. */
+    private int[] first;
+
+    /** By place, that of the next state in the same bucket. */
+    private int[] next;
+
+    StatesByKey(int expected) {
+        states = new ArrayList<>(expected);
+        index(expected + expected / 4 + LEAST_BUCKETS);
+    }
+
+    private void index(int buckets) {
+        first = new int[buckets];
+        next = new int[buckets];
+        Arrays.fill(first, NONE);
+        for (int place = 0; place < states.size(); place++) {
+            link(place);
+        }
+    }
+
+    /** In place of its key's earlier state. */
+    void set(ObservedKey state) {
+        int place = placeOf(state.key());
+        if (place != NONE) {
+            states.set(place, state);
+            return;
+        }
+        if (states.size() == next.length) {
+            index(2 * next.length);
+        }
+        states.add(state);
+        link(states.size() - 1);
+    }
+
+    /** The last state moves into the gap. */
+    void delete(Key key) {
+        int place = placeOf(key);
+        if (place == NONE) {
+            return;
+        }
+        unlink(place);
+        int last = states.size() - 1;
+        if (place != last) {
+            unlink(last);
+            states.set(place, states.get(last));
+            link(place);
+        }
+        states.removeLast();
+    }
+
+    private void link(int place) {
+        int bucket = bucketOf(states.get(place).key());
+        next[place] = first[bucket];
+        first[bucket] = place;
+    }
+
+    private void unlink(int place) {
+        int bucket = bucketOf(states.get(place).key());
+        int before = first[bucket];
+        if (before == place) {
+            first[bucket] = next[place];
+            return;
+        }
+        while (next[before] != place) {
+            before = next[before];
+        }
+        next[before] = next[place];
+    }
+
+    private int placeOf(Key key) {
+        int place = first[bucketOf(key)];
+        while (place != NONE && !states.get(place).key().equals(key)) {
+            place = next[place];
+        }
+        return place;
+    }
+
+    private int bucketOf(Key key) {
+        long hash = key.length();
+        for (int i = 0; i < key.length(); i++) {
+            hash = (Long.rotateLeft(hash, 29) ^ key.byteAt(i)) * MULTIPLIER;
+        }
+        return (int) Math.unsignedMultiplyHigh(hash, first.length);
+    }
+
+    @Override
+    public @Nullable ObservedKey get(Object wanted) {
+        int place = wanted instanceof Key key ? placeOf(key) : NONE;
+        return place == NONE ? null : states.get(place);
+    }
+
+    @Override
+    public boolean containsKey(Object wanted) {
+        return get(wanted) != null;
+    }
+
+    @Override
+    public Collection<ObservedKey> values() {
+        return Collections.unmodifiableList(states);
+    }
+
+    @Override
+    public Set<Map.Entry<Key, ObservedKey>> entrySet() {
+        return new AbstractSet<>() {
+            @Override
+            public Iterator<Map.Entry<Key, ObservedKey>> iterator() {
+                return states.stream()
+                        .map(state -> Map.entry(state.key(), state))
+                        .iterator();
+            }
+
+            @Override
+            public int size() {
+                return states.size();
+            }
+        };
+    }
+}
