@@ -1,11 +1,11 @@
 package io.ticketing.app.console;
 
-import io.ticketing.app.drill.DrillResults;
 import io.ticketing.app.archive.DiskArchive;
 import io.ticketing.app.audit.AuditFile;
 import io.ticketing.app.audit.AuditTrail;
 import io.ticketing.app.demo.Story;
 import io.ticketing.app.desktop.NotifySend;
+import io.ticketing.app.drill.DrillResults;
 import io.ticketing.app.drill.DrillRunner;
 import io.ticketing.app.drill.Drills;
 import io.ticketing.app.fx.FxBridge;
