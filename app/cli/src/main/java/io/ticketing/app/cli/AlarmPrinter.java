@@ -1,5 +1,9 @@
 package io.ticketing.app.cli;
 
+import java.util.List;
+import io.ticketing.app.names.NamedFields;
+import io.ticketing.app.names.Names;
+import io.ticketing.app.names.NameTable;
 import io.ticketing.app.threshold.Alarm;
 import io.ticketing.app.threshold.AlarmSubject;
 import io.ticketing.app.threshold.AlarmWords;
@@ -16,9 +20,9 @@ final class AlarmPrinter {
     private static final double NANOS_PER_SECOND = 1e9;
 
     private final AlarmWords words = new AlarmWords();
-    private final Printer out;
+    private final Printer out; private final Names names;
 
-    AlarmPrinter(Printer out) {
+    AlarmPrinter(Printer out, Names names) { this.names = names;
         this.out = out;
     }
 
@@ -45,11 +49,11 @@ final class AlarmPrinter {
                 Formats.timeOfDay(when.wallMillis()),
                 alarm.stands() ? "started" : "ended",
                 alarm.threshold().text(),
-                words.about(alarm),
-                words.worst(alarm) + lasted);
+                words.about(alarm, NameTable.EMPTY),
+                words.worst(alarm) + lasted) + (alarm.about() instanceof AlarmSubject.OfKey(Key key) ? NamedFields.behindLine(List.of(key), "", names).stripTrailing() : "");
     }
 
-    private static Map<String, Object> json(Alarm alarm) {
+    private Map<String, Object> json(Alarm alarm) {
         Map<String, Object> object = new LinkedHashMap<>();
         Moment when = alarm.end().orElse(alarm.start());
         object.put("time", Instant.ofEpochMilli(when.wallMillis()).toString());
@@ -57,7 +61,7 @@ final class AlarmPrinter {
         object.put("number", alarm.number());
         object.put("threshold", alarm.threshold().text());
         switch (alarm.about()) {
-            case AlarmSubject.OfKey(Key key) -> object.put("key", key.text());
+            case AlarmSubject.OfKey(Key key) -> object.putAll(NamedFields.json(key, names));
             case AlarmSubject.OfNode(HostPort client) -> object.put("node", client.toString());
             case AlarmSubject.OfServer _ -> {}
         }

@@ -1,5 +1,7 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.names.NamedFields;
+import io.ticketing.app.names.Names;
 import io.ticketing.app.compare.AlignedMoment;
 import io.ticketing.app.compare.KeyFigures;
 import io.ticketing.app.compare.KeyPair;
@@ -25,7 +27,7 @@ final class ComparisonReport {
 
     private ComparisonReport() {}
 
-    static void print(Printer out, RecordingTotals first, RecordingTotals second, List<KeyFigures> keys) {
+    static void print(Printer out, RecordingTotals first, RecordingTotals second, List<KeyFigures> keys, Names names) {
         out.line(row("", name(first), name(second)));
         out.line(row("length", seconds(first.lengthNanos() / 1_000_000), seconds(second.lengthNanos() / 1_000_000)));
         out.line(row("events", count(first.events()), count(second.events())));
@@ -49,10 +51,14 @@ final class ComparisonReport {
                 "EXPIRED",
                 "WAIT P99",
                 "HOLD P99"));
-        keys.forEach(key -> out.line(line(key, keyColumns)));
+        keys.forEach(key -> out.line(line(key, keyColumns) + service(key.key(), names)));
     }
 
-    private static int keyColumns(Stream<Key> keys) {
+    private static String service(Key key, Names names) {
+return names.ofKey(key.text()).map(service -> " (" + service.name() + ")").orElse("");
+}
+
+private static int keyColumns(Stream<Key> keys) {
         return TerminalText.widest(keys.map(KeyText::escaped), KEY_COLUMNS, KeyTable.MOST_KEY_COLUMNS);
     }
 
@@ -107,7 +113,7 @@ final class ComparisonReport {
         return first.equals(second) ? first : first + "→" + second;
     }
 
-    static Map<String, ?> json(RecordingTotals first, RecordingTotals second, List<KeyFigures> keys) {
+    static Map<String, ?> json(RecordingTotals first, RecordingTotals second, List<KeyFigures> keys, Names names) {
         Map<String, Object> object = new LinkedHashMap<>();
         object.put("first", json(first));
         object.put("second", json(second));
@@ -115,12 +121,19 @@ final class ComparisonReport {
                 "keys",
                 keys.stream()
                         .map(key ->
-                                Printer.object("key", key.key().text(), "first", key.first(), "second", key.second()))
+                                json(key, names))
                         .toList());
         return object;
     }
 
-    private static Map<String, ?> json(RecordingTotals recording) {
+    private static Map<String, ?> json(KeyFigures key, Names names) {
+Map<String, Object> object = new LinkedHashMap<>(NamedFields.json(key.key(), names));
+object.put("first", key.first());
+object.put("second", key.second());
+return object;
+}
+
+private static Map<String, ?> json(RecordingTotals recording) {
         Map<String, Object> object = new LinkedHashMap<>();
         object.put("file", recording.file().toString());
         object.put("lengthMillis", recording.lengthNanos() / 1_000_000);
@@ -131,7 +144,7 @@ final class ComparisonReport {
     }
 
     /** Only these keys of the moment. */
-    static void print(Printer out, AlignedMoment then, List<KeyPair> keys) {
+    static void print(Printer out, AlignedMoment then, List<KeyPair> keys, Names names) {
         int keyColumns = keyColumns(keys.stream().map(KeyPair::key));
         out.line(sides(keyColumns, "KEY", "FIRST", "SECOND", "DIFFERS"));
         keys.forEach(key -> out.line(sides(
@@ -139,7 +152,7 @@ final class ComparisonReport {
                 KeyText.escaped(key.key()),
                 side(key.first(), then.first().nowNanos()),
                 side(key.second(), then.second().nowNanos()),
-                String.join(", ", differences(key)))));
+                String.join(", ", differences(key))) + service(key.key(), names)));
     }
 
     private static String sides(int keyColumns, String key, String first, String second, String differs) {
@@ -167,12 +180,12 @@ final class ComparisonReport {
                 .orElse("-");
     }
 
-    static Map<String, ?> json(AlignedMoment then, KeyPair key) {
+    static Map<String, ?> json(AlignedMoment then, KeyPair key, Names names) {
         Map<String, Object> object = new LinkedHashMap<>();
-        object.put("key", key.key().text());
+        object.putAll(NamedFields.json(key.key(), names));
         object.put("differs", differences(key));
-        key.first().ifPresent(there -> object.put("first", KeyColumns.ALL.json(there, then.first())));
-        key.second().ifPresent(there -> object.put("second", KeyColumns.ALL.json(there, then.second())));
+        key.first().ifPresent(there -> object.put("first", KeyColumns.ALL.json(there, then.first(), names)));
+        key.second().ifPresent(there -> object.put("second", KeyColumns.ALL.json(there, then.second(), names)));
         return object;
     }
 }

@@ -1,5 +1,7 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.names.NamedFields;
+import io.ticketing.app.names.Names;
 import io.ticketing.app.archive.EventLine;
 import io.ticketing.app.export.Csv;
 import io.ticketing.app.export.Instants;
@@ -21,10 +23,10 @@ import java.util.function.Predicate;
 /** Prints tables as CSV, with the names of the columns once; times as this machine's zone has them. */
 final class CsvPrinter {
     private final Csv csv = new Csv(ZoneId.systemDefault());
-    private final PrintWriter out;
+    private final PrintWriter out; private final Names names;
     private boolean hasHeader;
 
-    CsvPrinter(PrintWriter out) {
+    CsvPrinter(PrintWriter out, Names names) { this.names = names;
         this.out = out;
     }
 
@@ -43,7 +45,7 @@ final class CsvPrinter {
         print(EventColumns.LIVE.sheet(Rows.of(lines)));
     }
 
-    private void print(Sheet<?> sheet) {
+    private void print(Sheet<?> plain) { Sheet<?> sheet = NamedFields.addTo(plain, names);
         if (!hasHeader) {
             hasHeader = true;
             out.print(csv.header(sheet));

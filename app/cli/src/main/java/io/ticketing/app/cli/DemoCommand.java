@@ -1,5 +1,6 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.names.NameTable;
 import io.ticketing.app.console.ConsoleLauncher;
 import io.ticketing.app.demo.Story;
 import io.ticketing.app.intent.Sandbox;
@@ -80,7 +81,7 @@ final class DemoCommand extends BaseCommand {
 
         try (ObservedTable observed = ObservedTable.at(target, filter.subscription(!table))) {
             return table
-                    ? new TerminalWatch(observed, filter, errors())
+                    ? new TerminalWatch(observed, filter, NameTable.EMPTY, errors())
                             .named("demo on " + target.client())
                             .run(endAfter.seconds())
                     : new EventPrinter(observed, filter.checkedKeys(), words(), errors()).run(endAfter.seconds());

@@ -1,5 +1,7 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.names.Names;
+import io.ticketing.app.names.NameTable;
 import io.ticketing.app.archive.EventWords;
 import io.ticketing.app.table.EventColumns;
 import io.ticketing.app.words.Formats;
@@ -15,15 +17,15 @@ final class EventPrinter {
     private final Predicate<Key> passes;
     private final Printer out;
     private final Optional<CsvPrinter> table;
-    private final Printer err;
+    private final Names names; private final Printer err;
     private final EventWords words = new EventWords();
 
     EventPrinter(ObservedTable observed, Predicate<Key> passes, Printer out, Printer err) {
-        this(observed, passes, out, Optional.empty(), err);
+        this(observed, passes, out, Optional.empty(), NameTable.EMPTY, err);
     }
 
     /** @param table where events go instead, if they are wanted as CSV */
-    EventPrinter(ObservedTable observed, Predicate<Key> passes, Printer out, Optional<CsvPrinter> table, Printer err) {
+    EventPrinter(ObservedTable observed, Predicate<Key> passes, Printer out, Optional<CsvPrinter> table, Names names, Printer err) { this.names = names;
         this.observed = observed;
         this.passes = passes;
         this.out = out;
@@ -67,9 +69,9 @@ final class EventPrinter {
 
     private void print(ObservedEvent event, String node) {
         if (out.isJson()) {
-            out.document(EventColumns.json(event, node));
+            out.document(EventColumns.json(event, node, names));
         } else {
-            out.line(words.line(event));
+            out.line(words.line(event, names));
         }
     }
 }

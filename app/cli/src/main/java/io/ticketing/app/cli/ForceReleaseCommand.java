@@ -1,5 +1,7 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.names.NameTable;
+import io.ticketing.app.names.Names;
 import io.ticketing.app.state.RequestStatus;
 import io.ticketing.app.state.RequestStatus.After;
 import io.ticketing.client.ClientOptions;
@@ -56,7 +58,7 @@ final class ForceReleaseCommand extends BaseCommand {
     @Mixin
     private KeyArgument keyArgument = new KeyArgument();
 
-    private Key key = Key.of("-");
+    private Key key = Key.of("-"); private Names names = NameTable.EMPTY;
 
     @Override
     ExitCode run() throws InterruptedException {
@@ -66,7 +68,7 @@ final class ForceReleaseCommand extends BaseCommand {
                     ExitCode.USAGE, "--yes needs --token: name the token that you saw, so that nobody else is hit.");
         }
         // Before the question: a token that cannot be read is told before anybody says yes.
-        ClientOptions client = server.clientOptions();
+        ClientOptions client = server.clientOptions(); names = server.names();
         ObserverSubscription subscription =
                 ObserverSubscription.EVERYTHING.withoutEvents().withQueuesOf(Set.of(key));
         try (ObservedTable observed = ObservedTable.at(server.observedTarget(), subscription)) {
@@ -152,8 +154,8 @@ final class ForceReleaseCommand extends BaseCommand {
     }
 
     /** Addresses are not replicated: a follower or a new leader has none. */
-    private static String who(ObservedHolder holder) {
-        return holder.address().isEmpty() ? "a client of unknown address" : holder.address();
+    private String who(ObservedHolder holder) {
+        return holder.address().isEmpty() ? "a client of unknown address" : names.client(holder.address());
     }
 
     /** The key, or the whole set that goes with it. */
@@ -161,18 +163,18 @@ final class ForceReleaseCommand extends BaseCommand {
         return seen.grantedKeys().keys().stream().map(Key::toString).collect(Collectors.joining(" + "));
     }
 
-    private static String nextWords(ObservedKey seen) {
+    private String nextWords(ObservedKey seen) {
         if (seen.waiters() == 0) {
             return "Nobody waits for it.";
         }
         return seen.queue().stream()
                 .findFirst()
-                .map(ForceReleaseCommand::nextWords)
+                .map(this::nextWords)
                 .orElseGet(() -> seen.waiters() + " wait for it.");
     }
 
-    private static String nextWords(ObservedWaiter next) {
-        return "It goes to " + next.address() + " (owner " + Long.toUnsignedString(next.owner()) + ") next.";
+    private String nextWords(ObservedWaiter next) {
+        return "It goes to " + names.client(next.address()) + " (owner " + Long.toUnsignedString(next.owner()) + ") next.";
     }
 
     private ExitCode released(Audit audit, ObservedTable observed, long token) throws InterruptedException {

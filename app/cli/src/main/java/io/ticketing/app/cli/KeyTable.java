@@ -1,5 +1,9 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.table.Columns;
+import io.ticketing.app.names.Service;
+import io.ticketing.app.names.Names;
+import io.ticketing.app.export.Cell;
 import io.ticketing.app.table.Column;
 import io.ticketing.app.table.KeyColumns;
 import io.ticketing.observer.ObservedKey;
@@ -30,10 +34,10 @@ final class KeyTable {
     }
 
     /** Prints the table with nothing cut, so that a key can be searched for and copied. */
-    static void print(Printer out, List<ObservedKey> keys, long nowNanos) {
+    static void print(Printer out, List<ObservedKey> keys, long nowNanos, Names names) {
         KeyTable table = new KeyTable(false);
         table.fit(KEY, keys, KEY_COLUMNS, MOST_KEY_COLUMNS);
-        out.line(table.header());
+        table.addNames(keys, names, Integer.MAX_VALUE); out.line(table.header());
         keys.forEach(key -> out.line(table.line(key, nowNanos)));
     }
 
@@ -41,25 +45,35 @@ final class KeyTable {
      * For a screen of so many columns: keys get the room that the other columns leave, and are cut there. A narrow screen
      * does without what stands behind the token, so that tokens stay whole.
      */
-    static KeyTable fitting(List<ObservedKey> keys, int columns) {
+    static KeyTable fitting(List<ObservedKey> keys, int columns, Names names) {
         KeyTable table = new KeyTable(true);
         table.fit(TOKEN, keys, TOKEN.heading().length(), TOKEN.characters());
         int keyColumns = table.fit(KEY, keys, LEAST_KEY_COLUMNS, KEY_COLUMNS);
-        if (table.header().length() > columns) {
+        if (table.width() > columns) {
             ALL.subList(ALL.indexOf(TOKEN) + 1, ALL.size()).forEach(table.widths::remove);
         }
-        int room = columns - table.header().length() + keyColumns;
+        table.addNames(keys, names, columns); int room = columns - table.width() + keyColumns;
         table.fit(KEY, keys, Math.clamp(room, LEAST_KEY_COLUMNS, KEY_COLUMNS), room);
         return table;
     }
 
-    private int fit(Column<ObservedKey> column, List<ObservedKey> keys, int least, int most) {
+    /** Behind the other columns, which so keep their places for scripts; each only if a line of so many columns has room for it. */
+private void addNames(List<ObservedKey> keys, Names names, int columns) {
+if (names.isEmpty()) { return; }
+for (Column<ObservedKey> column : new ServiceColumns(names).inTerminal()) {
+fit(column, keys, column.heading().length(), -column.characters()); if (width() > columns) { widths.remove(column); }
+}
+}
+
+private int fit(Column<ObservedKey> column, List<ObservedKey> keys, int least, int most) {
         int width = TerminalText.widest(keys.stream().map(key -> column.printedText(key, 0)), least, most);
         widths.put(column, width);
         return width;
     }
 
-    String header() {
+    private int width() { return widths.values().stream().mapToInt(width -> width + 1).sum() - 1; }
+
+String header() {
         return line(Column::heading);
     }
 
@@ -79,4 +93,11 @@ final class KeyTable {
         }
         return cuts ? TerminalText.left(text, width) : TerminalText.padded(text, width);
     }
+
+private static final class ServiceColumns extends Columns<ObservedKey> {
+ServiceColumns(Names names) {
+field("", key -> Cell.text(names.ofKey(key.key().text()).map(Service::name).orElse(""))).printed("SERVICE", -24);
+field("", key -> Cell.text(key.holder() == null ? "" : names.clientName(key.holder().address()).orElse(""))).printed("CLIENT", -24);
+}
+}
 }

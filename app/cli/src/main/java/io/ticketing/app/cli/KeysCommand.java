@@ -1,5 +1,6 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.names.Names;
 import io.ticketing.app.export.Instants;
 import io.ticketing.app.table.KeyColumns;
 import io.ticketing.observer.ObservedKey;
@@ -56,16 +57,16 @@ final class KeysCommand extends BaseCommand {
 
     private void print(List<ObservedKey> keys) {
         Instants now = new Instants(System.nanoTime(), System.currentTimeMillis());
-        if (csv) {
-            new CsvPrinter(out()).keys(keys, now);
+        Names names = server.names(); if (csv) {
+            new CsvPrinter(out(), names).keys(keys, now);
             return;
         }
         if (json) {
             words().document(keys.stream()
-                    .map(key -> KeyColumns.ALL.json(key, now))
+                    .map(key -> KeyColumns.ALL.json(key, now, names))
                     .toList());
             return;
         }
-        KeyTable.print(words(), keys, now.nowNanos());
+        KeyTable.print(words(), keys, now.nowNanos(), names);
     }
 }

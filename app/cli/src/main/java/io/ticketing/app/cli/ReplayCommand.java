@@ -1,5 +1,7 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.names.Names;
+import io.ticketing.app.names.NameTable;
 import io.ticketing.app.archive.EventWords;
 import io.ticketing.app.compare.AlignedMoment;
 import io.ticketing.app.compare.Comparison;
@@ -86,7 +88,7 @@ final class ReplayCommand extends BaseCommand {
     private boolean csv;
 
     private final EventWords eventWords = new EventWords();
-    private Predicate<Key> wanted = _ -> true;
+    private Predicate<Key> wanted = _ -> true; private Names names = NameTable.EMPTY;
 
     @Override
     ExitCode run() {
@@ -96,7 +98,7 @@ final class ReplayCommand extends BaseCommand {
         }
         wanted = filter.checkedKeys();
         try (Recording recording = Recording.open(file)) {
-            warn(file, recording.flaws());
+            warn(file, recording.flaws()); if (!recording.nodes().isEmpty()) { names = SavedNames.of(StoreSeeker.targetOf(recording), this::warn); }
             if (other != null) {
                 compare(recording, other);
             } else if (at == null) {
@@ -139,9 +141,9 @@ final class ReplayCommand extends BaseCommand {
                 .filter(key -> wanted.test(key.key()))
                 .toList();
         if (json) {
-            words().document(ComparisonReport.json(comparison.first(), comparison.second(), keys));
+            words().document(ComparisonReport.json(comparison.first(), comparison.second(), keys, names));
         } else {
-            ComparisonReport.print(words(), comparison.first(), comparison.second(), keys);
+            ComparisonReport.print(words(), comparison.first(), comparison.second(), keys, names);
         }
     }
 
@@ -159,17 +161,17 @@ final class ReplayCommand extends BaseCommand {
                 .toList();
         if (json) {
             words().document(keys.stream()
-                    .map(key -> ComparisonReport.json(then, key))
+                    .map(key -> ComparisonReport.json(then, key, names))
                     .toList());
         } else {
-            ComparisonReport.print(words(), then, keys);
+            ComparisonReport.print(words(), then, keys, names);
         }
     }
 
     private void events(Recording recording) {
         long beganNanos = System.nanoTime();
         Printer out = new Printer(out(), json);
-        CsvPrinter table = new CsvPrinter(out());
+        CsvPrinter table = new CsvPrinter(out(), names);
         recording.forEach(entry -> {
             if (entry.signal() instanceof ObserverSignal.Events batch) {
                 await(beganNanos, entry.atNanos() - recording.startNanos());
@@ -195,9 +197,9 @@ final class ReplayCommand extends BaseCommand {
         }
         batch.events().stream().filter(this::passes).forEach(event -> {
             if (json) {
-                out.document(EventColumns.json(event, entry.node().toString()));
+                out.document(EventColumns.json(event, entry.node().toString(), names));
             } else {
-                out.line(eventWords.line(event));
+                out.line(eventWords.line(event, names));
             }
         });
     }
@@ -238,15 +240,15 @@ final class ReplayCommand extends BaseCommand {
                         .toList());
         Instants then = new Instants(atNanos, recording.wallMillis(atNanos));
         if (csv) {
-            new CsvPrinter(out()).keys(keys, then);
+            new CsvPrinter(out(), names).keys(keys, then);
             return;
         }
         if (json) {
             words().document(keys.stream()
-                    .map(key -> KeyColumns.ALL.json(key, then))
+                    .map(key -> KeyColumns.ALL.json(key, then, names))
                     .toList());
             return;
         }
-        KeyTable.print(words(), keys, atNanos);
+        KeyTable.print(words(), keys, atNanos, names);
     }
 }

@@ -1,5 +1,6 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.names.Names;
 import io.ticketing.app.keyring.TokenSafe;
 import io.ticketing.app.settings.Profile;
 import io.ticketing.app.settings.SettingsFile;
@@ -109,7 +110,10 @@ final class ServerOption extends CommandPart {
         }
     }
 
-    NettyTicketingClient openClient() {
+    /** Reads them from the disk. */
+Names names() { return SavedNames.of(target(), this::warn); }
+
+NettyTicketingClient openClient() {
         return NettyTicketingClient.open(clientOptions());
     }
 

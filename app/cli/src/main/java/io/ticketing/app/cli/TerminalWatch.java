@@ -1,5 +1,6 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.names.Names;
 import io.ticketing.app.table.KeyColumns;
 import io.ticketing.app.words.Formats;
 import io.ticketing.observer.ObservedKey;
@@ -20,13 +21,13 @@ final class TerminalWatch {
 
     private final ObservedTable observed;
     private final FilterOption filter;
-    private final Printer err;
+    private final Names names; private final Printer err;
     private final boolean colours = StandardStreams.allowsColour();
     private String name = "";
     private boolean typing;
     private volatile boolean quit;
 
-    TerminalWatch(ObservedTable observed, FilterOption filter, Printer err) {
+    TerminalWatch(ObservedTable observed, FilterOption filter, Names names, Printer err) { this.names = names;
         this.observed = observed;
         this.filter = filter;
         this.err = err;
@@ -122,7 +123,7 @@ final class TerminalWatch {
         List<AttributedString> lines = new ArrayList<>();
         lines.add(styled(title(keys.size()), AttributedStyle.BOLD, width));
         List<ObservedKey> shown = keys.stream().limit(Math.max(0, height - 3)).toList();
-        KeyTable table = KeyTable.fitting(shown, width - 1);
+        KeyTable table = KeyTable.fitting(shown, width - 1, names);
         lines.add(styled(table.header(), AttributedStyle.DEFAULT.faint(), width));
         shown.forEach(key -> lines.add(styled(table.line(key, now), styleOf(key, now), width)));
         while (lines.size() < height) {

@@ -1,5 +1,6 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.names.Names;
 import io.ticketing.app.intent.Watching;
 import io.ticketing.app.state.Store;
 import io.ticketing.app.state.Target;
@@ -67,13 +68,13 @@ final class WatchCommand extends BaseCommand {
         try (ObservedTable observed = ObservedTable.at(server.observedTarget(), filter.subscription(asLines))) {
             return asLines
                     ? eventPrinter(observed).run(endAfter.seconds())
-                    : new TerminalWatch(observed, filter, errors()).run(endAfter.seconds());
+                    : new TerminalWatch(observed, filter, server.names(), errors()).run(endAfter.seconds());
         }
     }
 
     private EventPrinter eventPrinter(ObservedTable observed) {
-        Optional<CsvPrinter> table = csv ? Optional.of(new CsvPrinter(out())) : Optional.empty();
-        return new EventPrinter(observed, filter.checkedKeys(), new Printer(out(), json), table, errors());
+        Names names = server.names(); Optional<CsvPrinter> table = csv ? Optional.of(new CsvPrinter(out(), names)) : Optional.empty();
+        return new EventPrinter(observed, filter.checkedKeys(), new Printer(out(), json), table, names, errors());
     }
 
     private ExitCode failIf() throws InterruptedException {
@@ -83,7 +84,7 @@ final class WatchCommand extends BaseCommand {
         ThresholdMonitor monitor = new ThresholdMonitor(filter.checkedKeys());
 
         FailIf judge = new FailIf(
-                thresholds, monitor, new AlarmPrinter(new Printer(out(), json)), errors(), now(), endAfter.seconds());
+                thresholds, monitor, new AlarmPrinter(new Printer(out(), json), server.names()), errors(), now(), endAfter.seconds());
         try (Store store = new Store(System::nanoTime)) {
             var _ = store.listen((state, changes) -> monitor.accept(state, changes, System.nanoTime()));
             return watch(store, judge);

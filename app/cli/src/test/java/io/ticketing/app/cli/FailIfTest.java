@@ -1,5 +1,6 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.names.NameTable;
 import static io.ticketing.app.Observed.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -19,7 +20,7 @@ class FailIfTest {
         return new FailIf(
                 Thresholds.of(thresholds),
                 server.monitor,
-                new AlarmPrinter(new Printer(new PrintWriter(out), json)),
+                new AlarmPrinter(new Printer(new PrintWriter(out), json), NameTable.EMPTY),
                 new Printer(new PrintWriter(err), false),
                 server.moment(),
                 seconds);

@@ -1,5 +1,9 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.names.NameRow;
+import io.ticketing.app.names.Service;
+import io.ticketing.app.names.NameTable;
+import io.ticketing.app.names.Names;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.Observed;
@@ -13,8 +17,8 @@ class KeyTableTest {
         String name = "eu-west/payments/settlement/batch-2026-12-24/customer-1002";
         ObservedKey key = Observed.held(name, 1, 0);
 
-        assertThat(KeyTable.fitting(List.of(key), 160).line(key, 0)).startsWith(name + " ");
-        assertThat(KeyTable.fitting(List.of(key), 120).line(key, 0))
+        assertThat(KeyTable.fitting(List.of(key), 160, NameTable.EMPTY).line(key, 0)).startsWith(name + " ");
+        assertThat(KeyTable.fitting(List.of(key), 120, NameTable.EMPTY).line(key, 0))
                 .contains("…")
                 .hasSizeBetween(119, 120);
     }
@@ -23,7 +27,7 @@ class KeyTableTest {
     void aTerminalOfEightyColumnsShowsALongTokenWhole() {
         ObservedKey key = Observed.held("eu-west/payments/settlement/batch", 1_030_931_200_005_012L, 0);
 
-        assertThat(KeyTable.fitting(List.of(key), 79).line(key, 0))
+        assertThat(KeyTable.fitting(List.of(key), 79, NameTable.EMPTY).line(key, 0))
                 .startsWith("eu-west/payments/")
                 .endsWith(" 1030931200005012")
                 .hasSize(79);
@@ -31,9 +35,18 @@ class KeyTableTest {
 
     @Test
     void aShortTokenLeavesItsRoomToTheHolder() {
-        assertThat(KeyTable.fitting(List.of(Observed.held("order:42", 7, 0)), 79)
+        assertThat(KeyTable.fitting(List.of(Observed.held("order:42", 7, 0)), 79, NameTable.EMPTY)
                         .header())
                 .contains("WAITING TOKEN HOLDER")
                 .hasSize(79);
     }
+
+@Test
+void namesGiveWayBeforeTheHolderDoes() {
+List<ObservedKey> keys = List.of(Observed.held("order:42", 7, 0));
+Names names = new NameTable(List.of(new NameRow("order:", "", new Service("shop", "", "", ""))));
+
+assertThat(KeyTable.fitting(keys, 120, names).line(keys.getFirst(), 0)).endsWith(" shop    -");
+assertThat(KeyTable.fitting(keys, 79, names).header()).contains("HOLDER").endsWith("ROW");
+}
 }

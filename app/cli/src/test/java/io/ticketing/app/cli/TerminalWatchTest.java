@@ -1,5 +1,6 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.names.NameTable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -60,7 +61,7 @@ class TerminalWatchTest {
                 server.observerAddress().orElseThrow());
         try (ObservedTable observed = ObservedTable.at(target, options.filter.subscription(false))) {
             Printer err = new Printer(new PrintWriter(new StringWriter()), false);
-            return new TerminalWatch(observed, options.filter, err).run(terminal, 60);
+            return new TerminalWatch(observed, options.filter, NameTable.EMPTY, err).run(terminal, 60);
         } catch (IOException | InterruptedException bug) {
             throw new AssertionError(bug);
         }

@@ -1,5 +1,7 @@
 package io.ticketing.app.archive;
 
+import io.ticketing.app.names.NamedFields;
+import io.ticketing.app.names.Names;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import io.ticketing.observer.ObservedEvent;
@@ -67,9 +69,9 @@ public final class EventWords {
     }
 
     /** A whole line for the clipboard. */
-    public String line(EventLine line) {
+    public String line(EventLine line, Names names) {
         return switch (line) {
-            case EventLine.Happened(ObservedEvent event, var _) -> line(event);
+            case EventLine.Happened(ObservedEvent event, var _) -> line(event, names);
             case EventLine.Gap gap -> texts.text("missed", Formats.count(gap.missed()));
             case EventLine.Source source -> texts.text("source", source.node());
             case EventLine.Began _ -> texts.text("began");
@@ -77,7 +79,7 @@ public final class EventWords {
     }
 
     /** A whole line for the clipboard, its parts apart by tabs. */
-    public String line(ObservedEvent event) {
+    public String line(ObservedEvent event, Names names) {
         return String.join(
                 "\t",
                 Formats.timeOfDay(event.wallMillis()),
@@ -86,6 +88,6 @@ public final class EventWords {
                 token(event),
                 Formats.unsigned(event.owner()),
                 event.address(),
-                what(event));
+                what(event)) + NamedFields.behindLine(event.keys(), event.address(), names);
     }
 }

@@ -1,5 +1,9 @@
 package io.ticketing.app.names;
 
+import io.ticketing.app.export.Rows;
+import java.util.Map;
+import io.ticketing.app.export.JsonRows;
+import java.time.ZoneOffset;
 import io.ticketing.app.export.Cell;
 import io.ticketing.app.export.Exportable;
 import io.ticketing.app.export.Sheet;
@@ -52,10 +56,23 @@ public final class NamedFields {
     }
 
     private static TableSnapshot named(TableSnapshot table, Names names) {
-        return names.isEmpty() ? table : () -> widened(table.sheet(), names);
+        return names.isEmpty() ? table : () -> addTo(table.sheet(), names);
     }
 
-    private static <R> Sheet<R> widened(Sheet<R> sheet, Names names) {
+    /** What follows a line of tab-separated parts: the service of its keys, then that of its client. Nothing without names. */
+public static String behindLine(List<Key> keys, String address, Names names) {
+return names.isEmpty() ? "" : "\t" + service("keys", Cell.keys(keys), names).map(Service::name).orElse("") + "\t" + names.clientName(address).orElse("");
+}
+
+/** The field {@code key} of a JSON object, and those of its names. */
+public static Map<String, Object> json(Key key, Names names) {
+Sheet<Key> sheet = new Sheet<>(List.of(new Sheet.Field<Key>("key", Cell.OfKey::new)), Rows.of(List.of(key)));
+return new JsonRows(ZoneOffset.UTC).printed(addTo(sheet, names), key);
+}
+
+/** The same table; while there are names, with their fields behind its own. */
+public static <R> Sheet<R> addTo(Sheet<R> sheet, Names names) {
+if (names.isEmpty()) { return sheet; }
         List<Sheet.Field<R>> fields = new ArrayList<>(sheet.fields());
         for (Sheet.Field<R> field : sheet.fields()) {
             if (isNamed(field.name())) {

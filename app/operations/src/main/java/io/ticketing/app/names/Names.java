@@ -18,12 +18,15 @@ public interface Names {
     /** Whether nothing can have a name. */
     boolean isEmpty();
 
-    /** A client as it is shown: "billing (10.0.3.7:4000)", by service or else reverse name; the address without either. */
+    /** The service of this {@code host:port} or host, or else its reverse name. */
+default Optional<String> clientName(String address) {
+return ofAddress(address).map(Service::name).or(() -> hostName(address));
+}
+
+/** A client as it is shown: "billing (10.0.3.7:4000)", by service or else reverse name; the address without either. */
     default String client(String address) {
         String shown = KeyText.escaped(address);
-        return ofAddress(address)
-                .map(Service::name)
-                .or(() -> hostName(address))
+        return clientName(address)
                 .map(name -> name + " (" + shown + ")")
                 .orElse(shown);
     }

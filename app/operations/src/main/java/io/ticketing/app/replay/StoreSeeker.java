@@ -49,13 +49,15 @@ public final class StoreSeeker {
         this.recording = recording;
         this.historyNanos = historyNanos;
         this.mostBytes = mostBytes;
-        this.target = new Target(
-                String.valueOf(recording.path().getFileName()),
-                recording.nodes().stream().map(node -> new Endpoint(node, node)).toList(),
-                Tokens.NONE);
+        this.target = targetOf(recording);
         this.nowNanos = recording.startNanos();
         this.cursor = recording.cursorAt(nowNanos, 0, 0);
     }
+
+/** The server of a recording that has nodes, known by their observer addresses alone. */
+public static Target targetOf(Recording recording) {
+return new Target(String.valueOf(recording.path().getFileName()), recording.nodes().stream().map(node -> new Endpoint(node, node)).toList(), Tokens.NONE);
+}
 
     /** What the recording feeds. */
     public Store store() {

@@ -1,5 +1,6 @@
 package io.ticketing.app.settings;
 
+import io.ticketing.app.state.Target;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.file.TextFile;
 import io.ticketing.file.UserFolders;
@@ -96,7 +97,15 @@ public final class SettingsFile {
         return Files.exists(path) ? profiles(parse(path)) : Profiles.NONE;
     }
 
-    private static Profiles profiles(ObjectNode file) throws SettingsJson.Malformed {
+    /** The file with the names of this server, if it has one. Leaves damaged settings where they are. */
+public Optional<String> namesFileOf(Target target) throws IOException {
+if (!Files.exists(path)) { return Optional.empty(); }
+ObjectNode file = parse(path);
+// Most users have no names, and their commands need not wait for all settings to be read.
+return file.path("names").isEmpty() ? Optional.empty() : Optional.of(SettingsJson.read(file, Settings.class).namesOf(target).file()).filter(name -> !name.isEmpty());
+}
+
+private static Profiles profiles(ObjectNode file) throws SettingsJson.Malformed {
         JsonNode listed = file.path("profiles");
         if (Migrations.isNewer(file)
                 && !(listed.isArray() && listed.valueStream().allMatch(SettingsFile::hasMarksInPlace))) {

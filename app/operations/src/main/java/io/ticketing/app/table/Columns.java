@@ -1,5 +1,7 @@
 package io.ticketing.app.table;
 
+import io.ticketing.app.names.NamedFields;
+import io.ticketing.app.names.Names;
 import io.ticketing.app.export.Cell;
 import io.ticketing.app.export.Instants;
 import io.ticketing.app.export.JsonRows;
@@ -98,7 +100,7 @@ public abstract class Columns<R> {
     }
 
     /** A row as commands print it in JSON, with times in UTC. */
-    public final Map<String, Object> json(R row, Instants now) {
-        return new JsonRows(ZoneOffset.UTC).printed(sheet(List.of(), now), row);
+    public final Map<String, Object> json(R row, Instants now, Names names) {
+        return new JsonRows(ZoneOffset.UTC).printed(NamedFields.addTo(sheet(List.of(), now), names), row);
     }
 }

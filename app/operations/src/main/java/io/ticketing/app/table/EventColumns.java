@@ -1,5 +1,7 @@
 package io.ticketing.app.table;
 
+import io.ticketing.app.names.NameTable;
+import io.ticketing.app.names.Names;
 import io.ticketing.app.archive.EventLine;
 import io.ticketing.app.archive.EventWords;
 import io.ticketing.app.export.Cell;
@@ -61,8 +63,8 @@ public final class EventColumns extends Columns<EventLine> {
     }
 
     /** An event that this node told, as commands print it in JSON. */
-    public static Map<String, Object> json(ObservedEvent event, String node) {
-        return LIVE.json(new EventLine.Happened(event, node), new Instants(0, 0));
+    public static Map<String, Object> json(ObservedEvent event, String node, Names names) {
+        return LIVE.json(new EventLine.Happened(event, node), new Instants(0, 0), names);
     }
 
     private static Column.Text<EventLine> text(Function<ObservedEvent, String> text) {
@@ -70,7 +72,7 @@ public final class EventColumns extends Columns<EventLine> {
     }
 
     private static String what(EventLine line, EventWords words) {
-        return line instanceof EventLine.Happened happened ? words.what(happened.event()) : words.line(line);
+        return line instanceof EventLine.Happened happened ? words.what(happened.event()) : words.line(line, NameTable.EMPTY);
     }
 
     private static String owner(EventLine line, LongFunction<String> words) {

@@ -1,5 +1,6 @@
 package io.ticketing.app.threshold;
 
+import io.ticketing.app.names.Names;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.HostPort;
@@ -19,9 +20,9 @@ public final class AlarmWords {
     private final Texts texts = Texts.beside(AlarmWords.class);
 
     /** What it is about, as it may be shown. */
-    public String about(Alarm alarm) {
+    public String about(Alarm alarm, Names names) {
         return switch (alarm.about()) {
-            case AlarmSubject.OfKey(Key key) -> KeyText.escaped(key);
+            case AlarmSubject.OfKey(Key key) -> names.key(key);
             case AlarmSubject.OfNode(HostPort client) -> client.toString();
             case AlarmSubject.OfServer _ -> texts.text("about.server");
         };
@@ -76,18 +77,18 @@ public final class AlarmWords {
     }
 
     /** Alarms that started, in a line; at least one. */
-    public String notice(List<Alarm> started) {
+    public String notice(List<Alarm> started, Names names) {
         Alarm first = started.getFirst();
         return started.size() == 1
                 ? texts.text(
                         "notice.one",
-                        about(first),
+                        about(first, names),
                         worst(first),
                         first.threshold().text())
                 : texts.text(
                         "notice.many",
                         Formats.count(started.size()),
-                        about(first),
+                        about(first, names),
                         worst(first),
                         first.threshold().text());
     }

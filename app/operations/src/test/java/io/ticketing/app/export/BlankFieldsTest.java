@@ -1,5 +1,6 @@
 package io.ticketing.app.export;
 
+import io.ticketing.app.names.NameTable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.archive.EventLine;
@@ -27,7 +28,7 @@ class BlankFieldsTest {
         ObservedHolder holder = new ObservedHolder(5, 1, 0, "", 1, 1, 0, WireVersion.V0_3);
         ObservedKey key =
                 new ObservedKey(KEY, ObservedKey.Holding.HELD, holder, 0, 0, 0, MatrixRow.A1, List.of(), List.of());
-        assertThat(KeyColumns.ALL.json(key, NOW))
+        assertThat(KeyColumns.ALL.json(key, NOW, NameTable.EMPTY))
                 .containsEntry("connection", "0")
                 .containsEntry("address", "");
         assertThat(exported(KeyColumns.ALL.sheet(List.of(key), NOW)))
@@ -58,7 +59,7 @@ class BlankFieldsTest {
                 0,
                 0,
                 WireVersion.V0_3);
-        assertThat(EventColumns.json(expiry, "")).containsEntry("address", "");
+        assertThat(EventColumns.json(expiry, "", NameTable.EMPTY)).containsEntry("address", "");
         assertThat(exported(EventColumns.LIVE.sheet(List.of(new EventLine.Happened(expiry, "")), NOW)))
                 .contains("EXPIRED")
                 .doesNotContain("address");

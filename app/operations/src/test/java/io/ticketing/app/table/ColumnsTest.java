@@ -1,5 +1,6 @@
 package io.ticketing.app.table;
 
+import io.ticketing.app.names.NameTable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.Observed;
@@ -30,7 +31,7 @@ class ColumnsTest {
         assertThat(Stream.of(10, 0, 9).sorted(column.order(true, 0))).containsExactly(0, 9, 10);
         assertThat(columns.inTerminal().getFirst().printedText(2048, 0)).isEqualTo("2048");
         assertThat(Written.csv(columns.sheet(List.of(2048), NOW))).containsExactly("queueCapacity", "2048");
-        assertThat(columns.json(2048, NOW)).isEqualTo(Map.of("queueCapacity", 2048L));
+        assertThat(columns.json(2048, NOW, NameTable.EMPTY)).isEqualTo(Map.of("queueCapacity", 2048L));
     }
 
     @Test
@@ -44,7 +45,7 @@ class ColumnsTest {
 
     @Test
     void aKeyInJsonHasTextsForNumbersOf64BitsAndTimesInUtc() {
-        assertThat(KeyColumns.ALL.json(Observed.held("a", -1, 40 * Observed.SECOND), NOW))
+        assertThat(KeyColumns.ALL.json(Observed.held("a", -1, 40 * Observed.SECOND), NOW, NameTable.EMPTY))
                 .containsEntry("key", "a")
                 .containsEntry("fencingToken", "18446744073709551615")
                 .containsEntry("connection", "7")
@@ -56,7 +57,7 @@ class ColumnsTest {
 
     @Test
     void anEventInJsonSaysWhoToldItAndLeavesOutTokensThatItHasNot() {
-        assertThat(EventColumns.json(Observed.granted(18, "k", 5), "n2"))
+        assertThat(EventColumns.json(Observed.granted(18, "k", 5), "n2", NameTable.EMPTY))
                 .containsEntry("time", "2025-12-01T12:00:00.018Z")
                 .containsEntry("keys", List.of("k"))
                 .containsEntry("fencingToken", "5")

@@ -1,5 +1,6 @@
 package io.ticketing.app.ui.alarms;
 
+import io.ticketing.app.names.Names;
 import io.ticketing.app.threshold.Alarm;
 import io.ticketing.app.threshold.AlarmWords;
 import io.ticketing.app.threshold.Alarms;
@@ -18,7 +19,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignB;
 public final class AlarmBell {
     private final AlarmNotices notices = new AlarmNotices();
     private final AlarmWords words = new AlarmWords();
-    private final Alarms alarms;
+    private final Alarms alarms; private final Names names;
     private final BooleanSupplier isQuiet;
     private final Consumer<String> tell;
     private final Texts texts = Texts.beside(AlarmBell.class);
@@ -31,8 +32,8 @@ public final class AlarmBell {
      * @param tell says a line outside the view
      * @param open leads to the alarms
      */
-    public AlarmBell(Alarms alarms, BooleanSupplier isQuiet, Consumer<String> tell, Runnable open) {
-        this.alarms = alarms;
+    public AlarmBell(Alarms alarms, Names names, BooleanSupplier isQuiet, Consumer<String> tell, Runnable open) {
+        this.alarms = alarms; this.names = names;
         this.isQuiet = isQuiet;
         this.tell = tell;
         this.badge = Buttons.badge("alarm-badge", texts.text("badge.hint"), MaterialDesignB.BELL_RING, open);
@@ -50,7 +51,7 @@ public final class AlarmBell {
         badge.setText(count == 0 ? "" : texts.text("badge", Formats.count(count)));
         List<Alarm> due = notices.due(now, nowNanos);
         if (!due.isEmpty() && !isQuiet.getAsBoolean()) {
-            tell.accept(words.notice(due));
+            tell.accept(words.notice(due, names));
         }
     }
 }

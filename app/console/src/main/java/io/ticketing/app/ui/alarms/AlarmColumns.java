@@ -18,9 +18,7 @@ public final class AlarmColumns extends Columns<Alarm> {
         shown(
                         "ABOUT",
                         210,
-                        (alarm, _) -> alarm.about() instanceof AlarmSubject.OfKey of
-                                ? names.key(of.key())
-                                : words.about(alarm))
+                        (alarm, _) -> words.about(alarm, names))
                 .styled("subject-cell");
         field("started", alarm -> time(alarm.start()))
                 .shown("STARTED", 110, (alarm, now) -> words.when(alarm.start(), now));

@@ -39,7 +39,7 @@ public final class DetailsView extends StackPane {
     private final QueueChart chart = new QueueChart(texts);
     private final Supplier<Instants> moment;
     private final QueueList queue;
-    private final LastEvents events = new LastEvents(texts);
+    private final LastEvents events;
     private final FlowPane actions = new FlowPane(6, 6);
     private @Nullable KeyDetails shown;
 
@@ -47,7 +47,7 @@ public final class DetailsView extends StackPane {
      * @param moment the one that is shown
      * @param openTimeLine leads to that of the selected key
      */
-    public DetailsView(DetailsViewModel model, Names names, Supplier<Instants> moment, Runnable openTimeLine) {
+    public DetailsView(DetailsViewModel model, Names names, Supplier<Instants> moment, Runnable openTimeLine) { this.events = new LastEvents(texts, names);
         this.model = model;
         this.moment = moment;
         this.facts = new HolderFacts(texts, names);

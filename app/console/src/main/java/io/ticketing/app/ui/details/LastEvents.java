@@ -1,5 +1,6 @@
 package io.ticketing.app.ui.details;
 
+import io.ticketing.app.names.Names;
 import io.ticketing.app.archive.EventWords;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.words.Formats;
@@ -16,10 +17,10 @@ import javafx.scene.layout.VBox;
 
 /** The last events of the key, newest first, each with its row, its token and what happened. */
 final class LastEvents extends VBox {
-    private final Texts texts;
+    private final Texts texts; private final Names names;
     private final EventWords words = new EventWords();
 
-    LastEvents(Texts texts) {
+    LastEvents(Texts texts, Names names) { this.names = names;
         this.texts = texts;
         getStyleClass().add("key-events");
     }
@@ -36,7 +37,7 @@ final class LastEvents extends VBox {
         Label time = Labels.of(Formats.timeOfDay(event.wallMillis()), "event-time");
         Label what = new Label(words.what(event));
         what.setMinWidth(0);
-        what.setTooltip(new Tooltip(words.line(event)));
+        what.setTooltip(new Tooltip(words.line(event, names)));
         HBox happened = new HBox(6, time, Labels.of(words.row(event), "row-badge"), what);
         happened.maxWidthProperty().bind(widthProperty());
         // A token that does not fit goes to the next line in one piece.

@@ -1,5 +1,7 @@
 package io.ticketing.app.ui.events;
 
+import io.ticketing.app.names.Service;
+import io.ticketing.app.names.Names;
 import io.ticketing.app.archive.EventLine;
 import io.ticketing.app.archive.EventWords;
 import io.ticketing.app.insight.Subject;
@@ -16,12 +18,13 @@ import java.util.function.Predicate;
 
 /**
  * Which events are wanted: those that pass every part. Gaps pass wherever their time does, so that nothing looks complete that
- * is not. Immutable; any thread.
+ * is not. Immutable but for the names; any thread.
  *
  * @param words each somewhere in the event, in lower case
  * @param key in the name of one of its keys, in lower case; empty for any
  * @param token granted, released or current, or the one before it; unsigned
  * @param node in the name of who told it, in lower case; empty for any
+ * @param names words are looked for in the services and teams of keys and clients too
  */
 record EventFilter(
         List<String> words,
@@ -31,7 +34,7 @@ record EventFilter(
         Optional<MatrixRow> row,
         Optional<ObservedEvent.Kind> outcome,
         String node,
-        Times times)
+        Times times, Names names)
         implements Predicate<EventLine> {
     private static final EventWords WORDS = new EventWords();
 
@@ -82,8 +85,14 @@ record EventFilter(
         return wanted.isEmpty() || event.keys().stream().anyMatch(key -> within(wanted, KeyText.escaped(key)));
     }
 
-    private static boolean has(ObservedEvent event, String word) {
-        return hasKey(event, word)
+    /** Not in host names: a search would tell the name server of every client that there ever was. */
+private boolean hasService(ObservedEvent event, String word) {
+Predicate<Service> fits = service -> within(word, service.name()) || within(word, service.team());
+return names.ofAddress(event.address()).filter(fits).isPresent()
+|| event.keys().stream().anyMatch(one -> names.ofKey(one.text()).filter(fits).isPresent());
+}
+
+private boolean has(ObservedEvent event, String word) { return hasKey(event, word) || (!names.isEmpty() && hasService(event, word))
                 || within(word, event.address())
                 || within(word, WORDS.row(event))
                 || within(word, WORDS.outcome(event.kind()))

@@ -1,5 +1,6 @@
 package io.ticketing.app.ui.events;
 
+import io.ticketing.app.names.Names;
 import io.ticketing.app.time.TimeText;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.protocol.MatrixRow;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** What events are looked for by, as it is typed and chosen. What cannot be read hides nothing. On the JavaFX thread. */
 final class EventFilterForm {
     private final InstantSource wall;
-    private final ZoneId zone;
+    private final ZoneId zone; private final Names names;
     private final Map<Field, StringProperty> fields = new EnumMap<>(Field.class);
     private final ObjectProperty<@Nullable MatrixRow> row = new SimpleObjectProperty<>();
     private final ObjectProperty<ObservedEvent.@Nullable Kind> outcome = new SimpleObjectProperty<>();
@@ -51,7 +52,7 @@ final class EventFilterForm {
      * @param wall what times are counted back from
      * @param zone of times that name none
      */
-    EventFilterForm(InstantSource wall, ZoneId zone) {
+    EventFilterForm(InstantSource wall, ZoneId zone, Names names) { this.names = names;
         this.wall = wall;
         this.zone = zone;
         for (Field field : Field.values()) {
@@ -126,7 +127,7 @@ final class EventFilterForm {
                 EventFilter.whole(text(Field.NODE)),
                 new EventFilter.Times(
                         time(Field.FROM).orElse(Long.MIN_VALUE),
-                        time(Field.UNTIL).orElse(Long.MAX_VALUE))));
+                        time(Field.UNTIL).orElse(Long.MAX_VALUE)), names));
     }
 
     private String text(Field field) {

@@ -35,6 +35,6 @@ final class EventTable extends LiveTable<EventLine> {
 
     void copySelected() {
         Clipboards.copy(
-                getSelectionModel().getSelectedItems().stream().map(words::line).collect(Collectors.joining("\n")));
+                getSelectionModel().getSelectedItems().stream().map(line -> words.line(line, names())).collect(Collectors.joining("\n")));
     }
 }

@@ -1,5 +1,6 @@
 package io.ticketing.app.ui.events;
 
+import io.ticketing.app.names.Names;
 import io.ticketing.app.archive.EventLine;
 import io.ticketing.app.export.Rows;
 import io.ticketing.app.export.TableSnapshot;
@@ -53,8 +54,8 @@ public final class EventsViewModel {
      * @param worker looks through what is in memory
      * @param fx brings what was found back to the JavaFX thread
      */
-    public EventsViewModel(InstantSource wall, Executor worker, Executor fx) {
-        this.form = new EventFilterForm(wall, ZoneId.systemDefault());
+    public EventsViewModel(InstantSource wall, Names names, Executor worker, Executor fx) {
+        this.form = new EventFilterForm(wall, ZoneId.systemDefault(), names);
         this.worker = worker;
         this.fx = fx;
         form.filterProperty().addListener(_ -> search());

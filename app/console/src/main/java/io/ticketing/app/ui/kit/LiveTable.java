@@ -85,7 +85,8 @@ public class LiveTable<R> extends TableView<R> {
         root.getProperties().put(Names.class, names);
     }
 
-    private Names names() {
+    /** Those of the window that it is in. */
+protected final Names names() {
         return getScene() != null && getScene().getRoot().getProperties().get(Names.class) instanceof Names names
                 ? names
                 : NameTable.EMPTY;

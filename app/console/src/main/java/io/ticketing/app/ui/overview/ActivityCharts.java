@@ -96,7 +96,7 @@ public final class ActivityCharts {
                 alarm.start().nanos(),
                 "▲",
                 Ink.ALARM,
-                texts.text("note.alarm", alarm.threshold().text(), new AlarmWords().about(alarm)),
+                texts.text("note.alarm", alarm.threshold().text(), new AlarmWords().about(alarm, situation.names())),
                 alarm.about() instanceof AlarmSubject.OfKey(Key key) ? Optional.of(key) : Optional.empty());
     }
 

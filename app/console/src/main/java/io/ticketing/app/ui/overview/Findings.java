@@ -156,7 +156,7 @@ final class Findings {
         List<Key> keys = alarm.about() instanceof AlarmSubject.OfKey(Key key) ? List.of(key) : List.of();
         if (keys.isEmpty() || explained.addAll(keys)) {
             String about =
-                    keys.isEmpty() ? alarmWords.about(alarm) : situation.names().key(keys.getFirst());
+                    alarmWords.about(alarm, situation.names());
             String kind =
                     switch (alarm.threshold()) {
                         case Threshold.Waiters _ -> "waiters";

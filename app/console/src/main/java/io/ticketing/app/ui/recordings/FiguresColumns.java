@@ -1,5 +1,6 @@
 package io.ticketing.app.ui.recordings;
 
+import io.ticketing.app.export.Cell;
 import io.ticketing.app.insight.Totals;
 import io.ticketing.app.table.Column;
 import io.ticketing.app.table.Columns;
@@ -14,7 +15,7 @@ import java.util.function.ToLongFunction;
 final class FiguresColumns extends Columns<FiguresRow> {
 
     FiguresColumns() {
-        shown("key", 170, (row, _) -> row.key().map(KeyText::escaped).orElse(texts().text("compare.all")));
+        field("key", row -> row.key().<Cell>map(Cell.OfKey::new).orElse(Cell.NOTHING)).shown("key", 170, (row, _) -> row.key().map(KeyText::escaped).orElse(texts().text("compare.all")));
         pair("grants", Totals::grants, Formats::count);
         pair("timeouts", Totals::timeOuts, Formats::count);
         pair("busy", Totals::busy, Formats::count);

@@ -1,5 +1,6 @@
 package io.ticketing.app.ui.timeline;
 
+import io.ticketing.app.names.NamedFields;
 import io.ticketing.app.insight.Bar;
 import io.ticketing.app.insight.ClockSet;
 import io.ticketing.app.insight.Gap;
@@ -89,7 +90,7 @@ final class TimeLineWords {
                 Formats.timeOfDay(model.wallAt(bar.fromNanos())),
                 Formats.timeOfDay(model.wallAt(end)),
                 Long.toString((end - bar.fromNanos()) / 1_000),
-                texts.text("outcome." + bar.outcome()));
+                texts.text("outcome." + bar.outcome())) + NamedFields.behindLine(bar.keys(), bar.address(), names);
     }
 
     String name(Subject subject) {

@@ -1,5 +1,7 @@
 package io.ticketing.app.ui.events;
 
+import io.ticketing.app.names.NameTable;
+import io.ticketing.history.OrderSearch.Found;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.Observed;
@@ -19,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class ArchiveViewModelTest {
     private static final int EVENTS = 5_000;
 
-    private final EventFilterForm form = new EventFilterForm(InstantSource.system(), ZoneOffset.UTC);
+    private final EventFilterForm form = new EventFilterForm(InstantSource.system(), ZoneOffset.UTC, NameTable.EMPTY);
     private final ArchiveViewModel model = new ArchiveViewModel(form, new Memory(), Runnable::run);
 
     /** Answers at once, from a list. */

@@ -1,5 +1,6 @@
 package io.ticketing.app.ui.events;
 
+import io.ticketing.app.names.NameTable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.EventScript;
@@ -24,7 +25,7 @@ class EventFilterFormTest {
     /** Of token 5 and owner 5000, told by n2. */
     private static final ObservedEvent EVENT = Observed.granted(1, "order:5", 5);
 
-    private final EventFilterForm form = new EventFilterForm(() -> NOW, BERLIN);
+    private final EventFilterForm form = new EventFilterForm(() -> NOW, BERLIN, NameTable.EMPTY);
 
     private boolean passes() {
         return form.filterProperty().get().test(new EventLine.Happened(EVENT, "n2"));

@@ -1,5 +1,6 @@
 package io.ticketing.app.ui.events;
 
+import io.ticketing.app.names.NameTable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.Observed;
@@ -20,7 +21,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class EventsViewModelTest {
-    private final EventsViewModel model = new EventsViewModel(InstantSource.system(), Runnable::run, Runnable::run);
+    private final EventsViewModel model = new EventsViewModel(InstantSource.system(), NameTable.EMPTY, Runnable::run, Runnable::run);
 
     private static EventLine happened(ObservedEvent event) {
         return new EventLine.Happened(event, "");
@@ -97,7 +98,7 @@ class EventsViewModelTest {
     @Test
     void whatComesWhileAWorkerSearchesIsNotLost() {
         Queue<Runnable> work = new ArrayDeque<>();
-        EventsViewModel slow = new EventsViewModel(InstantSource.system(), work::add, Runnable::run);
+        EventsViewModel slow = new EventsViewModel(InstantSource.system(), NameTable.EMPTY, work::add, Runnable::run);
         slow.accept(frame(0, Observed.granted(1, "a", 1), Observed.granted(2, "b", 2)));
         slow.filterProperty().set("a");
         slow.accept(frame(0, Observed.granted(3, "a", 3), Observed.granted(4, "b", 4)));
