@@ -1,5 +1,6 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.app.intent.RequestStatuses;
 import io.ticketing.app.state.RequestStatus;
 import io.ticketing.client.AcquireOutcome;
@@ -84,9 +85,9 @@ final class AcquireCommand extends BaseCommand {
                     client.acquire(new AcquireRequest(KeySet.of(key), waitSeconds, leaseSeconds, asked));
             CompletableFuture.anyOf(reply, toldToEnd).join();
             if (!reply.isDone()) {
-                String sentence = "Told to end while waiting for the lock.";
-                audit.ended(new RequestStatus.Unknown(Problem.verbatim(sentence)));
-                return fail(ExitCode.UNKNOWN, sentence);
+                Problem told = AppProblem.of("audit.interrupted");
+                audit.ended(new RequestStatus.Unknown(told));
+                return fail(ExitCode.UNKNOWN, told.toString());
             }
             AcquireOutcome outcome = reply.join();
             audit.ended(RequestStatuses.acquire(outcome));

@@ -1,5 +1,6 @@
 package io.ticketing.app.sandbox;
 
+import io.ticketing.problem.ProblemException;
 import io.ticketing.app.teaching.ClassRoster;
 import io.ticketing.observer.ObserverClient;
 import io.ticketing.observer.ObserverOptions;
@@ -54,7 +55,7 @@ public final class ClassServer implements AutoCloseable {
                 new ServerConfig(listeners, Optional.of(HostPort.DEFAULT.withPort(0)), LIMITS, ClientToken.NONE);
         return switch (TicketingServer.start(config)) {
             case StartOutcome.Started(TicketingServer started) -> new ClassServer(started, nowNanos);
-            case StartOutcome.Failed(String problem) -> throw new IOException(problem);
+            case StartOutcome.Failed(String problem) -> throw new ProblemException(StartFailure.on(host, problem));
         };
     }
 

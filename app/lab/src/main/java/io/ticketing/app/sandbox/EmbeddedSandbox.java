@@ -70,7 +70,7 @@ public final class EmbeddedSandbox implements Sandbox {
                 announce.accept(announcement(there.target()));
                 yield there;
             }
-            case StartOutcome.Failed(String problem) -> new Start.Failed(Problem.verbatim(problem));
+            case StartOutcome.Failed(String problem) -> new Start.Failed(StartFailure.on(FREE.host(), problem));
         };
     }
 

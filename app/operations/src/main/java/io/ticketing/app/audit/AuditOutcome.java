@@ -1,5 +1,7 @@
 package io.ticketing.app.audit;
 
+import io.ticketing.problem.Problem;
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.app.state.RequestStatus;
 import io.ticketing.app.state.RequestStatus.After;
 
@@ -14,7 +16,7 @@ record AuditOutcome(String word, String tokenAfter, String detail) {
     /** Of a status that is not {@link RequestStatus.Running}. */
     static AuditOutcome of(RequestStatus status) {
         return switch (status) {
-            case RequestStatus.Running _ -> unknown("No reply has come yet.");
+            case RequestStatus.Running _ -> unknown(AppProblem.of("audit.running"));
             case RequestStatus.Granted granted ->
                 new AuditOutcome("granted", Long.toUnsignedString(granted.fencingToken()), "");
             case RequestStatus.TimedOut _ -> plain("timed out");
@@ -26,13 +28,13 @@ record AuditOutcome(String word, String tokenAfter, String detail) {
             case RequestStatus.StillHeld _ -> plain("unknown, still held");
             case RequestStatus.Refused refused ->
                 new AuditOutcome("refused", "", refused.problem().toString());
-            case RequestStatus.Unknown unknown -> unknown(unknown.problem().toString());
-            case RequestStatus.Left _ -> unknown("The console left the server before the reply came.");
+            case RequestStatus.Unknown unknown -> unknown(unknown.problem());
+            case RequestStatus.Left _ -> unknown(AppProblem.of("audit.left"));
         };
     }
 
-    static AuditOutcome unknown(String detail) {
-        return new AuditOutcome("unknown", "", detail);
+    static AuditOutcome unknown(Problem detail) {
+        return new AuditOutcome("unknown", "", detail.toString());
     }
 
     private static AuditOutcome plain(String word) {
@@ -42,9 +44,9 @@ record AuditOutcome(String word, String tokenAfter, String detail) {
     private static AuditOutcome after(String word, After after) {
         return switch (after) {
             case After.NotYetKnown _ -> plain(word);
-            case After.Nobody _ -> new AuditOutcome(word, "", "nobody holds it");
+            case After.Nobody _ -> new AuditOutcome(word, "", AppProblem.of("audit.nobody").toString());
             case After.HeldBy by ->
-                new AuditOutcome(word, Long.toUnsignedString(by.fencingToken()), "held by " + by.address());
+                new AuditOutcome(word, Long.toUnsignedString(by.fencingToken()), AppProblem.of("audit.holder", by.address()).toString());
         };
     }
 }

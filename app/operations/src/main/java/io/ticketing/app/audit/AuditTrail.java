@@ -1,5 +1,6 @@
 package io.ticketing.app.audit;
 
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.app.state.RequestEntry;
 import io.ticketing.app.state.RequestStatus;
 import io.ticketing.app.state.Target;
@@ -115,7 +116,7 @@ public final class AuditTrail implements AutoCloseable {
     private void follow(Followed known, @Nullable RequestEntry entry) {
         if (entry == null) {
             if (known.listed) {
-                unknownUnlessWritten(known, "The console followed it no further.");
+                unknownUnlessWritten(known, AppProblem.of("audit.unfollowed"));
             }
             return;
         }
@@ -125,7 +126,7 @@ public final class AuditTrail implements AutoCloseable {
         }
     }
 
-    private void unknownUnlessWritten(Followed known, String detail) {
+    private void unknownUnlessWritten(Followed known, Problem detail) {
         if (known.written == null) {
             write(known, AuditOutcome.unknown(detail));
         }
@@ -141,7 +142,7 @@ public final class AuditTrail implements AutoCloseable {
     /** Nothing is heard any more: what has no outcome by now is unknown. */
     @Override
     public void close() {
-        followed.values().forEach(known -> unknownUnlessWritten(known, "The console ended before the reply came."));
+        followed.values().forEach(known -> unknownUnlessWritten(known, AppProblem.of("audit.ended")));
         followed.clear();
     }
 }

@@ -1,5 +1,6 @@
 package io.ticketing.app.recording;
 
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.app.state.Changes;
 import io.ticketing.app.state.Target;
 import io.ticketing.observer.ObserverSignal;
@@ -63,7 +64,7 @@ public final class SignalBuffer {
 
     /** A session that ended here must not pass for one that goes on and sees nothing new. */
     public synchronized void closed(Target from, HostPort node) {
-        heard(from, node, new ObserverSignal.Lost(node, "The console looked at it no more.", nanoTime.getAsLong()));
+        heard(from, node, new ObserverSignal.Lost(node, AppProblem.of("recording.left"), nanoTime.getAsLong()));
     }
 
     private void hold(RecordedSignal entry) {

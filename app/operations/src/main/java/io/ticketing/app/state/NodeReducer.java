@@ -1,5 +1,7 @@
 package io.ticketing.app.state;
 
+import io.ticketing.app.words.StoredProblems;
+import io.ticketing.problem.Problem;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Welcome;
@@ -15,13 +17,13 @@ final class NodeReducer {
             case ObserverSignal.Connecting next -> nodes.with(node.withLink(new Link.Connecting(next.attempt())));
             case ObserverSignal.Connected connected ->
                 welcomed(nodes, node, connected.welcome()).read(node, false);
-            case ObserverSignal.Refused refused -> nodes.with(node.withLink(new Link.Refused(refused.problem())));
+            case ObserverSignal.Refused refused -> nodes.with(node.withLink(new Link.Refused(coded(refused.problem()))));
             case ObserverSignal.Silent silent -> nodes.with(node.withLink(new Link.Silent(silent.lastFrameNanos())));
             case ObserverSignal.Heard _ ->
                 nodes.with(node.withLink(
                         nodes.isCluster() || nodes.isRead() ? new Link.Live() : new Link.Connecting(1, true)));
             case ObserverSignal.Lost lost ->
-                nodes.with(node.withLink(new Link.Lost(lost.problem(), lost.nextTryNanos())))
+                nodes.with(node.withLink(new Link.Lost(coded(lost.problem()), lost.nextTryNanos())))
                         .read(node, false);
             case ObserverSignal.Snapshot snapshot ->
                 nodes.with(snapshot(node, snapshot)).read(node, true);
@@ -59,4 +61,9 @@ final class NodeReducer {
                 ? nodes.withDivergences(nodes.divergences().after(node.slot(), checksums.note(node.slot(), figures)))
                 : nodes;
     }
+
+/** One from a recording has lost its code. */
+private static Problem coded(Problem problem) {
+return problem.code().equals("verbatim") ? StoredProblems.read(problem.toString()) : problem;
+}
 }

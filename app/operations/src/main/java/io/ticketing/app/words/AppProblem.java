@@ -9,11 +9,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Makes the problems of the console and the commands, whose words stand in {@code problems.properties} beside it. Any thread. */
 public final class AppProblem {
-    private AppProblem() {}
+    static final String BUNDLE = "io.ticketing.app.words.problems";
+
+private AppProblem() {}
 
     /** That of this code, with a part for each of its places. */
     public static Problem of(String code, @Nullable Object... parts) {
-        return new Problem("io.ticketing.app.words.problems", code, parts);
+        return new Problem(BUNDLE, code, parts);
     }
 
     /** Why a file could not be written, in a few words and without its path. */
