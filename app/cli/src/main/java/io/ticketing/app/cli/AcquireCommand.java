@@ -1,8 +1,8 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.words.AppProblem;
 import io.ticketing.app.intent.RequestStatuses;
 import io.ticketing.app.state.RequestStatus;
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.NettyTicketingClient;

@@ -1,9 +1,8 @@
 package io.ticketing.app.cli;
 
-import java.util.List;
+import io.ticketing.app.names.NameTable;
 import io.ticketing.app.names.NamedFields;
 import io.ticketing.app.names.Names;
-import io.ticketing.app.names.NameTable;
 import io.ticketing.app.threshold.Alarm;
 import io.ticketing.app.threshold.AlarmSubject;
 import io.ticketing.app.threshold.AlarmWords;
@@ -13,6 +12,7 @@ import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Prints each start and end of an alarm as a line. */
@@ -20,9 +20,11 @@ final class AlarmPrinter {
     private static final double NANOS_PER_SECOND = 1e9;
 
     private final AlarmWords words = new AlarmWords();
-    private final Printer out; private final Names names;
+    private final Printer out;
+    private final Names names;
 
-    AlarmPrinter(Printer out, Names names) { this.names = names;
+    AlarmPrinter(Printer out, Names names) {
+        this.names = names;
         this.out = out;
     }
 
@@ -45,12 +47,15 @@ final class AlarmPrinter {
                 .map(end -> ", for " + words.lasted(alarm, end.nanos()))
                 .orElse("");
         return String.join(
-                "\t",
-                Formats.timeOfDay(when.wallMillis()),
-                alarm.stands() ? "started" : "ended",
-                alarm.threshold().text(),
-                words.about(alarm, NameTable.EMPTY),
-                words.worst(alarm) + lasted) + (alarm.about() instanceof AlarmSubject.OfKey(Key key) ? NamedFields.behindLine(List.of(key), "", names).stripTrailing() : "");
+                        "\t",
+                        Formats.timeOfDay(when.wallMillis()),
+                        alarm.stands() ? "started" : "ended",
+                        alarm.threshold().text(),
+                        words.about(alarm, NameTable.EMPTY),
+                        words.worst(alarm) + lasted)
+                + (alarm.about() instanceof AlarmSubject.OfKey(Key key)
+                        ? NamedFields.behindLine(List.of(key), "", names).stripTrailing()
+                        : "");
     }
 
     private Map<String, Object> json(Alarm alarm) {

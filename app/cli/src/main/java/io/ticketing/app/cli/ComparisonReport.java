@@ -1,12 +1,12 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.names.NamedFields;
-import io.ticketing.app.names.Names;
 import io.ticketing.app.compare.AlignedMoment;
 import io.ticketing.app.compare.KeyFigures;
 import io.ticketing.app.compare.KeyPair;
 import io.ticketing.app.compare.RecordingTotals;
 import io.ticketing.app.insight.Totals;
+import io.ticketing.app.names.NamedFields;
+import io.ticketing.app.names.Names;
 import io.ticketing.app.table.KeyColumns;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.protocol.Key;
@@ -55,10 +55,12 @@ final class ComparisonReport {
     }
 
     private static String service(Key key, Names names) {
-return names.ofKey(key.text()).map(service -> " (" + service.name() + ")").orElse("");
-}
+        return names.ofKey(key.text())
+                .map(service -> " (" + service.name() + ")")
+                .orElse("");
+    }
 
-private static int keyColumns(Stream<Key> keys) {
+    private static int keyColumns(Stream<Key> keys) {
         return TerminalText.widest(keys.map(KeyText::escaped), KEY_COLUMNS, KeyTable.MOST_KEY_COLUMNS);
     }
 
@@ -117,23 +119,18 @@ private static int keyColumns(Stream<Key> keys) {
         Map<String, Object> object = new LinkedHashMap<>();
         object.put("first", json(first));
         object.put("second", json(second));
-        object.put(
-                "keys",
-                keys.stream()
-                        .map(key ->
-                                json(key, names))
-                        .toList());
+        object.put("keys", keys.stream().map(key -> json(key, names)).toList());
         return object;
     }
 
     private static Map<String, ?> json(KeyFigures key, Names names) {
-Map<String, Object> object = new LinkedHashMap<>(NamedFields.json(key.key(), names));
-object.put("first", key.first());
-object.put("second", key.second());
-return object;
-}
+        Map<String, Object> object = new LinkedHashMap<>(NamedFields.json(key.key(), names));
+        object.put("first", key.first());
+        object.put("second", key.second());
+        return object;
+    }
 
-private static Map<String, ?> json(RecordingTotals recording) {
+    private static Map<String, ?> json(RecordingTotals recording) {
         Map<String, Object> object = new LinkedHashMap<>();
         object.put("file", recording.file().toString());
         object.put("lengthMillis", recording.lengthNanos() / 1_000_000);
@@ -148,11 +145,12 @@ private static Map<String, ?> json(RecordingTotals recording) {
         int keyColumns = keyColumns(keys.stream().map(KeyPair::key));
         out.line(sides(keyColumns, "KEY", "FIRST", "SECOND", "DIFFERS"));
         keys.forEach(key -> out.line(sides(
-                keyColumns,
-                KeyText.escaped(key.key()),
-                side(key.first(), then.first().nowNanos()),
-                side(key.second(), then.second().nowNanos()),
-                String.join(", ", differences(key))) + service(key.key(), names)));
+                        keyColumns,
+                        KeyText.escaped(key.key()),
+                        side(key.first(), then.first().nowNanos()),
+                        side(key.second(), then.second().nowNanos()),
+                        String.join(", ", differences(key)))
+                + service(key.key(), names)));
     }
 
     private static String sides(int keyColumns, String key, String first, String second, String differs) {

@@ -1,12 +1,12 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.names.NamedFields;
-import io.ticketing.app.names.Names;
 import io.ticketing.app.archive.EventLine;
 import io.ticketing.app.export.Csv;
 import io.ticketing.app.export.Instants;
 import io.ticketing.app.export.Rows;
 import io.ticketing.app.export.Sheet;
+import io.ticketing.app.names.NamedFields;
+import io.ticketing.app.names.Names;
 import io.ticketing.app.table.EventColumns;
 import io.ticketing.app.table.KeyColumns;
 import io.ticketing.observer.ObservedEvent;
@@ -23,10 +23,12 @@ import java.util.function.Predicate;
 /** Prints tables as CSV, with the names of the columns once; times as this machine's zone has them. */
 final class CsvPrinter {
     private final Csv csv = new Csv(ZoneId.systemDefault());
-    private final PrintWriter out; private final Names names;
+    private final PrintWriter out;
+    private final Names names;
     private boolean hasHeader;
 
-    CsvPrinter(PrintWriter out, Names names) { this.names = names;
+    CsvPrinter(PrintWriter out, Names names) {
+        this.names = names;
         this.out = out;
     }
 
@@ -45,7 +47,8 @@ final class CsvPrinter {
         print(EventColumns.LIVE.sheet(Rows.of(lines)));
     }
 
-    private void print(Sheet<?> plain) { Sheet<?> sheet = NamedFields.addTo(plain, names);
+    private void print(Sheet<?> plain) {
+        Sheet<?> sheet = NamedFields.addTo(plain, names);
         if (!hasHeader) {
             hasHeader = true;
             out.print(csv.header(sheet));

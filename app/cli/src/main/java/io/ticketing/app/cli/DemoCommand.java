@@ -1,9 +1,9 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.names.NameTable;
 import io.ticketing.app.console.ConsoleLauncher;
 import io.ticketing.app.demo.Story;
 import io.ticketing.app.intent.Sandbox;
+import io.ticketing.app.names.NameTable;
 import io.ticketing.app.sandbox.EmbeddedSandbox;
 import io.ticketing.app.state.Target;
 import io.ticketing.protocol.HostPort;

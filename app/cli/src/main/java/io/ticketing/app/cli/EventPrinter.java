@@ -1,8 +1,8 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.names.Names;
-import io.ticketing.app.names.NameTable;
 import io.ticketing.app.archive.EventWords;
+import io.ticketing.app.names.NameTable;
+import io.ticketing.app.names.Names;
 import io.ticketing.app.table.EventColumns;
 import io.ticketing.app.words.Formats;
 import io.ticketing.observer.ObservedEvent;
@@ -17,7 +17,8 @@ final class EventPrinter {
     private final Predicate<Key> passes;
     private final Printer out;
     private final Optional<CsvPrinter> table;
-    private final Names names; private final Printer err;
+    private final Names names;
+    private final Printer err;
     private final EventWords words = new EventWords();
 
     EventPrinter(ObservedTable observed, Predicate<Key> passes, Printer out, Printer err) {
@@ -25,7 +26,14 @@ final class EventPrinter {
     }
 
     /** @param table where events go instead, if they are wanted as CSV */
-    EventPrinter(ObservedTable observed, Predicate<Key> passes, Printer out, Optional<CsvPrinter> table, Names names, Printer err) { this.names = names;
+    EventPrinter(
+            ObservedTable observed,
+            Predicate<Key> passes,
+            Printer out,
+            Optional<CsvPrinter> table,
+            Names names,
+            Printer err) {
+        this.names = names;
         this.observed = observed;
         this.passes = passes;
         this.out = out;

@@ -58,7 +58,8 @@ final class ForceReleaseCommand extends BaseCommand {
     @Mixin
     private KeyArgument keyArgument = new KeyArgument();
 
-    private Key key = Key.of("-"); private Names names = NameTable.EMPTY;
+    private Key key = Key.of("-");
+    private Names names = NameTable.EMPTY;
 
     @Override
     ExitCode run() throws InterruptedException {
@@ -68,7 +69,8 @@ final class ForceReleaseCommand extends BaseCommand {
                     ExitCode.USAGE, "--yes needs --token: name the token that you saw, so that nobody else is hit.");
         }
         // Before the question: a token that cannot be read is told before anybody says yes.
-        ClientOptions client = server.clientOptions(); names = server.names();
+        ClientOptions client = server.clientOptions();
+        names = server.names();
         ObserverSubscription subscription =
                 ObserverSubscription.EVERYTHING.withoutEvents().withQueuesOf(Set.of(key));
         try (ObservedTable observed = ObservedTable.at(server.observedTarget(), subscription)) {
@@ -167,14 +169,12 @@ final class ForceReleaseCommand extends BaseCommand {
         if (seen.waiters() == 0) {
             return "Nobody waits for it.";
         }
-        return seen.queue().stream()
-                .findFirst()
-                .map(this::nextWords)
-                .orElseGet(() -> seen.waiters() + " wait for it.");
+        return seen.queue().stream().findFirst().map(this::nextWords).orElseGet(() -> seen.waiters() + " wait for it.");
     }
 
     private String nextWords(ObservedWaiter next) {
-        return "It goes to " + names.client(next.address()) + " (owner " + Long.toUnsignedString(next.owner()) + ") next.";
+        return "It goes to " + names.client(next.address()) + " (owner " + Long.toUnsignedString(next.owner())
+                + ") next.";
     }
 
     private ExitCode released(Audit audit, ObservedTable observed, long token) throws InterruptedException {

@@ -1,10 +1,10 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.table.Columns;
-import io.ticketing.app.names.Service;
-import io.ticketing.app.names.Names;
 import io.ticketing.app.export.Cell;
+import io.ticketing.app.names.Names;
+import io.ticketing.app.names.Service;
 import io.ticketing.app.table.Column;
+import io.ticketing.app.table.Columns;
 import io.ticketing.app.table.KeyColumns;
 import io.ticketing.observer.ObservedKey;
 import java.util.ArrayList;
@@ -37,7 +37,8 @@ final class KeyTable {
     static void print(Printer out, List<ObservedKey> keys, long nowNanos, Names names) {
         KeyTable table = new KeyTable(false);
         table.fit(KEY, keys, KEY_COLUMNS, MOST_KEY_COLUMNS);
-        table.addNames(keys, names, Integer.MAX_VALUE); out.line(table.header());
+        table.addNames(keys, names, Integer.MAX_VALUE);
+        out.line(table.header());
         keys.forEach(key -> out.line(table.line(key, nowNanos)));
     }
 
@@ -52,28 +53,36 @@ final class KeyTable {
         if (table.width() > columns) {
             ALL.subList(ALL.indexOf(TOKEN) + 1, ALL.size()).forEach(table.widths::remove);
         }
-        table.addNames(keys, names, columns); int room = columns - table.width() + keyColumns;
+        table.addNames(keys, names, columns);
+        int room = columns - table.width() + keyColumns;
         table.fit(KEY, keys, Math.clamp(room, LEAST_KEY_COLUMNS, KEY_COLUMNS), room);
         return table;
     }
 
     /** Behind the other columns, which so keep their places for scripts; each only if a line of so many columns has room for it. */
-private void addNames(List<ObservedKey> keys, Names names, int columns) {
-if (names.isEmpty()) { return; }
-for (Column<ObservedKey> column : new ServiceColumns(names).inTerminal()) {
-fit(column, keys, column.heading().length(), -column.characters()); if (width() > columns) { widths.remove(column); }
-}
-}
+    private void addNames(List<ObservedKey> keys, Names names, int columns) {
+        if (names.isEmpty()) {
+            return;
+        }
+        for (Column<ObservedKey> column : new ServiceColumns(names).inTerminal()) {
+            fit(column, keys, column.heading().length(), -column.characters());
+            if (width() > columns) {
+                widths.remove(column);
+            }
+        }
+    }
 
-private int fit(Column<ObservedKey> column, List<ObservedKey> keys, int least, int most) {
+    private int fit(Column<ObservedKey> column, List<ObservedKey> keys, int least, int most) {
         int width = TerminalText.widest(keys.stream().map(key -> column.printedText(key, 0)), least, most);
         widths.put(column, width);
         return width;
     }
 
-    private int width() { return widths.values().stream().mapToInt(width -> width + 1).sum() - 1; }
+    private int width() {
+        return widths.values().stream().mapToInt(width -> width + 1).sum() - 1;
+    }
 
-String header() {
+    String header() {
         return line(Column::heading);
     }
 
@@ -94,10 +103,22 @@ String header() {
         return cuts ? TerminalText.left(text, width) : TerminalText.padded(text, width);
     }
 
-private static final class ServiceColumns extends Columns<ObservedKey> {
-ServiceColumns(Names names) {
-field("", key -> Cell.text(names.ofKey(key.key().text()).map(Service::name).orElse(""))).printed("SERVICE", -24);
-field("", key -> Cell.text(key.holder() == null ? "" : names.clientName(key.holder().address()).orElse(""))).printed("CLIENT", -24);
-}
-}
+    private static final class ServiceColumns extends Columns<ObservedKey> {
+        ServiceColumns(Names names) {
+            field(
+                            "",
+                            key -> Cell.text(names.ofKey(key.key().text())
+                                    .map(Service::name)
+                                    .orElse("")))
+                    .printed("SERVICE", -24);
+            field(
+                            "",
+                            key -> Cell.text(
+                                    key.holder() == null
+                                            ? ""
+                                            : names.clientName(key.holder().address())
+                                                    .orElse("")))
+                    .printed("CLIENT", -24);
+        }
+    }
 }

@@ -1,7 +1,7 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.names.Names;
 import io.ticketing.app.export.Instants;
+import io.ticketing.app.names.Names;
 import io.ticketing.app.table.KeyColumns;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObserverSubscription;
@@ -57,7 +57,8 @@ final class KeysCommand extends BaseCommand {
 
     private void print(List<ObservedKey> keys) {
         Instants now = new Instants(System.nanoTime(), System.currentTimeMillis());
-        Names names = server.names(); if (csv) {
+        Names names = server.names();
+        if (csv) {
             new CsvPrinter(out(), names).keys(keys, now);
             return;
         }

@@ -1,13 +1,13 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.names.Names;
-import io.ticketing.app.names.NameTable;
 import io.ticketing.app.archive.EventWords;
 import io.ticketing.app.compare.AlignedMoment;
 import io.ticketing.app.compare.Comparison;
 import io.ticketing.app.compare.KeyFigures;
 import io.ticketing.app.compare.KeyPair;
 import io.ticketing.app.export.Instants;
+import io.ticketing.app.names.NameTable;
+import io.ticketing.app.names.Names;
 import io.ticketing.app.recording.Flaw;
 import io.ticketing.app.recording.NoRecording;
 import io.ticketing.app.recording.Recording;
@@ -88,7 +88,8 @@ final class ReplayCommand extends BaseCommand {
     private boolean csv;
 
     private final EventWords eventWords = new EventWords();
-    private Predicate<Key> wanted = _ -> true; private Names names = NameTable.EMPTY;
+    private Predicate<Key> wanted = _ -> true;
+    private Names names = NameTable.EMPTY;
 
     @Override
     ExitCode run() {
@@ -98,7 +99,10 @@ final class ReplayCommand extends BaseCommand {
         }
         wanted = filter.checkedKeys();
         try (Recording recording = Recording.open(file)) {
-            warn(file, recording.flaws()); if (!recording.nodes().isEmpty()) { names = SavedNames.of(StoreSeeker.targetOf(recording), this::warn); }
+            warn(file, recording.flaws());
+            if (!recording.nodes().isEmpty()) {
+                names = SavedNames.of(StoreSeeker.targetOf(recording), this::warn);
+            }
             if (other != null) {
                 compare(recording, other);
             } else if (at == null) {

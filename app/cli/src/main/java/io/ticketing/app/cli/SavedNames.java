@@ -1,35 +1,43 @@
 package io.ticketing.app.cli;
 
-import java.io.IOException;
-import io.ticketing.app.state.Target;
-import java.nio.file.InvalidPathException;
-import io.ticketing.app.names.NamesFile;
-import java.util.Optional;
-import io.ticketing.app.settings.SettingsFile;
-import io.ticketing.app.names.Names;
-import java.util.function.Consumer;
 import io.ticketing.app.names.NameTable;
+import io.ticketing.app.names.Names;
+import io.ticketing.app.names.NamesFile;
+import io.ticketing.app.settings.SettingsFile;
+import io.ticketing.app.state.Target;
 import io.ticketing.file.PathText;
 import io.ticketing.problem.InvalidValue;
+import java.io.IOException;
+import java.nio.file.InvalidPathException;
+import java.util.Optional;
+import java.util.function.Consumer;
+
 /** The table of names that the console has for a server. Commands ask no name server: their output would have to wait for it. */
 final class SavedNames {
-private SavedNames() {}
+    private SavedNames() {}
 
-/** None where they cannot be read, which stops no command; {@code warn} is told what is wrong with their file. */
-static Names of(Target target, Consumer<String> warn) {
-return SettingsFile.standard().flatMap(settings -> fileOf(target, settings)).map(file -> read(file, warn)).orElse(NameTable.EMPTY);
-}
+    /** None where they cannot be read, which stops no command; {@code warn} is told what is wrong with their file. */
+    static Names of(Target target, Consumer<String> warn) {
+        return SettingsFile.standard()
+                .flatMap(settings -> fileOf(target, settings))
+                .map(file -> read(file, warn))
+                .orElse(NameTable.EMPTY);
+    }
 
-private static Optional<String> fileOf(Target target, SettingsFile settings) {
-try { return settings.namesFileOf(target); } catch (IOException _) { return Optional.empty(); }
-}
+    private static Optional<String> fileOf(Target target, SettingsFile settings) {
+        try {
+            return settings.namesFileOf(target);
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
 
-private static Names read(String file, Consumer<String> warn) {
-try {
-return new NameTable(new NamesFile(PathText.readPasted(file)).read().rows());
-} catch (InvalidValue | InvalidPathException wrong) {
-warn.accept("Names are left out. " + file + ": " + wrong.getMessage());
-return NameTable.EMPTY;
-}
-}
+    private static Names read(String file, Consumer<String> warn) {
+        try {
+            return new NameTable(new NamesFile(PathText.readPasted(file)).read().rows());
+        } catch (InvalidValue | InvalidPathException wrong) {
+            warn.accept("Names are left out. " + file + ": " + wrong.getMessage());
+            return NameTable.EMPTY;
+        }
+    }
 }

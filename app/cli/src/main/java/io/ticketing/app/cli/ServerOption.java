@@ -1,7 +1,7 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.names.Names;
 import io.ticketing.app.keyring.TokenSafe;
+import io.ticketing.app.names.Names;
 import io.ticketing.app.settings.Profile;
 import io.ticketing.app.settings.SettingsFile;
 import io.ticketing.app.state.Endpoint;
@@ -111,9 +111,11 @@ final class ServerOption extends CommandPart {
     }
 
     /** Reads them from the disk. */
-Names names() { return SavedNames.of(target(), this::warn); }
+    Names names() {
+        return SavedNames.of(target(), this::warn);
+    }
 
-NettyTicketingClient openClient() {
+    NettyTicketingClient openClient() {
         return NettyTicketingClient.open(clientOptions());
     }
 

@@ -21,13 +21,15 @@ final class TerminalWatch {
 
     private final ObservedTable observed;
     private final FilterOption filter;
-    private final Names names; private final Printer err;
+    private final Names names;
+    private final Printer err;
     private final boolean colours = StandardStreams.allowsColour();
     private String name = "";
     private boolean typing;
     private volatile boolean quit;
 
-    TerminalWatch(ObservedTable observed, FilterOption filter, Names names, Printer err) { this.names = names;
+    TerminalWatch(ObservedTable observed, FilterOption filter, Names names, Printer err) {
+        this.names = names;
         this.observed = observed;
         this.filter = filter;
         this.err = err;

@@ -1,7 +1,7 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.names.Names;
 import io.ticketing.app.intent.Watching;
+import io.ticketing.app.names.Names;
 import io.ticketing.app.state.Store;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.threshold.Moment;
@@ -73,7 +73,8 @@ final class WatchCommand extends BaseCommand {
     }
 
     private EventPrinter eventPrinter(ObservedTable observed) {
-        Names names = server.names(); Optional<CsvPrinter> table = csv ? Optional.of(new CsvPrinter(out(), names)) : Optional.empty();
+        Names names = server.names();
+        Optional<CsvPrinter> table = csv ? Optional.of(new CsvPrinter(out(), names)) : Optional.empty();
         return new EventPrinter(observed, filter.checkedKeys(), new Printer(out(), json), table, names, errors());
     }
 

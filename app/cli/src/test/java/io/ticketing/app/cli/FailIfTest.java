@@ -1,9 +1,9 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.names.NameTable;
 import static io.ticketing.app.Observed.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.app.names.NameTable;
 import io.ticketing.app.threshold.Thresholds;
 import io.ticketing.app.threshold.WatchedServer;
 import java.io.PrintWriter;

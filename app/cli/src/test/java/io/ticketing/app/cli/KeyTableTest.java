@@ -1,12 +1,12 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.names.NameRow;
-import io.ticketing.app.names.Service;
-import io.ticketing.app.names.NameTable;
-import io.ticketing.app.names.Names;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.Observed;
+import io.ticketing.app.names.NameRow;
+import io.ticketing.app.names.NameTable;
+import io.ticketing.app.names.Names;
+import io.ticketing.app.names.Service;
 import io.ticketing.observer.ObservedKey;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -17,7 +17,8 @@ class KeyTableTest {
         String name = "eu-west/payments/settlement/batch-2026-12-24/customer-1002";
         ObservedKey key = Observed.held(name, 1, 0);
 
-        assertThat(KeyTable.fitting(List.of(key), 160, NameTable.EMPTY).line(key, 0)).startsWith(name + " ");
+        assertThat(KeyTable.fitting(List.of(key), 160, NameTable.EMPTY).line(key, 0))
+                .startsWith(name + " ");
         assertThat(KeyTable.fitting(List.of(key), 120, NameTable.EMPTY).line(key, 0))
                 .contains("…")
                 .hasSizeBetween(119, 120);
@@ -41,12 +42,14 @@ class KeyTableTest {
                 .hasSize(79);
     }
 
-@Test
-void namesGiveWayBeforeTheHolderDoes() {
-List<ObservedKey> keys = List.of(Observed.held("order:42", 7, 0));
-Names names = new NameTable(List.of(new NameRow("order:", "", new Service("shop", "", "", ""))));
+    @Test
+    void namesGiveWayBeforeTheHolderDoes() {
+        List<ObservedKey> keys = List.of(Observed.held("order:42", 7, 0));
+        Names names = new NameTable(List.of(new NameRow("order:", "", new Service("shop", "", "", ""))));
 
-assertThat(KeyTable.fitting(keys, 120, names).line(keys.getFirst(), 0)).endsWith(" shop    -");
-assertThat(KeyTable.fitting(keys, 79, names).header()).contains("HOLDER").endsWith("ROW");
-}
+        assertThat(KeyTable.fitting(keys, 120, names).line(keys.getFirst(), 0)).endsWith(" shop    -");
+        assertThat(KeyTable.fitting(keys, 79, names).header())
+                .contains("HOLDER")
+                .endsWith("ROW");
+    }
 }

@@ -1,60 +1,73 @@
 package io.ticketing.app.cli;
 
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.BeforeEach;
-import java.util.List;
-import io.ticketing.client.AcquireRequest;
-import io.ticketing.app.Observed;
-import io.ticketing.protocol.KeySet;
-import java.time.Instant;
-import io.ticketing.protocol.HostPort;
-import java.nio.file.Files;
-import io.ticketing.client.ClientOptions;
-import io.ticketing.protocol.Key;
-import org.junit.jupiter.api.io.TempDir;
-import io.ticketing.app.recording.Recorder;
-import java.nio.file.Path;
-import io.ticketing.observer.ObserverSignal;
-import io.ticketing.client.NettyTicketingClient;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.Observed;
+import io.ticketing.app.recording.Recorder;
+import io.ticketing.client.AcquireRequest;
+import io.ticketing.client.ClientOptions;
+import io.ticketing.client.NettyTicketingClient;
+import io.ticketing.observer.ObserverSignal;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeySet;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 /** Commands on a machine whose console has names for the server. */
 class NamedCommandsTest extends ShellWithServer {
-@TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
-@BeforeEach
-void nameAndHold() throws Exception {
-Path names = Files.writeString(folder.resolve("names.csv"), "prefix,addresses,service,team\npay:,,billing,Payments\n,127.0.0.1,shop,Web\n");
-shell.run("""
+    @BeforeEach
+    void nameAndHold() throws Exception {
+        Path names = Files.writeString(
+                folder.resolve("names.csv"),
+                "prefix,addresses,service,team\npay:,,billing,Payments\n,127.0.0.1,shop,Web\n");
+        shell.run(
+                """
     mkdir -p home/ticketing
     echo '{version: 3, names: [{client: "%s", observer: "127.0.0.1:1", file: "%s"}]}' > home/ticketing/console.json
-    """.formatted(address, names));
-try (NettyTicketingClient client = NettyTicketingClient.open(ClientOptions.to(address))) {
-client.acquire(new AcquireRequest(KeySet.of(Key.of("pay:1")), 0, 250, 1)).join();
-}
-}
+    """
+                        .formatted(address, names));
+        try (NettyTicketingClient client = NettyTicketingClient.open(ClientOptions.to(address))) {
+            client.acquire(new AcquireRequest(KeySet.of(Key.of("pay:1")), 0, 250, 1))
+                    .join();
+        }
+    }
 
-@Test
-void namesStandBehindTheColumnsThatScriptsRead() throws Exception {
-assertThat(shell.run("ticketing keys" + there).lines()).satisfiesExactly(
-header -> assertThat(header).endsWith("ROW SERVICE CLIENT"),
-line -> assertThat(line).matches("pay:1 +held .* A1 +billing shop"));
-assertThat(shell.run("ticketing keys --json" + there)).contains("\"key\":\"pay:1\"", "\"keyService\":\"billing\"", "\"addressTeam\":\"Web\"");
-}
+    @Test
+    void namesStandBehindTheColumnsThatScriptsRead() throws Exception {
+        assertThat(shell.run("ticketing keys" + there).lines())
+                .satisfiesExactly(header -> assertThat(header).endsWith("ROW SERVICE CLIENT"), line -> assertThat(line)
+                        .matches("pay:1 +held .* A1 +billing shop"));
+        assertThat(shell.run("ticketing keys --json" + there))
+                .contains("\"key\":\"pay:1\"", "\"keyService\":\"billing\"", "\"addressTeam\":\"Web\"");
+    }
 
-@Test
-void aRecordingHasTheNamesOfItsServer() throws Exception {
-Path file = folder.resolve("day.rec");
-try (Recorder recorder = Recorder.create(file, 1_000_000, () -> 0, () -> Instant.EPOCH)) {
-recorder.accept(new HostPort("127.0.0.1", 1), new ObserverSignal.Events(List.of(Observed.granted(1, "pay:1", 5)), 0));
-}
+    @Test
+    void aRecordingHasTheNamesOfItsServer() throws Exception {
+        Path file = folder.resolve("day.rec");
+        try (Recorder recorder = Recorder.create(file, 1_000_000, () -> 0, () -> Instant.EPOCH)) {
+            recorder.accept(
+                    new HostPort("127.0.0.1", 1),
+                    new ObserverSignal.Events(List.of(Observed.granted(1, "pay:1", 5)), 0));
+        }
 
-assertThat(shell.run("ticketing replay --csv " + file)).contains("missed,keysService,keysTeam", ",billing,Payments,");
-}
+        assertThat(shell.run("ticketing replay --csv " + file))
+                .contains("missed,keysService,keysTeam", ",billing,Payments,");
+    }
 
-@Test
-void aFileWithAMistakeIsSaidAndTheKeysArePrintedWithoutNames() throws Exception {
-Files.writeString(folder.resolve("names.csv"), "addresses,service\nnowhere,shop\n");
+    @Test
+    void aFileWithAMistakeIsSaidAndTheKeysArePrintedWithoutNames() throws Exception {
+        Files.writeString(folder.resolve("names.csv"), "addresses,service\nnowhere,shop\n");
 
-assertThat(shell.run("ticketing keys" + there + "; echo exit $?")).contains("Names are left out.", "names.csv: Line 2", "ROW\n", "pay:1", "exit 0");
-}
+        assertThat(shell.run("ticketing keys" + there + "; echo exit $?"))
+                .contains("Names are left out.", "names.csv: Line 2", "ROW\n", "pay:1", "exit 0");
+    }
 }

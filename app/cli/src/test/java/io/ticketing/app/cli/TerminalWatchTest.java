@@ -1,9 +1,9 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.names.NameTable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ticketing.app.names.NameTable;
 import io.ticketing.app.state.Target;
 import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.ClientOptions;

@@ -38,7 +38,8 @@ class PassingKeysTest {
     private final Steps steps = new Steps(() -> script.now);
     private final KeysViewModel keys =
             new KeysViewModel(WindowClocks.ofPresent(() -> script.now), NameTable.EMPTY, Runnable::run, Runnable::run);
-    private final EventsViewModel events = new EventsViewModel(InstantSource.system(), NameTable.EMPTY, Runnable::run, Runnable::run);
+    private final EventsViewModel events =
+            new EventsViewModel(InstantSource.system(), NameTable.EMPTY, Runnable::run, Runnable::run);
     private final InsightFixture insight = InsightFixture.ofLittleRoom();
     private long token;
 

@@ -1,10 +1,10 @@
 package io.ticketing.app.sandbox;
 
-import io.ticketing.problem.ProblemException;
 import io.ticketing.app.teaching.ClassRoster;
 import io.ticketing.observer.ObserverClient;
 import io.ticketing.observer.ObserverOptions;
 import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.problem.ProblemException;
 import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;

@@ -81,13 +81,14 @@ public final class EventWords {
     /** A whole line for the clipboard, its parts apart by tabs. */
     public String line(ObservedEvent event, Names names) {
         return String.join(
-                "\t",
-                Formats.timeOfDay(event.wallMillis()),
-                row(event),
-                keys(event),
-                token(event),
-                Formats.unsigned(event.owner()),
-                event.address(),
-                what(event)) + NamedFields.behindLine(event.keys(), event.address(), names);
+                        "\t",
+                        Formats.timeOfDay(event.wallMillis()),
+                        row(event),
+                        keys(event),
+                        token(event),
+                        Formats.unsigned(event.owner()),
+                        event.address(),
+                        what(event))
+                + NamedFields.behindLine(event.keys(), event.address(), names);
     }
 }

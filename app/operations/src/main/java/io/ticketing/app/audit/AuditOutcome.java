@@ -1,9 +1,9 @@
 package io.ticketing.app.audit;
 
-import io.ticketing.problem.Problem;
-import io.ticketing.app.words.AppProblem;
 import io.ticketing.app.state.RequestStatus;
 import io.ticketing.app.state.RequestStatus.After;
+import io.ticketing.app.words.AppProblem;
+import io.ticketing.problem.Problem;
 
 /**
  * What became of a request, as the audit file has it.
@@ -44,9 +44,13 @@ record AuditOutcome(String word, String tokenAfter, String detail) {
     private static AuditOutcome after(String word, After after) {
         return switch (after) {
             case After.NotYetKnown _ -> plain(word);
-            case After.Nobody _ -> new AuditOutcome(word, "", AppProblem.of("audit.nobody").toString());
+            case After.Nobody _ ->
+                new AuditOutcome(word, "", AppProblem.of("audit.nobody").toString());
             case After.HeldBy by ->
-                new AuditOutcome(word, Long.toUnsignedString(by.fencingToken()), AppProblem.of("audit.holder", by.address()).toString());
+                new AuditOutcome(
+                        word,
+                        Long.toUnsignedString(by.fencingToken()),
+                        AppProblem.of("audit.holder", by.address()).toString());
         };
     }
 }

@@ -1,9 +1,9 @@
 package io.ticketing.app.audit;
 
-import io.ticketing.app.words.AppProblem;
 import io.ticketing.app.state.RequestEntry;
 import io.ticketing.app.state.RequestStatus;
 import io.ticketing.app.state.Target;
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;

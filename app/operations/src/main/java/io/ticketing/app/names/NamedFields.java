@@ -1,17 +1,17 @@
 package io.ticketing.app.names;
 
-import io.ticketing.app.export.Rows;
-import java.util.Map;
-import io.ticketing.app.export.JsonRows;
-import java.time.ZoneOffset;
 import io.ticketing.app.export.Cell;
 import io.ticketing.app.export.Exportable;
+import io.ticketing.app.export.JsonRows;
+import io.ticketing.app.export.Rows;
 import io.ticketing.app.export.Sheet;
 import io.ticketing.app.export.TableSnapshot;
 import io.ticketing.protocol.Key;
 import java.net.URI;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -60,19 +60,26 @@ public final class NamedFields {
     }
 
     /** What follows a line of tab-separated parts: the service of its keys, then that of its client. Nothing without names. */
-public static String behindLine(List<Key> keys, String address, Names names) {
-return names.isEmpty() ? "" : "\t" + service("keys", Cell.keys(keys), names).map(Service::name).orElse("") + "\t" + names.clientName(address).orElse("");
-}
+    public static String behindLine(List<Key> keys, String address, Names names) {
+        return names.isEmpty()
+                ? ""
+                : "\t"
+                        + service("keys", Cell.keys(keys), names)
+                                .map(Service::name)
+                                .orElse("") + "\t" + names.clientName(address).orElse("");
+    }
 
-/** The field {@code key} of a JSON object, and those of its names. */
-public static Map<String, Object> json(Key key, Names names) {
-Sheet<Key> sheet = new Sheet<>(List.of(new Sheet.Field<Key>("key", Cell.OfKey::new)), Rows.of(List.of(key)));
-return new JsonRows(ZoneOffset.UTC).printed(addTo(sheet, names), key);
-}
+    /** The field {@code key} of a JSON object, and those of its names. */
+    public static Map<String, Object> json(Key key, Names names) {
+        Sheet<Key> sheet = new Sheet<>(List.of(new Sheet.Field<Key>("key", Cell.OfKey::new)), Rows.of(List.of(key)));
+        return new JsonRows(ZoneOffset.UTC).printed(addTo(sheet, names), key);
+    }
 
-/** The same table; while there are names, with their fields behind its own. */
-public static <R> Sheet<R> addTo(Sheet<R> sheet, Names names) {
-if (names.isEmpty()) { return sheet; }
+    /** The same table; while there are names, with their fields behind its own. */
+    public static <R> Sheet<R> addTo(Sheet<R> sheet, Names names) {
+        if (names.isEmpty()) {
+            return sheet;
+        }
         List<Sheet.Field<R>> fields = new ArrayList<>(sheet.fields());
         for (Sheet.Field<R> field : sheet.fields()) {
             if (isNamed(field.name())) {

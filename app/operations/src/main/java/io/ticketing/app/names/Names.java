@@ -19,16 +19,14 @@ public interface Names {
     boolean isEmpty();
 
     /** The service of this {@code host:port} or host, or else its reverse name. */
-default Optional<String> clientName(String address) {
-return ofAddress(address).map(Service::name).or(() -> hostName(address));
-}
+    default Optional<String> clientName(String address) {
+        return ofAddress(address).map(Service::name).or(() -> hostName(address));
+    }
 
-/** A client as it is shown: "billing (10.0.3.7:4000)", by service or else reverse name; the address without either. */
+    /** A client as it is shown: "billing (10.0.3.7:4000)", by service or else reverse name; the address without either. */
     default String client(String address) {
         String shown = KeyText.escaped(address);
-        return clientName(address)
-                .map(name -> name + " (" + shown + ")")
-                .orElse(shown);
+        return clientName(address).map(name -> name + " (" + shown + ")").orElse(shown);
     }
 
     /** A key as it is shown: "payment:77 (billing)", or the key alone. */

@@ -1,8 +1,8 @@
 package io.ticketing.app.recording;
 
-import io.ticketing.app.words.AppProblem;
 import io.ticketing.app.state.Changes;
 import io.ticketing.app.state.Target;
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.recording.RecordedSignal;

@@ -54,10 +54,13 @@ public final class StoreSeeker {
         this.cursor = recording.cursorAt(nowNanos, 0, 0);
     }
 
-/** The server of a recording that has nodes, known by their observer addresses alone. */
-public static Target targetOf(Recording recording) {
-return new Target(String.valueOf(recording.path().getFileName()), recording.nodes().stream().map(node -> new Endpoint(node, node)).toList(), Tokens.NONE);
-}
+    /** The server of a recording that has nodes, known by their observer addresses alone. */
+    public static Target targetOf(Recording recording) {
+        return new Target(
+                String.valueOf(recording.path().getFileName()),
+                recording.nodes().stream().map(node -> new Endpoint(node, node)).toList(),
+                Tokens.NONE);
+    }
 
     /** What the recording feeds. */
     public Store store() {

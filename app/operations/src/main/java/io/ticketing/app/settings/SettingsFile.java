@@ -98,14 +98,21 @@ public final class SettingsFile {
     }
 
     /** The file with the names of this server, if it has one. Leaves damaged settings where they are. */
-public Optional<String> namesFileOf(Target target) throws IOException {
-if (!Files.exists(path)) { return Optional.empty(); }
-ObjectNode file = parse(path);
-// Most users have no names, and their commands need not wait for all settings to be read.
-return file.path("names").isEmpty() ? Optional.empty() : Optional.of(SettingsJson.read(file, Settings.class).namesOf(target).file()).filter(name -> !name.isEmpty());
-}
+    public Optional<String> namesFileOf(Target target) throws IOException {
+        if (!Files.exists(path)) {
+            return Optional.empty();
+        }
+        ObjectNode file = parse(path);
+        // Most users have no names, and their commands need not wait for all settings to be read.
+        return file.path("names").isEmpty()
+                ? Optional.empty()
+                : Optional.of(SettingsJson.read(file, Settings.class)
+                                .namesOf(target)
+                                .file())
+                        .filter(name -> !name.isEmpty());
+    }
 
-private static Profiles profiles(ObjectNode file) throws SettingsJson.Malformed {
+    private static Profiles profiles(ObjectNode file) throws SettingsJson.Malformed {
         JsonNode listed = file.path("profiles");
         if (Migrations.isNewer(file)
                 && !(listed.isArray() && listed.valueStream().allMatch(SettingsFile::hasMarksInPlace))) {

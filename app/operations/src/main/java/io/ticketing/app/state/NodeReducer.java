@@ -1,10 +1,10 @@
 package io.ticketing.app.state;
 
 import io.ticketing.app.words.StoredProblems;
-import io.ticketing.problem.Problem;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Welcome;
+import io.ticketing.problem.Problem;
 
 /** What a node's observer session reports, as the next state of the nodes. On the state thread only. */
 final class NodeReducer {
@@ -17,7 +17,8 @@ final class NodeReducer {
             case ObserverSignal.Connecting next -> nodes.with(node.withLink(new Link.Connecting(next.attempt())));
             case ObserverSignal.Connected connected ->
                 welcomed(nodes, node, connected.welcome()).read(node, false);
-            case ObserverSignal.Refused refused -> nodes.with(node.withLink(new Link.Refused(coded(refused.problem()))));
+            case ObserverSignal.Refused refused ->
+                nodes.with(node.withLink(new Link.Refused(coded(refused.problem()))));
             case ObserverSignal.Silent silent -> nodes.with(node.withLink(new Link.Silent(silent.lastFrameNanos())));
             case ObserverSignal.Heard _ ->
                 nodes.with(node.withLink(
@@ -62,8 +63,8 @@ final class NodeReducer {
                 : nodes;
     }
 
-/** One from a recording has lost its code. */
-private static Problem coded(Problem problem) {
-return problem.code().equals("verbatim") ? StoredProblems.read(problem.toString()) : problem;
-}
+    /** One from a recording has lost its code. */
+    private static Problem coded(Problem problem) {
+        return problem.code().equals("verbatim") ? StoredProblems.read(problem.toString()) : problem;
+    }
 }

@@ -1,12 +1,12 @@
 package io.ticketing.app.table;
 
-import io.ticketing.app.names.NamedFields;
-import io.ticketing.app.names.Names;
 import io.ticketing.app.export.Cell;
 import io.ticketing.app.export.Instants;
 import io.ticketing.app.export.JsonRows;
 import io.ticketing.app.export.Rows;
 import io.ticketing.app.export.Sheet;
+import io.ticketing.app.names.NamedFields;
+import io.ticketing.app.names.Names;
 import io.ticketing.app.words.Texts;
 import java.time.ZoneOffset;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package io.ticketing.app.table;
 
-import io.ticketing.app.names.NameTable;
-import io.ticketing.app.names.Names;
 import io.ticketing.app.archive.EventLine;
 import io.ticketing.app.archive.EventWords;
 import io.ticketing.app.export.Cell;
 import io.ticketing.app.export.Instants;
 import io.ticketing.app.insight.Subjects;
+import io.ticketing.app.names.NameTable;
+import io.ticketing.app.names.Names;
 import io.ticketing.app.words.Formats;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.protocol.MatrixRow;
@@ -72,7 +72,9 @@ public final class EventColumns extends Columns<EventLine> {
     }
 
     private static String what(EventLine line, EventWords words) {
-        return line instanceof EventLine.Happened happened ? words.what(happened.event()) : words.line(line, NameTable.EMPTY);
+        return line instanceof EventLine.Happened happened
+                ? words.what(happened.event())
+                : words.line(line, NameTable.EMPTY);
     }
 
     private static String owner(EventLine line, LongFunction<String> words) {

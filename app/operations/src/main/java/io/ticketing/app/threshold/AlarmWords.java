@@ -5,7 +5,6 @@ import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
-import io.ticketing.protocol.KeyText;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;

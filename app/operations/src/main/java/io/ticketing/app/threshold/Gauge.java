@@ -78,12 +78,13 @@ final class Gauge {
 
     /** Since when the state itself shows the threshold to be passed, for what was so before anybody measured. */
     OptionalLong passedSince(AlarmSubject about, Watched watched) {
-        Stream<ObservedKey> found = measurements == 1 && about instanceof AlarmSubject.OfKey(Key key)
-                ? watched.contended(key).stream()
-                : Stream.empty();
+        Stream<ObservedKey> found =
+                about instanceof AlarmSubject.OfKey(Key key) ? watched.contended(key).stream() : Stream.empty();
         return switch (threshold) {
             case Threshold.Waiters _ ->
-                found.mapToLong(ObservedKey::changedNanos).findAny();
+                found.filter(_ -> measurements == 1)
+                        .mapToLong(ObservedKey::changedNanos)
+                        .findAny();
             case Threshold.WaitTime(long limit) ->
                 found.mapToLong(key -> key.oldestWaiterSinceNanos() + limit).findAny();
             case Threshold.NodeDown _ ->

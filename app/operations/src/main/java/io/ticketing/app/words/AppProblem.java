@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public final class AppProblem {
     static final String BUNDLE = "io.ticketing.app.words.problems";
 
-private AppProblem() {}
+    private AppProblem() {}
 
     /** That of this code, with a part for each of its places. */
     public static Problem of(String code, @Nullable Object... parts) {

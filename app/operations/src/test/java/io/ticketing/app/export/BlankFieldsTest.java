@@ -1,9 +1,9 @@
 package io.ticketing.app.export;
 
-import io.ticketing.app.names.NameTable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.archive.EventLine;
+import io.ticketing.app.names.NameTable;
 import io.ticketing.app.table.EventColumns;
 import io.ticketing.app.table.KeyColumns;
 import io.ticketing.observer.ObservedEvent;

@@ -1,12 +1,12 @@
 package io.ticketing.app.table;
 
-import io.ticketing.app.names.NameTable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.Observed;
 import io.ticketing.app.export.Cell;
 import io.ticketing.app.export.Instants;
 import io.ticketing.app.export.Written;
+import io.ticketing.app.names.NameTable;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;

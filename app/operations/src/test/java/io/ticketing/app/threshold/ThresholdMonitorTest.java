@@ -347,6 +347,17 @@ class ThresholdMonitorTest {
     }
 
     @Test
+    void aWaitThatGotTooLongBetweenTwoLooksIsAnAlarmSinceThen() {
+        server.watch("wait>5s");
+        server.single(server.waitedFor("k", 1));
+        assertThat(server.evaluate()).isEmpty();
+        Moment tooLong = server.pass(5).moment();
+        server.pass(1);
+
+        assertThat(server.evaluate()).extracting(Alarm::start).containsExactly(tooLong);
+    }
+
+    @Test
     void aQueueThatWasTooLongBeforeAnybodyLookedIsAnAlarmSinceItsLastChange() {
         server.watch("waiters>1");
         ObservedKey key = server.waitedFor("k", 2);

@@ -19,7 +19,8 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignB;
 public final class AlarmBell {
     private final AlarmNotices notices = new AlarmNotices();
     private final AlarmWords words = new AlarmWords();
-    private final Alarms alarms; private final Names names;
+    private final Alarms alarms;
+    private final Names names;
     private final BooleanSupplier isQuiet;
     private final Consumer<String> tell;
     private final Texts texts = Texts.beside(AlarmBell.class);
@@ -33,7 +34,8 @@ public final class AlarmBell {
      * @param open leads to the alarms
      */
     public AlarmBell(Alarms alarms, Names names, BooleanSupplier isQuiet, Consumer<String> tell, Runnable open) {
-        this.alarms = alarms; this.names = names;
+        this.alarms = alarms;
+        this.names = names;
         this.isQuiet = isQuiet;
         this.tell = tell;
         this.badge = Buttons.badge("alarm-badge", texts.text("badge.hint"), MaterialDesignB.BELL_RING, open);

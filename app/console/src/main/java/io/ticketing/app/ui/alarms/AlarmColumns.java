@@ -15,11 +15,7 @@ public final class AlarmColumns extends Columns<Alarm> {
     /** With the names of keys. */
     public AlarmColumns(Names names) {
         AlarmWords words = new AlarmWords();
-        shown(
-                        "ABOUT",
-                        210,
-                        (alarm, _) -> words.about(alarm, names))
-                .styled("subject-cell");
+        shown("ABOUT", 210, (alarm, _) -> words.about(alarm, names)).styled("subject-cell");
         field("started", alarm -> time(alarm.start()))
                 .shown("STARTED", 110, (alarm, now) -> words.when(alarm.start(), now));
         field("ended", alarm -> alarm.end().map(AlarmColumns::time).orElse(Cell.NOTHING))

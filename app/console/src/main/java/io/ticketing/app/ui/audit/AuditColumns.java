@@ -1,11 +1,11 @@
 package io.ticketing.app.ui.audit;
 
-import io.ticketing.app.words.Texts;
-import io.ticketing.app.words.StoredProblems;
 import io.ticketing.app.audit.AuditLine;
 import io.ticketing.app.export.Cell;
 import io.ticketing.app.table.Columns;
 import io.ticketing.app.words.Formats;
+import io.ticketing.app.words.StoredProblems;
+import io.ticketing.app.words.Texts;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.function.Function;
@@ -38,7 +38,10 @@ public final class AuditColumns extends Columns<AuditRow> {
         field("outcome", row -> Cell.text(row.isOpen() ? "unknown" : row.last().outcome()))
                 .shown("outcome", 120, (row, _) -> outcome(row));
         field("detail", row -> Cell.text(row.last().detail()))
-                .shown("detail", 220, (row, _) -> Texts.said(StoredProblems.read(row.last().detail())));
+                .shown(
+                        "detail",
+                        220,
+                        (row, _) -> Texts.said(StoredProblems.read(row.last().detail())));
         screenOrder("time", "operator", "profile", "node", "action", "key", "seen", "after", "outcome");
     }
 

@@ -85,7 +85,7 @@ final class BlockersPane extends BorderPane implements View {
     private void prepareTable() {
         table.setPlaceholder(empty);
         table.setAccessibleText(texts.text("title"));
-        table.fillWidth(0.5);
+        table.fillWidth(0.8);
         table.setMinHeight(0);
         table.onOpen(row -> open(row.value()));
         table.onTouch(() -> model.touch(clocks.paceNanos()));

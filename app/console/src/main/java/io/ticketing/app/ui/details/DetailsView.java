@@ -47,7 +47,8 @@ public final class DetailsView extends StackPane {
      * @param moment the one that is shown
      * @param openTimeLine leads to that of the selected key
      */
-    public DetailsView(DetailsViewModel model, Names names, Supplier<Instants> moment, Runnable openTimeLine) { this.events = new LastEvents(texts, names);
+    public DetailsView(DetailsViewModel model, Names names, Supplier<Instants> moment, Runnable openTimeLine) {
+        this.events = new LastEvents(texts, names);
         this.model = model;
         this.moment = moment;
         this.facts = new HolderFacts(texts, names);

@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.details;
 
-import io.ticketing.app.names.Names;
 import io.ticketing.app.archive.EventWords;
+import io.ticketing.app.names.Names;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
@@ -17,10 +17,12 @@ import javafx.scene.layout.VBox;
 
 /** The last events of the key, newest first, each with its row, its token and what happened. */
 final class LastEvents extends VBox {
-    private final Texts texts; private final Names names;
+    private final Texts texts;
+    private final Names names;
     private final EventWords words = new EventWords();
 
-    LastEvents(Texts texts, Names names) { this.names = names;
+    LastEvents(Texts texts, Names names) {
+        this.names = names;
         this.texts = texts;
         getStyleClass().add("key-events");
     }

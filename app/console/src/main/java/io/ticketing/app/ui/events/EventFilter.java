@@ -1,11 +1,11 @@
 package io.ticketing.app.ui.events;
 
-import io.ticketing.app.names.Service;
-import io.ticketing.app.names.Names;
 import io.ticketing.app.archive.EventLine;
 import io.ticketing.app.archive.EventWords;
 import io.ticketing.app.insight.Subject;
 import io.ticketing.app.insight.Subjects;
+import io.ticketing.app.names.Names;
+import io.ticketing.app.names.Service;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.protocol.KeyText;
 import io.ticketing.protocol.MatrixRow;
@@ -34,7 +34,8 @@ record EventFilter(
         Optional<MatrixRow> row,
         Optional<ObservedEvent.Kind> outcome,
         String node,
-        Times times, Names names)
+        Times times,
+        Names names)
         implements Predicate<EventLine> {
     private static final EventWords WORDS = new EventWords();
 
@@ -86,13 +87,16 @@ record EventFilter(
     }
 
     /** Not in host names: a search would tell the name server of every client that there ever was. */
-private boolean hasService(ObservedEvent event, String word) {
-Predicate<Service> fits = service -> within(word, service.name()) || within(word, service.team());
-return names.ofAddress(event.address()).filter(fits).isPresent()
-|| event.keys().stream().anyMatch(one -> names.ofKey(one.text()).filter(fits).isPresent());
-}
+    private boolean hasService(ObservedEvent event, String word) {
+        Predicate<Service> fits = service -> within(word, service.name()) || within(word, service.team());
+        return names.ofAddress(event.address()).filter(fits).isPresent()
+                || event.keys().stream()
+                        .anyMatch(one -> names.ofKey(one.text()).filter(fits).isPresent());
+    }
 
-private boolean has(ObservedEvent event, String word) { return hasKey(event, word) || (!names.isEmpty() && hasService(event, word))
+    private boolean has(ObservedEvent event, String word) {
+        return hasKey(event, word)
+                || (!names.isEmpty() && hasService(event, word))
                 || within(word, event.address())
                 || within(word, WORDS.row(event))
                 || within(word, WORDS.outcome(event.kind()))

@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 /** What events are looked for by, as it is typed and chosen. What cannot be read hides nothing. On the JavaFX thread. */
 final class EventFilterForm {
     private final InstantSource wall;
-    private final ZoneId zone; private final Names names;
+    private final ZoneId zone;
+    private final Names names;
     private final Map<Field, StringProperty> fields = new EnumMap<>(Field.class);
     private final ObjectProperty<@Nullable MatrixRow> row = new SimpleObjectProperty<>();
     private final ObjectProperty<ObservedEvent.@Nullable Kind> outcome = new SimpleObjectProperty<>();
@@ -52,7 +53,8 @@ final class EventFilterForm {
      * @param wall what times are counted back from
      * @param zone of times that name none
      */
-    EventFilterForm(InstantSource wall, ZoneId zone, Names names) { this.names = names;
+    EventFilterForm(InstantSource wall, ZoneId zone, Names names) {
+        this.names = names;
         this.wall = wall;
         this.zone = zone;
         for (Field field : Field.values()) {
@@ -127,7 +129,8 @@ final class EventFilterForm {
                 EventFilter.whole(text(Field.NODE)),
                 new EventFilter.Times(
                         time(Field.FROM).orElse(Long.MIN_VALUE),
-                        time(Field.UNTIL).orElse(Long.MAX_VALUE)), names));
+                        time(Field.UNTIL).orElse(Long.MAX_VALUE)),
+                names));
     }
 
     private String text(Field field) {

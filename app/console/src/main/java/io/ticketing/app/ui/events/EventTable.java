@@ -34,7 +34,8 @@ final class EventTable extends LiveTable<EventLine> {
     }
 
     void copySelected() {
-        Clipboards.copy(
-                getSelectionModel().getSelectedItems().stream().map(line -> words.line(line, names())).collect(Collectors.joining("\n")));
+        Clipboards.copy(getSelectionModel().getSelectedItems().stream()
+                .map(line -> words.line(line, names()))
+                .collect(Collectors.joining("\n")));
     }
 }

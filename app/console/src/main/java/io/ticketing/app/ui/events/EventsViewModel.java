@@ -1,10 +1,10 @@
 package io.ticketing.app.ui.events;
 
-import io.ticketing.app.names.Names;
 import io.ticketing.app.archive.EventLine;
 import io.ticketing.app.export.Rows;
 import io.ticketing.app.export.TableSnapshot;
 import io.ticketing.app.fx.Frame;
+import io.ticketing.app.names.Names;
 import io.ticketing.app.settings.Settings.EventLimits;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.EarlierEvents;

@@ -141,9 +141,7 @@ final class IncidentPage {
                 Sketch sketch = new Sketch(CHART_WIDTH, CHART_HEIGHT, Charts.EM);
                 chart.draw(sketch);
                 html.within("figure", () -> {
-                    html.text(
-                            "figcaption",
-                            metric.title() + ": " + ActivityCharts.figure(metric, chart.valueAt(chart.untilMillis())));
+                    html.text("figcaption", metric.title() + ": " + ActivityCharts.figure(metric, charts.now(metric)));
                     html.drawing(sketch.done());
                 });
             }

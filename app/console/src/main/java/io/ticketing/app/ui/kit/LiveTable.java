@@ -86,7 +86,7 @@ public class LiveTable<R> extends TableView<R> {
     }
 
     /** Those of the window that it is in. */
-protected final Names names() {
+    protected final Names names() {
         return getScene() != null && getScene().getRoot().getProperties().get(Names.class) instanceof Names names
                 ? names
                 : NameTable.EMPTY;
@@ -163,13 +163,25 @@ protected final Names names() {
         rowStates.put(PseudoClass.getPseudoClass(pseudoClass), holds);
     }
 
-    /** The columns share the table's width, each down to this share of its own, rather than scrolling sideways. */
+    /** The columns share the table's width, each down to this share of its own, and only then scroll sideways. */
     public final void fillWidth(double leastShare) {
         setColumnResizePolicy(CONSTRAINED_RESIZE_POLICY_FLEX_LAST_COLUMN);
         for (TableColumn<R, R> leaf : leaves) {
             WholeNumbers.setLeastWidth(leaf, leaf.getPrefWidth() * leastShare);
             leaf.setReorderable(false);
+            leaf.minWidthProperty().addListener((_, _, _) -> shareOrScroll());
         }
+        widthProperty().addListener((_, _, _) -> shareOrScroll());
+    }
+
+    private void shareOrScroll() {
+        double least = getVisibleLeafColumns().stream()
+                .mapToDouble(TableColumn::getMinWidth)
+                .sum();
+        setColumnResizePolicy(
+                getWidth() > 0 && getWidth() < least
+                        ? UNCONSTRAINED_RESIZE_POLICY
+                        : CONSTRAINED_RESIZE_POLICY_FLEX_LAST_COLUMN);
     }
 
     /** A click on a title sorts the items; for a few that do not change. */

@@ -18,7 +18,6 @@ import javafx.scene.control.TableColumnBase;
 import javafx.scene.control.TableView;
 import javafx.scene.control.TitledPane;
 import javafx.scene.control.ToolBar;
-import org.controlsfx.control.StatusBar;
 import org.controlsfx.control.textfield.CustomTextField;
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +54,6 @@ public final class SceneWalk {
             case TitledPane titled -> Stream.ofNullable(titled.getContent());
             case TabPane tabs -> tabs.getTabs().stream().map(Tab::getContent);
             case ToolBar bar -> bar.getItems().stream();
-            case StatusBar bar -> Stream.concat(bar.getLeftItems().stream(), bar.getRightItems().stream());
 
             case CustomTextField field -> Stream.of(field.getLeft(), field.getRight());
             case TableView<?> table ->

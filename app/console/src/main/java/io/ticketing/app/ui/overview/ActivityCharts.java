@@ -8,6 +8,7 @@ import io.ticketing.app.export.Instants;
 import io.ticketing.app.insight.Activity;
 import io.ticketing.app.insight.Marker;
 import io.ticketing.app.insight.Series;
+import io.ticketing.app.state.ServerFacts;
 import io.ticketing.app.threshold.Alarm;
 import io.ticketing.app.threshold.AlarmSubject;
 import io.ticketing.app.threshold.AlarmWords;
@@ -132,6 +133,17 @@ public final class ActivityCharts {
                 now.nowWallMillis(),
                 metric.ink,
                 notes.stream().map(Note::marker).toList());
+    }
+
+    /** Counts as the server said them last, so that they agree with the other views; rates over the newest slot. */
+    public double now(Metric metric) {
+        ServerFacts facts = situation.state().facts();
+        if (facts.figuresNanos() == 0 || metric == Metric.GRANTS || metric == Metric.REFUSALS) {
+            return chart(metric).valueAt(situation.now().nowWallMillis());
+        }
+        return metric == Metric.WAITING
+                ? facts.figures().getWaiters()
+                : facts.figures().getHeld();
     }
 
     /** A value as it is written; a dash for one that is not known. */

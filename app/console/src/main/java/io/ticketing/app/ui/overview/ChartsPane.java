@@ -23,7 +23,7 @@ final class ChartsPane extends VBox {
     private final List<Tile> all;
     private final Tiles tiles;
     private ActivityCharts charts;
-    private boolean isLive;
+
     private OptionalDouble pointerX = OptionalDouble.empty();
 
     ChartsPane(Situation first, Destinations destinations) {
@@ -40,9 +40,10 @@ final class ChartsPane extends VBox {
 
     void show(Situation situation) {
         charts = new ActivityCharts(situation);
-        isLive = situation.state().link().isLive();
+        boolean isLive = situation.state().link().isLive();
         for (Tile tile : all) {
             tile.chart = charts.chart(tile.metric);
+            tile.now = isLive ? charts.now(tile.metric) : Double.NaN;
             tile.canvas.draw();
         }
         point(pointerX);
@@ -56,8 +57,10 @@ final class ChartsPane extends VBox {
         pointerX = x;
         Tile any = all.getFirst();
         long millis = x.isPresent() ? any.millisAt(x.getAsDouble()) : any.chart.untilMillis();
-        all.forEach(tile -> tile.figure.setText(
-                ActivityCharts.figure(tile.metric, isLive || x.isPresent() ? tile.chart.valueAt(millis) : Double.NaN)));
+        for (Tile tile : all) {
+            tile.figure.setText(
+                    ActivityCharts.figure(tile.metric, x.isPresent() ? tile.chart.valueAt(millis) : tile.now));
+        }
         legend.setText(
                 x.isEmpty()
                         ? charts.legend()
@@ -73,6 +76,7 @@ final class ChartsPane extends VBox {
         private final Label figure = Labels.of("", "tile-figure");
         private final DrawingPane canvas = new DrawingPane(this::draw);
         private LineChart chart;
+        private double now = Double.NaN;
         private Sketch drawn = new Sketch(0, 0, 0);
 
         Tile(Metric metric, Destinations destinations) {

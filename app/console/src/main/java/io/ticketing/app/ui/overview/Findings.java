@@ -155,8 +155,7 @@ final class Findings {
     private void add(Alarm alarm) {
         List<Key> keys = alarm.about() instanceof AlarmSubject.OfKey(Key key) ? List.of(key) : List.of();
         if (keys.isEmpty() || explained.addAll(keys)) {
-            String about =
-                    alarmWords.about(alarm, situation.names());
+            String about = alarmWords.about(alarm, situation.names());
             String kind =
                     switch (alarm.threshold()) {
                         case Threshold.Waiters _ -> "waiters";

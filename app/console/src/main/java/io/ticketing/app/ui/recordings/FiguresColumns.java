@@ -15,7 +15,8 @@ import java.util.function.ToLongFunction;
 final class FiguresColumns extends Columns<FiguresRow> {
 
     FiguresColumns() {
-        field("key", row -> row.key().<Cell>map(Cell.OfKey::new).orElse(Cell.NOTHING)).shown("key", 170, (row, _) -> row.key().map(KeyText::escaped).orElse(texts().text("compare.all")));
+        field("key", row -> row.key().<Cell>map(Cell.OfKey::new).orElse(Cell.NOTHING))
+                .shown("key", 170, (row, _) -> row.key().map(KeyText::escaped).orElse(texts().text("compare.all")));
         pair("grants", Totals::grants, Formats::count);
         pair("timeouts", Totals::timeOuts, Formats::count);
         pair("busy", Totals::busy, Formats::count);

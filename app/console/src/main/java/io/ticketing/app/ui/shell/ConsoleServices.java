@@ -98,7 +98,13 @@ public record ConsoleServices(
 
     /** The moment that is shown. */
     Instants now() {
-        return new Instants(clocks.shownNanos(), recordings.wall().millis());
+        long nanos = clocks.shownNanos();
+        // Both of one reading: a replay jumps, and its wall clock follows only at the next tick.
+        return new Instants(
+                nanos,
+                recordings instanceof RecordingsPart.OfPast past
+                        ? past.model().recorded().wallMillis(nanos)
+                        : recordings.wall().millis());
     }
 
     /** Whether a recording is shown, about which nothing can be done. */

@@ -56,7 +56,8 @@ public final class ConsoleWindow extends BorderPane {
         this.languages = new LanguageSwitch(services.settings(), this);
         this.layouts = new LayoutPerServer(services.settings());
         this.notices = new Notices(services.clocks().pace(), services.names(), appearance::isStill);
-        this.bell = new AlarmBell(services.alarms(), services.names(), this::isQuiet, notices::sayWhereSeen, () -> open("alarms"));
+        this.bell = new AlarmBell(
+                services.alarms(), services.names(), this::isQuiet, notices::sayWhereSeen, () -> open("alarms"));
         this.topBar = new TopBar(
                 services,
                 views,

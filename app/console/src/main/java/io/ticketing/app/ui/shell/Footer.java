@@ -13,10 +13,10 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignE;
 /** What stands below every view: how much there is, the way to export it and, while somebody is on it, the tour. */
 final class Footer extends VBox {
     private final Texts texts = Texts.beside(Footer.class);
-    private final ConsoleStatusBar status = new ConsoleStatusBar();
+    private final ConsoleStatusBar status;
 
     Footer(TourPane tour, Runnable openExport) {
-        status.getRightItems().add(exportButton(openExport));
+        status = new ConsoleStatusBar(exportButton(openExport));
         getChildren().addAll(tour, status);
     }
 

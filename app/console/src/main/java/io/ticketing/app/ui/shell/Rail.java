@@ -61,7 +61,7 @@ final class Rail extends VBox {
     /** In a low window not all have room. */
     private static ScrollPane scrolling(VBox buttons) {
         ScrollPane pane = Panes.scrolling(buttons);
-        pane.setVbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
+
         pane.setFocusTraversable(false);
         VBox.setVgrow(pane, Priority.ALWAYS);
         return pane;

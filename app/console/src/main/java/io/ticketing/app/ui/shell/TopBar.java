@@ -13,6 +13,7 @@ import io.ticketing.app.ui.status.ConnectionBar;
 import io.ticketing.app.ui.waitgraph.WaitBadge;
 import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.Key;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -37,22 +38,25 @@ final class TopBar extends VBox {
                 ? Optional.of(new ReplayBar(past.model(), past.past()))
                 : Optional.empty();
         this.waits = new WaitBadge(services.insights(), () -> views.open("waitgraph"));
-        this.bar = new ConnectionBar(
-                services.isPast() ? new Label() : new ServerMenu(services, views), List.of(bell, waits.button()));
+
         this.goingBack = services.recordings()
                 .past()
                 .map(model -> new PastControls(model, services.recordings().wall(), selected));
-        goingBack.ifPresent(bar.getChildren()::add);
+        List<Node> tools = new ArrayList<>();
+        goingBack.ifPresent(tools::add);
         this.banner = new DivergenceBanner(
                 () -> views.open("nodes"), () -> services.intents().accept(new Intent.AcknowledgeDivergences()));
-        bar.getChildren()
-                .add(Buttons.icon(
-                        "help",
-                        texts.text("help"),
-                        MaterialDesignH.HELP_CIRCLE_OUTLINE,
-                        () -> HelpDialog.show(
-                                getScene().getWindow(),
-                                FormerViews.successorOf(views.openId()).orElse(views.openId()))));
+        tools.add(Buttons.icon(
+                "help",
+                texts.text("help"),
+                MaterialDesignH.HELP_CIRCLE_OUTLINE,
+                () -> HelpDialog.show(
+                        getScene().getWindow(),
+                        FormerViews.successorOf(views.openId()).orElse(views.openId()))));
+        this.bar = new ConnectionBar(
+                services.isPast() ? new Label() : new ServerMenu(services, views),
+                List.of(bell, waits.button()),
+                tools);
         bar.setPast(services.isPast());
         replay.ifPresent(getChildren()::add);
         getChildren().addAll(bar, safeguards, banner);

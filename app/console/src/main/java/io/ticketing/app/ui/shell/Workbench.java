@@ -45,7 +45,8 @@ final class Workbench implements View {
         this.layouts = layouts;
         this.columns = new SavedColumns(settings, layouts);
         this.model = navigation.keys();
-        this.events = new EventsViewModel(services.recordings().wall(), services.names(), services.worker(), services.fx());
+        this.events =
+                new EventsViewModel(services.recordings().wall(), services.names(), services.worker(), services.fx());
         this.actions = actions;
         this.keys = new KeysView(model, services::now, columns, navigation.views()::openConnect);
         this.details = new DetailsView(

@@ -3,26 +3,31 @@ package io.ticketing.app.ui.status;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Link;
 import io.ticketing.app.state.Target;
+import io.ticketing.app.ui.kit.Ems;
 import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import java.util.List;
 import java.util.Locale;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.Labeled;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 
 /** The top of the window: who is shown, how healthy the link is, how old the data. */
-public final class ConnectionBar extends HBox {
+public final class ConnectionBar extends VBox {
+    /** A narrower bar has two lines, whatever it says: an alarm must not move the rows under the pointer. */
+    private static final double ONE_LINE_EMS = 70;
+
     private final Texts texts = Texts.beside(ConnectionBar.class);
     private final LinkWords words = new LinkWords();
     private final FontIcon sign = Icons.of(MaterialDesignC.CIRCLE_OUTLINE, "link-sign");
@@ -30,38 +35,54 @@ public final class ConnectionBar extends HBox {
     private final Labeled who;
     private final Label link = Labels.of("", "link-words");
     private final Label insecure = new Label(texts.text("insecure"), Icons.of(MaterialDesignA.ALERT));
-    private final Label figures = Labels.of("", "bar-figures");
+    private final FiguresLabel figures = new FiguresLabel();
+    private final HBox status = Panes.row(10, insecure);
+    private final HBox besideName = new HBox(status);
+    private final HBox belowName = new HBox();
     private boolean isPast;
 
     /**
      * A bar that shows nothing yet.
      *
      * @param who gets the server's name
-     * @param buttons stand beside the name, where a narrow window shows them too
+     * @param badges call for attention beside the name, or below it
+     * @param tools stand at the end
      */
-    public ConnectionBar(Labeled who, List<Node> buttons) {
-        super(10);
+    public ConnectionBar(Labeled who, List<Node> badges, List<Node> tools) {
         this.who = who;
         who.getStyleClass().add("who");
         who.setMnemonicParsing(false);
-        who.setMinWidth(Region.USE_PREF_SIZE);
-        // The figures get what room is left.
-        figures.setPrefWidth(0);
-        figures.setMaxWidth(Double.MAX_VALUE);
-        setHgrow(figures, Priority.ALWAYS);
+        who.setMinWidth(0);
         getStyleClass().add("connection-bar");
-        setAlignment(Pos.CENTER_LEFT);
-        link.setMinWidth(0);
+        setMinWidth(0);
+        Ems.minWidth(link, 30);
         stripe.managedProperty().bind(stripe.visibleProperty());
         stripe.setVisible(false);
         insecure.setId("insecure-mark");
         insecure.getStyleClass().add("insecure-mark");
-        insecure.setMinWidth(Region.USE_PREF_SIZE);
+
         insecure.managedProperty().bind(insecure.visibleProperty());
         insecure.setVisible(false);
-        getChildren().addAll(stripe, sign, who, insecure);
-        getChildren().addAll(buttons);
-        getChildren().addAll(link, figures);
+        status.getStyleClass().add("bar-status");
+        status.getChildren().addAll(badges);
+        status.getChildren().addAll(link, figures);
+        HBox.setHgrow(status, Priority.ALWAYS);
+        besideName.setPrefWidth(0);
+        HBox.setHgrow(besideName, Priority.ALWAYS);
+        HBox first = Panes.row(10, stripe, sign, who, besideName);
+        first.getChildren().addAll(tools);
+        getChildren().addAll(first, belowName);
+    }
+
+    private void arrange(boolean hasServer) {
+        boolean isNarrow = hasServer
+                && getWidth() > 0
+                && getWidth() < ONE_LINE_EMS * link.getFont().getSize();
+        HBox place = isNarrow ? belowName : besideName;
+        if (place.getChildren().isEmpty()) {
+            place.getChildren().add(status);
+        }
+        insecure.setMinWidth(isNarrow ? USE_COMPUTED_SIZE : USE_PREF_SIZE);
     }
 
     /** Has the stripe at the beginning look so: the colour that a saved server was given. */
@@ -79,20 +100,20 @@ public final class ConnectionBar extends HBox {
 
     /** Shows the state at this instant. */
     public void show(ConsoleState state, long nowNanos) {
+        arrange(state.target().isPresent());
         who.setText(words.who(state));
         insecure.setVisible(state.target().filter(Target::isInsecure).isPresent());
         link.setText(state.target().isEmpty() ? "" : words(state.link(), nowNanos));
         showSign(state.link());
-        figures.setText(state.facts().asOfNanos() == 0 ? "" : figuresOf(state, nowNanos));
+        figures.show(state.facts().asOfNanos() == 0 ? List.of() : figuresOf(state, nowNanos));
     }
 
     private String words(Link now, long nowNanos) {
         return isPast && now.isLive() ? texts.text("link.past") : words.link(now, nowNanos);
     }
 
-    private String figuresOf(ConsoleState state, long nowNanos) {
-        return String.join(
-                "   ",
+    private List<String> figuresOf(ConsoleState state, long nowNanos) {
+        return List.of(
                 texts.text("keys", Formats.count(state.facts().keysInAll())),
                 texts.text("waiters", Formats.count(state.facts().figures().getWaiters())),
                 texts.text("changes", Formats.count(Math.round(state.facts().changesPerSecond()))),

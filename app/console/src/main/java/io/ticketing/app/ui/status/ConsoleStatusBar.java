@@ -2,74 +2,56 @@ package io.ticketing.app.ui.status;
 
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.ServerFacts;
+import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
-import javafx.geometry.Orientation;
+import java.util.ArrayList;
+import java.util.List;
+import javafx.scene.Node;
 import javafx.scene.control.Label;
-import javafx.scene.control.Separator;
 import javafx.scene.control.Tooltip;
-import org.controlsfx.control.StatusBar;
+import javafx.scene.layout.HBox;
 
-/** The bottom of the window: connections, round trip, clock offset, changes a second, age of the data. */
-public final class ConsoleStatusBar extends StatusBar {
+/** The bottom of the window: age of the data, connections, changes a second, round trip, clock offset. */
+public final class ConsoleStatusBar extends HBox {
     private static final long LARGE_OFFSET_MILLIS = 60_000;
 
     private final Texts texts = Texts.beside(ConsoleStatusBar.class);
     private final LinkWords words = new LinkWords();
     private final Label client = new Label();
-    private final Label connections = new Label();
-    private final Label roundTrip = new Label();
-    private final Label offset = new Label();
-    private final Label changes = new Label();
-    private final Label age = new Label();
-    private final Tooltip largeOffset = new Tooltip();
+    private final FiguresLabel figures = new FiguresLabel();
+    private final Label largeOffset = Labels.uncut("", "warning-text");
 
-    /** A bar that shows nothing yet. */
-    public ConsoleStatusBar() {
+    /** A bar that shows nothing yet but this button at its end. */
+    public ConsoleStatusBar(Node button) {
         getStyleClass().add("console-status");
-        setText("");
-        setFocusTraversable(false);
-        getLeftItems().add(client);
-        getRightItems()
-                .addAll(
-                        connections,
-                        lineAfter(connections),
-                        roundTrip,
-                        lineAfter(roundTrip),
-                        offset,
-                        lineAfter(offset),
-                        changes,
-                        lineAfter(changes),
-                        age);
-    }
-
-    private static Separator lineAfter(Label label) {
-        Separator line = new Separator(Orientation.VERTICAL);
-        line.visibleProperty().bind(label.textProperty().isNotEmpty());
-        return line;
+        largeOffset.setTooltip(new Tooltip());
+        getChildren().addAll(client, figures, largeOffset, button);
     }
 
     /** Shows the state at this instant. */
     public void show(ConsoleState state, long nowNanos) {
         client.setText(words.client(state.client()));
         ServerFacts facts = state.facts();
-        boolean known = facts.asOfNanos() != 0;
-        connections.setText(
-                known ? texts.text("connections", Formats.count(facts.figures().getConnections())) : "");
-        roundTrip.setText(
-                facts.roundTripNanos() == 0 ? "" : texts.text("roundtrip", Formats.millis(facts.roundTripNanos())));
-        changes.setText(known ? texts.text("changes", Formats.count(Math.round(facts.changesPerSecond()))) : "");
-        age.setText(known ? texts.text("age", ConnectionBar.age(state, nowNanos)) : "");
-        showOffset(facts.wallOffsetMillis(), facts.roundTripNanos() != 0);
-    }
-
-    private void showOffset(long millis, boolean measured) {
-        offset.setText(measured ? texts.text("offset", Formats.count(millis)) : "");
-        boolean large = Math.abs(millis) > LARGE_OFFSET_MILLIS;
-        if (large) {
-            largeOffset.setText(texts.text("offset.large", Formats.seconds(Math.abs(millis) * 1_000_000L)));
+        List<String> known = new ArrayList<>();
+        if (facts.asOfNanos() != 0) {
+            known.add(texts.text("age", ConnectionBar.age(state, nowNanos)));
+            known.add(texts.text("connections", Formats.count(facts.figures().getConnections())));
+            known.add(texts.text("changes", Formats.count(Math.round(facts.changesPerSecond()))));
         }
-        offset.setTooltip(large ? largeOffset : null);
-        offset.getStyleClass().setAll("label", large ? "warning-text" : "plain");
+        long apartMillis = Math.abs(facts.wallOffsetMillis());
+        boolean isLarge = apartMillis > LARGE_OFFSET_MILLIS;
+        String offset = texts.text("offset", Formats.count(facts.wallOffsetMillis()));
+        if (facts.roundTripNanos() != 0) {
+            known.add(texts.text("roundtrip", Formats.millis(facts.roundTripNanos())));
+            if (!isLarge) {
+                known.add(offset);
+            }
+        }
+        figures.show(known);
+        largeOffset.setText(isLarge ? offset : "");
+        largeOffset
+                .getTooltip()
+                .setText(isLarge ? texts.text("offset.large", Formats.seconds(apartMillis * 1_000_000L)) : "");
     }
 }

@@ -97,6 +97,11 @@ public final class TimeLineView extends BorderPane implements View {
         setRight(lanesBar());
         handleInput();
         explain(false);
+        sceneProperty().addListener((_, _, scene) -> {
+            if (scene != null && model.subject().isEmpty()) {
+                model.worstKey().ifPresent(this::show);
+            }
+        });
         Retranslation.whenDone(this, () -> {
             exact.setText("");
             isDrawDue = true;

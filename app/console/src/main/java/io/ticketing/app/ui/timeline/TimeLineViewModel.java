@@ -53,6 +53,13 @@ public final class TimeLineViewModel {
         insights.query(query -> query.at(next));
     }
 
+    /** The key of the holder that has caused the most waiting. */
+    Optional<Subject> worstKey() {
+        return insights.newest().blockers().worst().stream()
+                .findFirst()
+                .map(blocker -> new Subject.OfKey(blocker.keys().getFirst().key()));
+    }
+
     void clear() {
         subject = Optional.empty();
     }

@@ -1,12 +1,12 @@
 package io.ticketing.app.ui.timeline;
 
-import io.ticketing.app.names.NamedFields;
 import io.ticketing.app.insight.Bar;
 import io.ticketing.app.insight.ClockSet;
 import io.ticketing.app.insight.Gap;
 import io.ticketing.app.insight.Subject;
 import io.ticketing.app.insight.Subjects;
 import io.ticketing.app.insight.TimeLineSnapshot;
+import io.ticketing.app.names.NamedFields;
 import io.ticketing.app.names.Names;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
@@ -81,16 +81,17 @@ final class TimeLineWords {
     String line(Bar bar, TimeLineViewModel model) {
         long end = Lanes.end(bar, model.nowNanos());
         return String.join(
-                "\t",
-                texts.text("kind." + bar.kind()),
-                bar.keys().stream().map(KeyText::escaped).collect(Collectors.joining(" + ")),
-                Formats.unsigned(bar.fencingToken()),
-                Formats.unsigned(bar.owner()),
-                bar.address(),
-                Formats.timeOfDay(model.wallAt(bar.fromNanos())),
-                Formats.timeOfDay(model.wallAt(end)),
-                Long.toString((end - bar.fromNanos()) / 1_000),
-                texts.text("outcome." + bar.outcome())) + NamedFields.behindLine(bar.keys(), bar.address(), names);
+                        "\t",
+                        texts.text("kind." + bar.kind()),
+                        bar.keys().stream().map(KeyText::escaped).collect(Collectors.joining(" + ")),
+                        Formats.unsigned(bar.fencingToken()),
+                        Formats.unsigned(bar.owner()),
+                        bar.address(),
+                        Formats.timeOfDay(model.wallAt(bar.fromNanos())),
+                        Formats.timeOfDay(model.wallAt(end)),
+                        Long.toString((end - bar.fromNanos()) / 1_000),
+                        texts.text("outcome." + bar.outcome()))
+                + NamedFields.behindLine(bar.keys(), bar.address(), names);
     }
 
     String name(Subject subject) {

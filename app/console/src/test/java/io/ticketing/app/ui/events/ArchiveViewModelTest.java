@@ -1,13 +1,12 @@
 package io.ticketing.app.ui.events;
 
-import io.ticketing.app.names.NameTable;
-import io.ticketing.history.OrderSearch.Found;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.Observed;
 import io.ticketing.app.archive.Archive;
 import io.ticketing.app.archive.EventLine;
 import io.ticketing.app.export.Written;
+import io.ticketing.app.names.NameTable;
 import io.ticketing.problem.Problem;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package io.ticketing.app.ui.events;
 
-import io.ticketing.app.names.NameTable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.EventScript;
 import io.ticketing.app.Observed;
 import io.ticketing.app.archive.EventLine;
+import io.ticketing.app.names.NameTable;
 import io.ticketing.app.time.TimeText;
 import io.ticketing.app.ui.events.EventFilterForm.Field;
 import io.ticketing.app.ui.events.EventFilterForm.Problem;

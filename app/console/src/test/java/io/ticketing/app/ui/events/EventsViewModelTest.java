@@ -1,12 +1,12 @@
 package io.ticketing.app.ui.events;
 
-import io.ticketing.app.names.NameTable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.Observed;
 import io.ticketing.app.archive.EventLine;
 import io.ticketing.app.export.Written;
 import io.ticketing.app.fx.Frame;
+import io.ticketing.app.names.NameTable;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.protocol.Key;
@@ -21,7 +21,8 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class EventsViewModelTest {
-    private final EventsViewModel model = new EventsViewModel(InstantSource.system(), NameTable.EMPTY, Runnable::run, Runnable::run);
+    private final EventsViewModel model =
+            new EventsViewModel(InstantSource.system(), NameTable.EMPTY, Runnable::run, Runnable::run);
 
     private static EventLine happened(ObservedEvent event) {
         return new EventLine.Happened(event, "");

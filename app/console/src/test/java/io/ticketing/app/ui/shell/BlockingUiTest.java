@@ -88,6 +88,14 @@ class BlockingUiTest {
                 .containsExactly(new ReleaseRequest(KeySet.of(Key.of("stock:A")), 5_004)));
     }
 
+    @Test
+    void theTimeLineOpensOnTheWorstKeyWhileNoneWasChosen() {
+        robot.clickOn("#rail-timeline");
+
+        assertThat(robot.lookup("#timeline-subject").queryTextInputControl().getText())
+                .isEqualTo(BlockedServer.HOT);
+    }
+
     private void clickAt(String query, double x, double y) {
         UiRobot.settle();
         robot.clickOn(onFx(() -> robot.lookup(query).query().localToScreen(x, y)));

@@ -120,6 +120,7 @@ final class FakeNetwork implements Network {
                 NodeFigures.newBuilder()
                         .setConnections(connections)
                         .setWaiters(3)
+                        .setHeld(3)
                         .setChanges(changes)
                         .build(),
                 System.nanoTime()));

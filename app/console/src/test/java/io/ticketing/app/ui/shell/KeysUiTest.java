@@ -1,11 +1,5 @@
 package io.ticketing.app.ui.shell;
 
-import io.ticketing.app.names.NameRow;
-import javafx.scene.control.TableView;
-import io.ticketing.app.names.Service;
-import io.ticketing.app.Observed;
-import io.ticketing.app.names.NameTable;
-import javafx.scene.input.Clipboard;
 import static io.ticketing.app.Observed.SECOND;
 import static io.ticketing.app.Observed.held;
 import static io.ticketing.app.Observed.waiter;
@@ -13,6 +7,10 @@ import static io.ticketing.app.ui.shell.UiRobot.onFx;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ticketing.app.Observed;
+import io.ticketing.app.names.NameRow;
+import io.ticketing.app.names.NameTable;
+import io.ticketing.app.names.Service;
 import io.ticketing.app.settings.Settings;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
@@ -28,8 +26,10 @@ import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Labeled;
+import javafx.scene.control.TableView;
 import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
+import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Screen;
 import javafx.stage.Stage;
@@ -184,23 +184,25 @@ class KeysUiTest {
     }
 
     @Test
-void eventsAreFoundByTeamAndCopiedWithTheirService() {
-open(Settings.Theme.LIGHT, 1_280, 800);
-fill();
-console.names.use(new NameTable(List.of(new NameRow("payment:", "", new Service("billing", "Money", "", "")))));
-console.network.script(Observed.granted(1, "order:1042", 11), Observed.granted(2, SETTLE.text(), 12));
-awaitShown(".events-table", "payment:settle (billing)");
+    void eventsAreFoundByTeamAndCopiedWithTheirService() {
+        open(Settings.Theme.LIGHT, 1_280, 800);
+        fill();
+        console.names.use(new NameTable(List.of(new NameRow("payment:", "", new Service("billing", "Money", "", "")))));
+        console.network.script(Observed.granted(1, "order:1042", 11), Observed.granted(2, SETTLE.text(), 12));
+        awaitShown(".events-table", "payment:settle (billing)");
 
-robot.clickOn("#event-filter").write("money");
-TableView<?> events = robot.lookup(".events-table").queryTableView();
-await().until(() -> onFx(() -> events.getItems().size()) == 1);
-robot.interact(() -> events.getSelectionModel().selectAll());
-robot.clickOn("#events-copy");
+        robot.clickOn("#event-filter").write("money");
+        TableView<?> events = robot.lookup(".events-table").queryTableView();
+        await().until(() -> onFx(() -> events.getItems().size()) == 1);
+        robot.interact(() -> events.getSelectionModel().selectAll());
+        robot.clickOn("#events-copy");
 
-assertThat(onFx(() -> Clipboard.getSystemClipboard().getString())).contains("\tpayment:settle\t").endsWith("\tgranted\tbilling\t");
-}
+        assertThat(onFx(() -> Clipboard.getSystemClipboard().getString()))
+                .contains("\tpayment:settle\t")
+                .endsWith("\tgranted\tbilling\t");
+    }
 
-@Test
+    @Test
     void aConsoleStartsInItsSavedSizeAndForceReleaseIsInSightInASmallWindow() throws Exception {
         Files.writeString(folder.resolve("s.json"), "{version: 3, comfort: {percent: 200}}");
         open(Settings.Theme.DARK, 1_024, 700);

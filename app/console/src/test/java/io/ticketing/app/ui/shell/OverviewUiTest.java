@@ -12,15 +12,22 @@ import io.ticketing.app.settings.Settings;
 import io.ticketing.protocol.Key;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalTime;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.control.Labeled;
 import javafx.scene.input.KeyCode;
+import javafx.scene.layout.Region;
+import javafx.scene.robot.Robot;
+import javafx.scene.text.Text;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -107,6 +114,89 @@ class OverviewUiTest {
         robot.clickOn(robot.point(chart).atPosition(0.85, 0.5));
         await("the window goes back in time")
                 .until(() -> robot.lookup(".past").tryQuery().isPresent());
+    }
+
+    @Test
+    void aCellOfTheHeatMapLeadsToItsKeyAsItWasThen() {
+        open(Settings.Theme.LIGHT, 1_280, 800);
+        console.open("blocking");
+        Node map = robot.lookup("#heat-canvas").query();
+        // Rows are in the order of their keys, and 88 % of the width is about 45 seconds ago.
+        await().pollInSameThread().until(() -> {
+            UiRobot.settle();
+            return onFx(() -> ((Region) map).getMinHeight()) > 100;
+        });
+        Point2D cell = robot.point(map).atPosition(0.88, 0.6).query();
+        robot.interact(() -> new Robot().mouseMove(cell));
+        String reading = await().until(
+                        () -> robot.lookup("#heat-reading").queryLabeled().getText(),
+                        text -> text.contains("payment:settle"));
+
+        robot.clickOn(cell);
+
+        ConsoleWindow past = await().until(() -> robot.lookup(".past").<ConsoleWindow>query(), Node::isVisible);
+        Key key = Key.of("payment:settle");
+        await().until(() -> onFx(() ->
+                past.keys().row(key).filter(row -> row.state().waiters() > 0).isPresent()));
+        UiRobot.settle();
+        assertThat(onFx(() -> past.keys().selectedKeyProperty().get())).isEqualTo(key);
+        assertThat(onFx(() -> past.keys().row(key).orElseThrow().state().waiters()))
+                .isLessThan(36);
+        assertThat(Math.floorMod(
+                        Duration.between(
+                                        timeIn(reading),
+                                        timeIn(robot.lookup("#replay-banner")
+                                                .queryLabeled()
+                                                .getText()))
+                                .toSeconds(),
+                        TimeUnit.DAYS.toSeconds(1)))
+                .as("the middle of a slot of five seconds")
+                .isBetween(1L, 4L);
+        assertThat(onFx(() -> ShownTexts.of(past.lookup(".keys-table"))))
+                .as("held since")
+                .containsAnyElementsOf(server.clockTimesOf(5));
+    }
+
+    private static LocalTime timeIn(String text) {
+        return LocalTime.parse(Pattern.compile("\\d\\d:\\d\\d:\\d\\d")
+                .matcher(text)
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group());
+    }
+
+    @Test
+    void nothingInTheBarsIsCutInGermanAtTwiceTheSizeInASmallWindow() throws Exception {
+        Files.writeString(folder.resolve("s.json"), "{version: 3, comfort: {percent: 200}}");
+        open(Settings.Theme.DARK, 1_024, 700);
+        await().until(() -> robot.lookup("#alarm-badge").query().isVisible());
+        try {
+            robot.interact(() -> console.window.speak(Settings.Language.GERMAN));
+            for (String view : List.of("overview", "blocking")) {
+                console.open(view);
+                Screenshots.take(view + "-small-200", console.window);
+            }
+
+            await().untilAsserted(() -> assertThat(onFx(this::cutInBars)).isEmpty());
+            assertThat(robot.lookup(".console-status .bar-figures")
+                            .queryLabeled()
+                            .getText())
+                    .startsWith("Alter");
+        } finally {
+            robot.interact(() -> console.window.speak(Settings.Language.SYSTEM));
+        }
+    }
+
+    private List<Node> cutInBars() {
+        return Stream.of(console.window.getTop(), console.window.lookup(".console-status"))
+                .flatMap(ShownTexts::nodes)
+                .filter(node -> node instanceof Text text
+                        && (text.getText().endsWith("...")
+                                || text.localToScene(text.getLayoutBounds()).getMaxX() > console.scene.getWidth()))
+                .filter(node ->
+                        Stream.iterate(node, Objects::nonNull, Node::getParent).allMatch(Node::isVisible))
+                .toList();
     }
 
     private void name(String service) {
@@ -213,6 +303,11 @@ class OverviewUiTest {
         name("billing");
         robot.moveTo("#rail-overview");
         Screenshots.take("overview-" + suffix, console.window);
+        for (String view : List.of("events", "recordings")) {
+            console.open(view);
+            Screenshots.take(view + "-" + suffix, console.window);
+        }
+        console.open("overview");
         Screenshots.take("wall-" + suffix, openWall());
     }
 }
