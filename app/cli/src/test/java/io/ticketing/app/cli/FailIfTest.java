@@ -86,7 +86,7 @@ class FailIfTest {
                                 .startsWith("{\"time\":\"2025-")
                                 .endsWith("Z\",\"alarm\":\"started\",\"number\":1,\"threshold\":\"wait>5s\","
                                         + "\"key\":\"k\",\"worst\":5.25}"),
-                        line -> assertThat(line).contains("\"alarm\":\"ended\"", "\"worst\":6.0,", "\"seconds\":0.75}"),
+                        line -> assertThat(line).contains("\"alarm\":\"ended\"", "\"worst\":6.0,", "\"seconds\":1.0}"),
                         line -> assertThat(line)
                                 .contains("\"threshold\":\"node-down\",\"node\":\"10.0.3.1:5225\",\"worst\":"));
     }

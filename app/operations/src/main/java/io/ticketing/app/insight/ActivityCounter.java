@@ -74,10 +74,10 @@ final class ActivityCounter {
             }
         }
         return new Activity(
-                waiting.with(sums -> sums.waitedNanos),
-                held.with(sums -> sums.heldNanos),
-                new Reading(nowNanos).with(sums -> sums.grants * SECOND),
-                new Reading(nowNanos).with(sums -> sums.refusals * SECOND),
+                waiting.with(sums -> sums.waitedNanos, 0),
+                held.with(sums -> sums.heldNanos, 0),
+                new Reading(nowNanos).with(sums -> sums.grants * SECOND, SECOND),
+                new Reading(nowNanos).with(sums -> sums.refusals * SECOND, SECOND),
                 markers.stream()
                         .filter(marker -> marker.atNanos() >= window.beginNanos(nowNanos))
                         .toList());
@@ -104,7 +104,7 @@ final class ActivityCounter {
             }
         }
 
-        Series with(ToLongFunction<Sums> ended) {
+        Series with(ToLongFunction<Sums> ended, long leastNanos) {
             List<Sums> slots = window.upTo(nowNanos);
             long level = 0;
             for (int slot = 0; slot < SLOTS; slot++) {
@@ -115,7 +115,11 @@ final class ActivityCounter {
             // A rate over a part of a second would jump.
             boolean isLastTooShort = Math.floorMod(nowNanos, SLOT_NANOS) < SECOND;
             return coverage.averages(
-                    beginNanos, SLOT_NANOS, Arrays.copyOf(sums, isLastTooShort ? SLOTS - 1 : SLOTS), nowNanos);
+                    beginNanos,
+                    SLOT_NANOS,
+                    Arrays.copyOf(sums, isLastTooShort ? SLOTS - 1 : SLOTS),
+                    leastNanos,
+                    nowNanos);
         }
     }
 }

@@ -185,7 +185,7 @@ final class BlockerFinder {
             while (!next.isEmpty()) {
                 count(next.removeFirst());
             }
-            boolean isGrowing = Growth.of(waitingEarlier, direct + indirect) == Growth.GROWING;
+            boolean isGrowing = direct + indirect > 1 && Growth.of(waitingEarlier, direct + indirect) == Growth.GROWING;
             return new Blocker(
                     root,
                     holder(keys.isEmpty() ? own.getFirst() : keys.getFirst().state()),

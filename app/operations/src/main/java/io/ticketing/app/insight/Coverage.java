@@ -61,14 +61,18 @@ final class Coverage {
         return last == null || last.toNanos() - sinceNanos <= 0 ? nowNanos : last.toNanos();
     }
 
-    /** Divides the sum of each slot by the nanoseconds of it that were covered. A slot that is mostly gap is unknown. */
-    Series averages(long beginNanos, long slotNanos, long[] sums, long nowNanos) {
+    /**
+     * Divides the sum of each slot by the nanoseconds of it that were covered. A slot that is mostly gap is unknown.
+     *
+     * @param leastNanos the smallest divisor, so that a burst at the very beginning is no enormous rate
+     */
+    Series averages(long beginNanos, long slotNanos, long[] sums, long leastNanos, long nowNanos) {
         List<Double> values = new ArrayList<>(sums.length);
         for (int slot = 0; slot < sums.length; slot++) {
             long from = Math.max(beginNanos + slot * slotNanos, fromNanos(nowNanos));
             long to = Math.min(beginNanos + (slot + 1) * slotNanos, toNanos(nowNanos));
             boolean isKnown = to > from && 2 * missedNanos(from, to) < to - from;
-            values.add(isKnown ? sums[slot] / (double) (to - from) : Double.NaN);
+            values.add(isKnown ? sums[slot] / (double) Math.max(leastNanos, to - from) : Double.NaN);
         }
         return new Series(beginNanos, slotNanos, List.copyOf(values));
     }

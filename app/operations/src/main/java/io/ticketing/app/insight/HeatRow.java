@@ -63,7 +63,7 @@ final class HeatRow {
 
     Series waiters(Coverage coverage, long nowNanos) {
         long[] sums = begun(nowNanos).mapToLong(slot -> slot.nanos).toArray();
-        return coverage.averages(slots.beginNanos(nowNanos), slotNanos, sums, nowNanos);
+        return coverage.averages(slots.beginNanos(nowNanos), slotNanos, sums, 0, nowNanos);
     }
 
     List<Optional<Key>> hottest(long nowNanos) {

@@ -9,7 +9,7 @@ import java.util.List;
  * @param links in order
  * @param certain whether in each party the owner that holds is the one that waits; otherwise it is known only that they
  *     share a connection
- * @param foundNanos local monotonic instant at which these very grants and waits were first seen to form it
+ * @param foundNanos local monotonic instant since which these very grants and waits are known to form it
  */
 public record WaitCycle(List<WaitLink> links, boolean certain, long foundNanos) {
     /** The grant whose lease ends the cycle soonest, if nobody releases before. */

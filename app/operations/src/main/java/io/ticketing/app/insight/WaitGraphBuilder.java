@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 
 /**
@@ -21,12 +22,15 @@ final class WaitGraphBuilder {
     private static final int MAX_LINKS = 400;
     private static final long STANDS_AFTER_NANOS = 200_000_000L;
 
+    /** Longer than events and state are apart. */
+    private static final long OLD_NANOS = 2_000_000_000L;
+
     private Map<List<Long>, Long> foundNanos = new HashMap<>();
 
     /** @param withCycles false while holders are known that the waits have not come to yet: a cycle may then be one of different times */
     WaitGraph build(Queues queues, KeyMirror keys, boolean withCycles, long nowNanos) {
         List<WaitLink> links = links(queues, keys, nowNanos);
-        List<WaitCycle> cycles = standing(withCycles ? CycleFinder.find(links) : List.of(), nowNanos);
+        List<WaitCycle> cycles = standing(withCycles ? CycleFinder.find(links) : List.of(), keys, nowNanos);
         List<WaitLink> shown = links.stream().limit(MAX_LINKS).toList();
         Collection<Wait> waits = queues.all();
         // A wait for a set stands in the queue of each of its keys.
@@ -86,16 +90,27 @@ final class WaitGraphBuilder {
                 kept.leaseEndsNanos());
     }
 
-    private List<WaitCycle> standing(List<WaitCycle> found, long nowNanos) {
+    private List<WaitCycle> standing(List<WaitCycle> found, KeyMirror keys, long nowNanos) {
         Map<List<Long>, Long> next = new HashMap<>();
         List<WaitCycle> standing = new ArrayList<>();
         for (WaitCycle cycle : found) {
-            long since = foundNanos.getOrDefault(cycle.identity(), nowNanos);
+            long since = foundNanos.getOrDefault(cycle.identity(), firstFound(cycle, keys, nowNanos));
             next.put(cycle.identity(), since);
             standing.add(new WaitCycle(cycle.links(), cycle.certain(), since));
         }
         foundNanos = next;
         Predicate<WaitCycle> stands = cycle -> nowNanos - cycle.foundNanos() >= STANDS_AFTER_NANOS;
         return standing.stream().filter(stands).toList();
+    }
+
+    /** One of old waits and grants needs no second look, which a moment of the past would never get. */
+    private static long firstFound(WaitCycle cycle, KeyMirror keys, long nowNanos) {
+        long closedNanos = cycle.links().stream()
+                .mapToLong(link -> Math.max(
+                        link.request().sinceNanos(),
+                        Objects.requireNonNull(keys.holder(link.key())).grantedNanos()))
+                .max()
+                .orElseThrow();
+        return nowNanos - closedNanos >= OLD_NANOS ? closedNanos : nowNanos;
     }
 }

@@ -38,6 +38,14 @@ class ActivityTest {
         assertThat(activity.refusals().values()).endsWith(NaN, 0.0, 0.0, 0.2, 0.0);
     }
 
+    @Test
+    void aBurstInTheFirstMomentThatIsKnownIsNoEnormousRate() {
+        locks.script.after(5 * SECOND - SECOND / 100);
+        locks.hold(1, "a").hold(2, "b").after(7);
+
+        assertThat(see().activity().grants().highest()).isEqualTo(2);
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void noChartShowsZeroDuringAWaitThatGoesOnNorAfterItEnded(boolean wasBeginningSeen) {

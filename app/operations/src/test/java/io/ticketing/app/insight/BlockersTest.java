@@ -57,6 +57,13 @@ class BlockersTest {
     }
 
     @Test
+    void aSingleWaiterIsNoGrowingQueue() {
+        locks.hold(1, "k").after(40).queue(2, "k").after(12);
+
+        assertThat(worst().isGrowing()).isFalse();
+    }
+
+    @Test
     void clientsThatTimeOutAndAskAgainDoNotMakeABlockageLookYoungOrGrowing() {
         locks.hold(1, "k").after(3).queue(2, "k");
         for (int i = 0; i < 10; i++) {

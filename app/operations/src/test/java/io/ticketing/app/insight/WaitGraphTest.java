@@ -47,6 +47,15 @@ class WaitGraphTest {
     }
 
     @Test
+    void aCycleThatHasStoodForAWhileIsFoundAtTheFirstLook() {
+        holds("a", 1, 5, 30);
+        holds("b", 2, 6, 30);
+        script.queued(1, "b").queued(2, "a").after(3 * SECOND);
+
+        assertThat(graph().cycles()).hasSize(1);
+    }
+
+    @Test
     void ownersThatShareOnlyConnectionsArePossiblyOneAndNotCertainly() {
         holds("a", 71, 5, 30);
         holds("b", 81, 6, 30);

@@ -30,6 +30,7 @@ final class ContentionColumns extends Columns<Figures> {
         count("waiting", "WAITING", 66, Figures::waiting);
         field("longestWaitMillis", ContentionColumns::longestWait)
                 .shown("LONGEST", 84)
+                .neverCut()
                 .figure();
         field("waits", row -> new Cell.Whole(row.waits()));
         percentile("waitP50Millis", "WAIT_P50", Figures::waits, Figures::waitP50);
@@ -67,6 +68,7 @@ final class ContentionColumns extends Columns<Figures> {
         Predicate<Figures> isKnown = row -> samples.applyAsLong(row) > 0;
         field(name, row -> isKnown.test(row) ? new Cell.Fraction(nanos.applyAsLong(row) / 1e6) : Cell.NOTHING)
                 .shown(id, 78, (row, _) -> isKnown.test(row) ? Formats.duration(nanos.applyAsLong(row)) : "")
+                .neverCut()
                 .figure();
     }
 

@@ -109,9 +109,10 @@ final class KeyCells {
     private LiveCell.Renderer<KeyRow> lease(LiveCell<KeyRow> cell) {
         LeaseBar bar = new LeaseBar();
         HBox.setHgrow(bar, Priority.ALWAYS);
+        bar.setPrefWidth(0);
         bar.setMaxWidth(Double.MAX_VALUE);
         Label left = Labels.of("", "lease-left");
-        Ems.minWidth(left, 76);
+        Ems.minWidth(left, 82);
         left.setAlignment(Pos.CENTER_RIGHT);
         HBox counting = Panes.row(6, bar, left);
         Label expired = Labels.of(texts.text("expired.waiting"), "expired-text");

@@ -1,7 +1,9 @@
 package io.ticketing.app.ui.overview;
 
+import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.NodeState;
 import io.ticketing.app.state.Nodes;
+import io.ticketing.app.state.Target;
 import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.HostPort;
@@ -25,15 +27,26 @@ final class NodesLine extends FlowPane {
         getStyleClass().add("nodes-line");
     }
 
-    void show(Nodes nodes) {
+    void show(ConsoleState state) {
+        Nodes nodes = state.nodes();
         List<Entry> next = nodes.all().stream()
                 .map(node -> new Entry(
-                        node.endpoint().client(), texts.text("node." + role(node, nodes), node.name()), node.isLive()))
+                        node.endpoint().client(),
+                        texts.text("node." + role(node, nodes), name(node, state)),
+                        node.isLive()))
                 .toList();
         if (!next.equals(shown)) {
             shown = next;
             getChildren().setAll(next.stream().map(this::link).toList());
         }
+    }
+
+    /** The past knows a single server by its observer port alone. */
+    private static String name(NodeState node, ConsoleState state) {
+        return state.target()
+                .filter(_ -> state.nodes().all().size() == 1 && !state.nodes().isCluster())
+                .map(Target::clientText)
+                .orElse(node.name());
     }
 
     private static String role(NodeState node, Nodes nodes) {

@@ -26,6 +26,7 @@ public final class OverviewViewModel {
     private Situation situation;
     private List<Finding> findings = List.of();
     private Locale language = Locale.getDefault();
+    private long refreshedNanos;
     private long lastTroubleNanos = Long.MIN_VALUE;
     private long observedSinceNanos = Long.MAX_VALUE;
 
@@ -66,9 +67,20 @@ public final class OverviewViewModel {
     }
 
     void refresh() {
-        if (!isCurrent()) {
+        long nowNanos = now.get().nowNanos();
+        boolean standsStill = nowNanos == refreshedNanos;
+        refreshedNanos = nowNanos;
+        if (!isCurrent() || (standsStill && !isExactlyOf(nowNanos))) {
             update();
         }
+    }
+
+    /** The parts of a moment in the past arrive one by one, and no next second comes that would put it right. */
+    @SuppressWarnings("ReferenceEquality") // An unchanged value is the same object, and a large one.
+    private boolean isExactlyOf(long nowNanos) {
+        return situation.now().nowNanos() == nowNanos
+                && situation.state() == state
+                && situation.insight().activity() == insights.newest().activity();
     }
 
     /** Takes the situation of this very moment. */

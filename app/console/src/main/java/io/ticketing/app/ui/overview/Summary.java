@@ -1,7 +1,9 @@
 package io.ticketing.app.ui.overview;
 
 import io.ticketing.app.ui.kit.Panes;
+import javafx.geometry.Pos;
 import javafx.scene.Node;
+import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
@@ -11,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 final class Summary extends VBox {
     private final OverviewViewModel model;
     private final NodesLine nodes;
+    private final BorderPane top = new BorderPane();
+    private final HBox tools;
     private final Headline headline;
     private final ChartsPane charts;
     private @Nullable Situation shown;
@@ -22,9 +26,11 @@ final class Summary extends VBox {
         this.headline = new Headline(model.situation().names(), destinations);
         this.charts = new ChartsPane(model.situation(), destinations);
         getStyleClass().add("overview-summary");
-        HBox top = Panes.row(8, nodes);
-        top.getChildren().addAll(tools);
-        HBox.setHgrow(nodes, Priority.ALWAYS);
+        this.tools = Panes.row(8, tools);
+        this.tools.setAlignment(Pos.CENTER_RIGHT);
+        top.setCenter(nodes);
+        top.setRight(this.tools);
+        top.setMinWidth(0);
         setVgrow(charts, Priority.ALWAYS);
         getChildren().addAll(top, headline, charts);
     }
@@ -34,13 +40,23 @@ final class Summary extends VBox {
     boolean refresh() {
         model.refresh();
         charts.fit();
+        placeTools();
         if (model.situation() == shown) {
             return false;
         }
         shown = model.situation();
-        nodes.show(shown.state().nodes());
+        nodes.show(shown.state());
         headline.show(model.findings());
         charts.show(shown);
         return true;
+    }
+
+    /** Above the nodes where there is no room beside them. */
+    private void placeTools() {
+        boolean fit = getWidth() == 0 || nodes.minWidth(-1) + tools.prefWidth(-1) <= getWidth();
+        if (fit != (top.getRight() != null)) {
+            top.getChildren().remove(tools);
+            (fit ? top.rightProperty() : top.topProperty()).set(tools);
+        }
     }
 }

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import javafx.geometry.Pos;
+import javafx.scene.control.Label;
 import javafx.stage.Window;
 import javafx.util.Duration;
 import org.controlsfx.control.Notifications;
@@ -174,6 +175,13 @@ final class Notices {
     }
 
     private Notifications notice(String text) {
-        return Notifications.create().owner(owner).position(Pos.BOTTOM_LEFT).text(text);
+        Label words = new Label(text) {
+            // A notice is placed by its height without a width, and one of several lines would cover its neighbour.
+            @Override
+            protected double computePrefHeight(double width) {
+                return super.computePrefHeight(getMaxWidth());
+            }
+        };
+        return Notifications.create().owner(owner).position(Pos.BOTTOM_LEFT).graphic(words);
     }
 }

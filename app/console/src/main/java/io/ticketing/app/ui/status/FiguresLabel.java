@@ -11,8 +11,12 @@ import javafx.scene.text.Text;
 final class FiguresLabel extends Label {
     private static final String GAP = "  ·  ";
 
+    /** A further figure comes only with room to spare, or it would come and go with each digit. */
+    private static final String SPARE = "000";
+
     private final Text measured = new Text();
     private final Tooltip all = new Tooltip();
+    private int shown;
 
     FiguresLabel() {
         getStyleClass().add("bar-figures");
@@ -25,9 +29,10 @@ final class FiguresLabel extends Label {
     /** The most important first. */
     void show(List<String> figures) {
         int fitting = figures.size();
-        while (fitting > 0 && !fits(String.join(GAP, figures.subList(0, fitting)))) {
+        while (fitting > 0 && !fits(String.join(GAP, figures.subList(0, fitting)) + (fitting > shown ? SPARE : ""))) {
             fitting--;
         }
+        shown = fitting;
         setText(String.join(GAP, figures.subList(0, fitting)));
         all.setText(String.join("\n", figures));
         setTooltip(fitting < figures.size() ? all : null);

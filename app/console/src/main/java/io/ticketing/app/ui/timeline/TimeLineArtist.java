@@ -85,8 +85,8 @@ final class TimeLineArtist {
         left = model.isOfKey() ? 0 : NAME_EMS * sketch.em();
 
         drawAxis();
-        drawDepth();
         drawUnseen();
+        drawDepth();
         drawNames(lanes);
         drawBars(lanes);
         drawHandOvers(lanes);

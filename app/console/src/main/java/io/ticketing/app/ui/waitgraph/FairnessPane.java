@@ -8,6 +8,7 @@ import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
+import javafx.beans.binding.Bindings;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
@@ -41,7 +42,10 @@ final class FairnessPane extends BorderPane {
         list.setId("overtakings");
         list.getStyleClass().add("leader-changes");
         list.setCellFactory(_ -> new ErrorCell());
-        list.setPlaceholder(Labels.of(texts.text("fairness.none"), "muted"));
+        // An empty list leaves its room to the waits.
+        list.visibleProperty().bind(Bindings.isNotEmpty(model.errors()));
+        list.managedProperty().bind(list.visibleProperty());
+        maxHeightProperty().bind(list.visibleProperty().map(isShown -> isShown ? Double.MAX_VALUE : USE_PREF_SIZE));
         list.setAccessibleText(texts.text("fairness"));
         setTop(head);
         setCenter(list);

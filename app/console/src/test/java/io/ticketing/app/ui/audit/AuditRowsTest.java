@@ -6,6 +6,7 @@ import io.ticketing.app.audit.AuditLine;
 import io.ticketing.app.export.Rows;
 import io.ticketing.app.export.Written;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
 class AuditRowsTest {
@@ -34,5 +35,36 @@ class AuditRowsTest {
                         "time,operator,profile,node,action,key,otherKeys,tokenSeen,tokenAfter,reason,outcome,detail",
                         "t,ada,prod,n,release,'=1+1,,1,,\"it, \"\"hangs\"\"\",unknown,",
                         "t,ada,prod,n,release,k1,,1,,\"it, \"\"hangs\"\"\",released,");
+    }
+
+    @Test
+    void aStoredDetailIsShownInGermanAndExportedAsStored() {
+        AuditLine line = new AuditLine(
+                "a",
+                AuditLine.Stage.OUTCOME,
+                "t",
+                "",
+                "",
+                "",
+                "",
+                "k",
+                List.of(),
+                "",
+                "",
+                "",
+                "released",
+                "held by db7:4000");
+        AuditRow row = new AuditRow(line, line);
+        Locale before = Locale.getDefault();
+        Locale.setDefault(Locale.GERMAN);
+        try {
+            assertThat(new AuditColumns().get("detail").text(row, 0)).isEqualTo("gehalten von db7:4000");
+            assertThat(Written.csv(new AuditColumns().sheet(Rows.of(List.of(row)))))
+                    .last()
+                    .asString()
+                    .endsWith("held by db7:4000");
+        } finally {
+            Locale.setDefault(before);
+        }
     }
 }

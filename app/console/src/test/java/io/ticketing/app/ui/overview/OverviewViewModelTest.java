@@ -92,6 +92,19 @@ class OverviewViewModelTest {
     }
 
     @Test
+    void aMomentOfThePastIsJudgedAgainWhenItsClockArrivesAfterItsFigures() {
+        blockOneClient();
+        insights.say(insight.at(InsightQuery.FIRST, START + 60 * SECOND));
+        model.accept(Frame.again(store.state()));
+
+        script.now = START + 60 * SECOND;
+        model.refresh();
+        model.refresh();
+
+        assertThat(model.findings()).extracting(Finding::severity).containsExactly(Finding.Severity.WRONG);
+    }
+
+    @Test
     void aQueueThatGrowsIsWrongSooner() {
         insight.see(
                 script.after(2 * SECOND).queued(1, "stock").queued(21, "stock").queued(22, "stock"));

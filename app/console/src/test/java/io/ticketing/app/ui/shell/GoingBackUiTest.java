@@ -16,20 +16,11 @@ import io.ticketing.client.ClientOptions;
 import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
-import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
-import io.ticketing.server.config.ConfigOutcome;
-import io.ticketing.server.config.ServerConfig;
-import io.ticketing.server.config.ServerConfigReader;
-import io.ticketing.server.config.ServerFlags;
-import io.ticketing.server.config.ServerSettings;
 import io.ticketing.server.loop.Clocks;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
@@ -70,22 +61,21 @@ class GoingBackUiTest {
     /** The first life begins 100 s ago, and its clock jumps where it would have to be waited for. */
     @BeforeEach
     void liveAndRestart() {
+        HistoryFolder history = new HistoryFolder(folder.resolve("history"));
         AtomicLong skipped = new AtomicLong();
         Clocks real = Clocks.system();
         Clocks earlier = new Clocks(
                 () -> real.nanoTime().getAsLong() + skipped.get(),
                 () -> Instant.now().minusSeconds(100).plusNanos(skipped.get()));
-        try (TicketingServer first = serve(earlier);
+        try (TicketingServer first = history.serve(earlier);
                 NettyTicketingClient client = clientOf(first)) {
             client.acquire(new AcquireRequest(KeySet.of(KEY), 0, 200, 1)).join();
             for (int sample = 0; sample < 12; sample++) {
-                long before = bytesOnDisk();
-                skipped.addAndGet(1_000_000_000L);
-                await().pollInterval(Duration.ofMillis(10)).until(() -> bytesOnDisk() > before);
+                history.awaitWrittenAfter(() -> skipped.addAndGet(1_000_000_000L));
             }
             whileHeld = earlier.wall().instant().minusSeconds(2);
         }
-        server = serve(Clocks.system());
+        server = history.serve(Clocks.system());
         try (NettyTicketingClient client = clientOf(server)) {
             client.acquire(new AcquireRequest(KeySet.of(Key.of("today")), 0, 200, 2))
                     .join();
@@ -94,23 +84,6 @@ class GoingBackUiTest {
                 "prod-eu",
                 server.addresses().getFirst().address(),
                 server.observerAddress().orElseThrow());
-    }
-
-    private long bytesOnDisk() {
-        return Stream.ofNullable(folder.resolve("history").toFile().listFiles())
-                .flatMap(Stream::of)
-                .mapToLong(file -> file.length())
-                .sum();
-    }
-
-    private TicketingServer serve(Clocks clocks) {
-        ServerFlags flags = ServerFlags.NONE
-                .with(ServerSettings.LISTEN, "0.3=127.0.0.1:0")
-                .with(ServerSettings.OBSERVER, "127.0.0.1:0")
-                .with(ServerSettings.HISTORY, folder.resolve("history").toString());
-        ServerConfig config =
-                ((ConfigOutcome.Valid) ServerConfigReader.read(Optional.empty(), Map.of(), flags)).config();
-        return ((StartOutcome.Started) TicketingServer.start(config, clocks, new SecureRandom())).server();
     }
 
     private static NettyTicketingClient clientOf(TicketingServer running) {

@@ -19,13 +19,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.control.Labeled;
+import javafx.scene.control.Slider;
 import javafx.scene.input.KeyCode;
-import javafx.scene.layout.Region;
+import javafx.scene.input.MouseEvent;
 import javafx.scene.robot.Robot;
 import javafx.scene.text.Text;
 import javafx.stage.Stage;
@@ -42,7 +44,7 @@ import org.testfx.framework.junit5.Start;
 @ExtendWith(UiRobot.class)
 class OverviewUiTest {
     private final UiRobot robot = new UiRobot();
-    private final PaymentsServer server = new PaymentsServer();
+    private final PaymentsServer server;
 
     @TempDir
     private Path folder;
@@ -51,6 +53,10 @@ class OverviewUiTest {
 
     @SuppressWarnings("NullAway.Init") // Each test opens it, in a size of its own.
     private ConsoleFixture console;
+
+    OverviewUiTest(@TempDir Path history) {
+        server = new PaymentsServer(new HistoryFolder(history));
+    }
 
     @Start
     void start(Stage shown) {
@@ -117,20 +123,20 @@ class OverviewUiTest {
     }
 
     @Test
-    void aCellOfTheHeatMapLeadsToItsKeyAsItWasThen() {
+    void aCellOfTheHeatMapLeadsToItsKeyAsItWasThen() throws Exception {
         open(Settings.Theme.LIGHT, 1_280, 800);
         console.open("blocking");
         Node map = robot.lookup("#heat-canvas").query();
-        // Rows are in the order of their keys, and 88 % of the width is about 45 seconds ago.
-        await().pollInSameThread().until(() -> {
-            UiRobot.settle();
-            return onFx(() -> ((Region) map).getMinHeight()) > 100;
+        Labeled words = robot.lookup("#heat-reading").queryLabeled();
+        await().until(() -> onFx(words::getText).startsWith("Click a cell"));
+        // The fourth row, about 45 seconds ago.
+        Point2D cell = onFx(() -> map.localToScreen(0.88 * map.getLayoutBounds().getWidth(), 113));
+        AtomicReference<String> reading = new AtomicReference<>("");
+        robot.interact(() -> {
+            map.addEventFilter(MouseEvent.MOUSE_CLICKED, _ -> reading.set(words.getText()));
+            new Robot().mouseMove(cell);
         });
-        Point2D cell = robot.point(map).atPosition(0.88, 0.6).query();
-        robot.interact(() -> new Robot().mouseMove(cell));
-        String reading = await().until(
-                        () -> robot.lookup("#heat-reading").queryLabeled().getText(),
-                        text -> text.contains("payment:settle"));
+        await().until(() -> onFx(words::getText), text -> text.contains("payment:settle"));
 
         robot.clickOn(cell);
 
@@ -138,13 +144,14 @@ class OverviewUiTest {
         Key key = Key.of("payment:settle");
         await().until(() -> onFx(() ->
                 past.keys().row(key).filter(row -> row.state().waiters() > 0).isPresent()));
+        await().until(() -> onFx(() -> ((Slider) past.lookup("#replay-slider")).getValue()) > 36);
         UiRobot.settle();
         assertThat(onFx(() -> past.keys().selectedKeyProperty().get())).isEqualTo(key);
         assertThat(onFx(() -> past.keys().row(key).orElseThrow().state().waiters()))
-                .isLessThan(36);
+                .isBetween(11, 35);
         assertThat(Math.floorMod(
                         Duration.between(
-                                        timeIn(reading),
+                                        timeIn(String.valueOf(reading.get())),
                                         timeIn(robot.lookup("#replay-banner")
                                                 .queryLabeled()
                                                 .getText()))
@@ -155,6 +162,12 @@ class OverviewUiTest {
         assertThat(onFx(() -> ShownTexts.of(past.lookup(".keys-table"))))
                 .as("held since")
                 .containsAnyElementsOf(server.clockTimesOf(5));
+
+        robot.clickOn("#rail-overview");
+        await().untilAsserted(() -> assertThat(findings(past))
+                .anyMatch(sentence -> sentence.startsWith("payment:settle is held by"))
+                .anyMatch(sentence -> sentence.contains("deadlock")));
+        Screenshots.take("overview-past", past);
     }
 
     private static LocalTime timeIn(String text) {
@@ -173,8 +186,9 @@ class OverviewUiTest {
         await().until(() -> robot.lookup("#alarm-badge").query().isVisible());
         try {
             robot.interact(() -> console.window.speak(Settings.Language.GERMAN));
-            for (String view : List.of("overview", "blocking")) {
+            for (String view : List.of("blocking", "overview")) {
                 console.open(view);
+                UiRobot.settle();
                 Screenshots.take(view + "-small-200", console.window);
             }
 
@@ -189,7 +203,10 @@ class OverviewUiTest {
     }
 
     private List<Node> cutInBars() {
-        return Stream.of(console.window.getTop(), console.window.lookup(".console-status"))
+        return Stream.of(
+                        console.window.getTop(),
+                        console.window.lookup(".overview-summary"),
+                        console.window.lookup(".console-status"))
                 .flatMap(ShownTexts::nodes)
                 .filter(node -> node instanceof Text text
                         && (text.getText().endsWith("...")

@@ -13,7 +13,6 @@ import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.protocol.Key;
 import io.ticketing.server.TicketingServer;
-import io.ticketing.server.config.ServerConfig;
 import io.ticketing.server.loop.Clocks;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,16 +35,23 @@ final class PaymentsServer implements AutoCloseable {
     private final TicketingServer server;
     private final PaymentsStory story;
 
-    PaymentsServer() {
+    PaymentsServer(HistoryFolder history) {
         LongSupplier machine = Clocks.system().nanoTime();
         Clocks clocks = new Clocks(() -> machine.getAsLong() + TimeUnit.SECONDS.toNanos(skipped.get()), wall);
-        server = Servers.start(ServerConfig.sandbox(), clocks);
+        server = history.serve(clocks);
         story = new PaymentsStory(target().client());
-        for (int second = 0; second < SECONDS; second = skipped.incrementAndGet()) {
+        for (int second = 0; second < SECONDS; second++) {
             beginnings.add(wall.instant());
             story.playSecond();
             int blocked = Math.clamp(second / 2 - 4, 0, 40);
             awaitWaiters(blocked + (second >= 20 ? 3 : 0) + (second >= 30 ? 2 : 0));
+            // The history takes its samples in real time. It is to have one with the whole incident, however fast this
+            // runs.
+            if (second > 32 && second < 36) {
+                history.awaitWrittenAfter(skipped::incrementAndGet);
+            } else {
+                skipped.incrementAndGet();
+            }
         }
         story.playOn();
     }

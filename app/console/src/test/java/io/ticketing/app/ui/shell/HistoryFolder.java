@@ -1,0 +1,45 @@
+package io.ticketing.app.ui.shell;
+
+import static org.awaitility.Awaitility.await;
+
+import io.ticketing.server.StartOutcome;
+import io.ticketing.server.TicketingServer;
+import io.ticketing.server.config.ConfigOutcome;
+import io.ticketing.server.config.ServerConfig;
+import io.ticketing.server.config.ServerConfigReader;
+import io.ticketing.server.config.ServerFlags;
+import io.ticketing.server.config.ServerSettings;
+import io.ticketing.server.loop.Clocks;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Where a server of a test keeps its history, which so can be waited for. */
+record HistoryFolder(Path path) {
+    TicketingServer serve(Clocks clocks) {
+        ServerFlags flags = ServerFlags.NONE
+                .with(ServerSettings.LISTEN, "0.3=127.0.0.1:0")
+                .with(ServerSettings.OBSERVER, "127.0.0.1:0")
+                .with(ServerSettings.HISTORY, path.toString());
+        ServerConfig config =
+                ((ConfigOutcome.Valid) ServerConfigReader.read(Optional.empty(), Map.of(), flags)).config();
+        return ((StartOutcome.Started) TicketingServer.start(config, clocks, new SecureRandom())).server();
+    }
+
+    /** Returns when the server has written more than before this step of its clock. */
+    void awaitWrittenAfter(Runnable step) {
+        long before = bytes();
+        step.run();
+        await().pollInterval(Duration.ofMillis(10)).until(() -> bytes() > before);
+    }
+
+    private long bytes() {
+        return Stream.ofNullable(path.toFile().listFiles())
+                .flatMap(Stream::of)
+                .mapToLong(file -> file.length())
+                .sum();
+    }
+}
