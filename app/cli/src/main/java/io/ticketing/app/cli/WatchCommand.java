@@ -85,7 +85,12 @@ final class WatchCommand extends BaseCommand {
         ThresholdMonitor monitor = new ThresholdMonitor(filter.checkedKeys());
 
         FailIf judge = new FailIf(
-                thresholds, monitor, new AlarmPrinter(new Printer(out(), json), server.names()), errors(), now(), endAfter.seconds());
+                thresholds,
+                monitor,
+                new AlarmPrinter(new Printer(out(), json), server.names()),
+                errors(),
+                now(),
+                endAfter.seconds());
         try (Store store = new Store(System::nanoTime)) {
             var _ = store.listen((state, changes) -> monitor.accept(state, changes, System.nanoTime()));
             return watch(store, judge);

@@ -50,7 +50,8 @@ class WaitGraphTest {
     void aCycleThatHasStoodForAWhileIsFoundAtTheFirstLook() {
         holds("a", 1, 5, 30);
         holds("b", 2, 6, 30);
-        script.queued(1, "b").queued(2, "a").after(3 * SECOND);
+        insight.accept(TestChanges.events(script.queued(1, "b").queued(2, "a").take()), script.now);
+        script.after(3 * SECOND);
 
         assertThat(graph().cycles()).hasSize(1);
     }

@@ -135,7 +135,7 @@ public final class ActivityCharts {
                 notes.stream().map(Note::marker).toList());
     }
 
-    /** Counts as the server said them last, so that they agree with the other views; rates over the newest slot. */
+    /** Counts as the server said them last, as the top bar has them; rates over the newest slot. */
     public double now(Metric metric) {
         ServerFacts facts = situation.state().facts();
         if (facts.figuresNanos() == 0 || metric == Metric.GRANTS || metric == Metric.REFUSALS) {

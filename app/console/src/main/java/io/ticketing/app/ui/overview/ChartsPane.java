@@ -19,7 +19,7 @@ import javafx.scene.layout.VBox;
 /** The four charts, each below its figure: that of now, or that of the time under the pointer, to which a click goes back. */
 final class ChartsPane extends VBox {
     private final Texts texts = Texts.beside(ChartsPane.class);
-    private final Label legend = Labels.of("", "hint");
+    private final Label legend = Labels.paragraph("", "hint");
     private final List<Tile> all;
     private final Tiles tiles;
     private ActivityCharts charts;

@@ -24,6 +24,8 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
 
 /** Were the queues served in their order? What was checked, and each violation with both its requests. */
 final class FairnessPane extends BorderPane {
+    private static final double LEAST_LIST_PIXELS = 80;
+
     private final WaitGraphViewModel model;
     private final WaitWords words;
     private final FontIcon sign = Icons.of(MaterialDesignH.HELP_CIRCLE_OUTLINE);
@@ -39,6 +41,7 @@ final class FairnessPane extends BorderPane {
         verdict.setWrapText(true);
         VBox head = Panes.column("filter-bar", 4, Labels.title(texts.text("fairness")), verdict, besides);
         ListView<Overtaking> list = new ListView<>(model.errors());
+        list.setMinHeight(LEAST_LIST_PIXELS);
         list.setId("overtakings");
         list.getStyleClass().add("leader-changes");
         list.setCellFactory(_ -> new ErrorCell());

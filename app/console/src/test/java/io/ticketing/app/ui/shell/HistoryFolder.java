@@ -2,7 +2,7 @@ package io.ticketing.app.ui.shell;
 
 import static org.awaitility.Awaitility.await;
 
-import io.ticketing.server.StartOutcome;
+import io.ticketing.app.sandbox.Servers;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.server.config.ConfigOutcome;
 import io.ticketing.server.config.ServerConfig;
@@ -11,7 +11,6 @@ import io.ticketing.server.config.ServerFlags;
 import io.ticketing.server.config.ServerSettings;
 import io.ticketing.server.loop.Clocks;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +25,7 @@ record HistoryFolder(Path path) {
                 .with(ServerSettings.HISTORY, path.toString());
         ServerConfig config =
                 ((ConfigOutcome.Valid) ServerConfigReader.read(Optional.empty(), Map.of(), flags)).config();
-        return ((StartOutcome.Started) TicketingServer.start(config, clocks, new SecureRandom())).server();
+        return Servers.start(config, clocks);
     }
 
     /** Returns when the server has written more than before this step of its clock. */

@@ -3,7 +3,6 @@ package io.ticketing.app.ui.shell;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.demo.PaymentsStory;
-import io.ticketing.app.sandbox.Servers;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.words.Formats;
 import io.ticketing.observer.ObservedKey;
