@@ -10,12 +10,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class HistoryCheckerTest {
-    private static void isPossible(Told told) {
+    private static void isPossible(HistoryBuilder told) {
         assertThat(told.verdict()).isInstanceOf(Verdict.Possible.class);
     }
 
     /** One violation, shown by these operations. */
-    private static void breaks(Rule rule, Told told, Integer... shownBy) {
+    private static void breaks(Rule rule, HistoryBuilder told, Integer... shownBy) {
         assertThat(told.verdict()).isInstanceOfSatisfying(Verdict.Broken.class, broken -> {
             assertThat(broken.violations()).extracting(Violation::rule).containsExactly(rule);
             assertThat(broken.violations().getFirst().evidence())
@@ -28,12 +28,12 @@ class HistoryCheckerTest {
 
     @Test
     void nothingAtAllIsPossible() {
-        isPossible(new Told());
+        isPossible(new HistoryBuilder());
     }
 
     @Test
     void handingAKeyOnIsPossible() {
-        isPossible(new Told()
+        isPossible(new HistoryBuilder()
                 .granted("a", 1, 0, 1)
                 .granted("a", 2, 0.5, 5)
                 .released("a", 1, 4, 4.5)
@@ -43,37 +43,50 @@ class HistoryCheckerTest {
 
     @Test
     void aLeaseMayEndByItselfOnceItIsOver() {
-        isPossible(new Told().granted("a", 1, 0, 1).granted("a", 2, 9, 10));
-        isPossible(new Told().granted("a", 1, 0, 1).notCurrent("a", 1, 9, 10));
+        isPossible(new HistoryBuilder().granted("a", 1, 0, 1).granted("a", 2, 9, 10));
+        isPossible(new HistoryBuilder().granted("a", 1, 0, 1).notCurrent("a", 1, 9, 10));
     }
 
     @Test
     void anExpiredHolderMayReleaseWhileNobodyHasTakenTheKey() {
-        isPossible(new Told().granted("a", 1, 0, 1).released("a", 1, 90, 91).granted("a", 2, 92, 93));
+        isPossible(new HistoryBuilder()
+                .granted("a", 1, 0, 1)
+                .released("a", 1, 90, 91)
+                .granted("a", 2, 92, 93));
     }
 
     @Test
     void aReleaseOfUnknownOutcomeMayHappenMuchLater() {
-        isPossible(new Told().granted("a", 1, 0, 1).lostRelease("a", 1, 2).notCurrent("a", 1, 8, 9));
-        isPossible(new Told().granted("a", 1, 0, 1).lostRelease("a", 1, 2).released("a", 1, 8, 9));
-        isPossible(new Told().granted("a", 1, 0, 1).lostRelease("a", 1, 2).granted("a", 2, 5, 6));
+        isPossible(new HistoryBuilder()
+                .granted("a", 1, 0, 1)
+                .lostRelease("a", 1, 2)
+                .notCurrent("a", 1, 8, 9));
+        isPossible(new HistoryBuilder()
+                .granted("a", 1, 0, 1)
+                .lostRelease("a", 1, 2)
+                .released("a", 1, 8, 9));
+        isPossible(new HistoryBuilder()
+                .granted("a", 1, 0, 1)
+                .lostRelease("a", 1, 2)
+                .granted("a", 2, 5, 6));
     }
 
     @Test
     void anAcquireOfUnknownOutcomeMayHoldTheKeyOrNot() {
-        isPossible(new Told().lostAcquire("a", 0).timedOut("a", 50, 51));
-        isPossible(new Told().lostAcquire("a", 0).granted("a", 1, 1, 2));
-        isPossible(new Told().lostAcquire("a", 0).released("a", 7, 1, 2));
+        isPossible(new HistoryBuilder().lostAcquire("a", 0).timedOut("a", 50, 51));
+        isPossible(new HistoryBuilder().lostAcquire("a", 0).granted("a", 1, 1, 2));
+        isPossible(new HistoryBuilder().lostAcquire("a", 0).released("a", 7, 1, 2));
     }
 
     @Test
     void aKeyMayBeRefusedWhileItsReleaseIsOnTheWay() {
-        isPossible(new Told().granted("a", 1, 0, 1).timedOut("a", 2, 3).released("a", 1, 2.5, 4));
+        isPossible(
+                new HistoryBuilder().granted("a", 1, 0, 1).timedOut("a", 2, 3).released("a", 1, 2.5, 4));
     }
 
     @Test
     void aSetAndItsKeysAreOneHolderAtATime() {
-        isPossible(new Told()
+        isPossible(new HistoryBuilder()
                 .granted("a+b", 1, 0, 1)
                 .timedOut("b", 2, 3)
                 .released("a+b", 1, 3, 4)
@@ -83,26 +96,26 @@ class HistoryCheckerTest {
 
     @Test
     void tokensOfGrantsThatOverlapMayRunAgainstTheirReturns() {
-        isPossible(new Told().granted("a", 2, 0, 1).granted("b", 1, 0.5, 3));
+        isPossible(new HistoryBuilder().granted("a", 2, 0, 1).granted("b", 1, 0.5, 3));
     }
 
     @Test
     void tokensAreUnsigned() {
-        isPossible(new Told().granted("a", Long.MAX_VALUE, 0, 1).granted("b", Long.MIN_VALUE, 2, 3));
+        isPossible(new HistoryBuilder().granted("a", Long.MAX_VALUE, 0, 1).granted("b", Long.MIN_VALUE, 2, 3));
     }
 
     // ---- broken
 
     @Test
     void tokenZeroIsNone() {
-        breaks(Rule.TOKEN_ZERO, new Told().granted("a", 0, 0, 1), 1);
+        breaks(Rule.TOKEN_ZERO, new HistoryBuilder().granted("a", 0, 0, 1), 1);
     }
 
     @Test
     void aTokenIsUsedOnce() {
         breaks(
                 Rule.TOKEN_TWICE,
-                new Told().granted("a", 4, 0, 9).granted("b", 5, 0, 9).granted("c", 4, 0, 9),
+                new HistoryBuilder().granted("a", 4, 0, 9).granted("b", 5, 0, 9).granted("c", 4, 0, 9),
                 1,
                 3);
     }
@@ -111,21 +124,21 @@ class HistoryCheckerTest {
     void tokensRiseOverAllKeys() {
         breaks(
                 Rule.TOKEN_FELL,
-                new Told().granted("a", 4, 0, 1).granted("b", 6, 0, 1).granted("c", 5, 2, 3),
+                new HistoryBuilder().granted("a", 4, 0, 1).granted("b", 6, 0, 1).granted("c", 5, 2, 3),
                 2,
                 3);
     }
 
     @Test
     void twoHoldersAtOnceAreSeen() {
-        breaks(Rule.TWO_HOLDERS, new Told().granted("a", 1, 0, 1).granted("a", 2, 5, 9.9), 1, 2);
+        breaks(Rule.TWO_HOLDERS, new HistoryBuilder().granted("a", 1, 0, 1).granted("a", 2, 5, 9.9), 1, 2);
     }
 
     @Test
     void aSetIsHeldAsMuchAsASingleKey() {
         breaks(
                 Rule.TWO_HOLDERS,
-                new Told()
+                new HistoryBuilder()
                         .granted("a+b", 1, 0, 1)
                         .granted("c", 2, 0, 3)
                         .granted("b+c", 3, 5, 9.9)
@@ -138,36 +151,45 @@ class HistoryCheckerTest {
     void aReleaseThatWasAskedForLaterExcusesNoSecondHolder() {
         breaks(
                 Rule.TWO_HOLDERS,
-                new Told().granted("a", 1, 0, 1).granted("a", 2, 2, 3).released("a", 1, 4, 5),
+                new HistoryBuilder().granted("a", 1, 0, 1).granted("a", 2, 2, 3).released("a", 1, 4, 5),
                 1,
                 2);
     }
 
     @Test
     void aGrantThatVanishesInsideItsLeaseIsLost() {
-        breaks(Rule.GRANT_LOST, new Told().granted("a", 1, 0, 1).notCurrent("a", 1, 2, 9.9), 1, 2);
+        breaks(Rule.GRANT_LOST, new HistoryBuilder().granted("a", 1, 0, 1).notCurrent("a", 1, 2, 9.9), 1, 2);
     }
 
     @Test
     void aTokenIsReleasedOnce() {
         breaks(
                 Rule.RELEASED_TWICE,
-                new Told().granted("a", 1, 0, 1).released("a", 1, 2, 3).released("a", 1, 2, 3),
+                new HistoryBuilder()
+                        .granted("a", 1, 0, 1)
+                        .released("a", 1, 2, 3)
+                        .released("a", 1, 2, 3),
                 2,
                 3);
     }
 
     @Test
     void nobodyReleasesWhatWasNeverGranted() {
-        breaks(Rule.RELEASED_UNGRANTED, new Told().granted("a", 1, 0, 1).released("b", 7, 2, 3), 2);
-        breaks(Rule.RELEASED_UNGRANTED, new Told().released("a", 7, 2, 3).lostAcquire("a", 4), 1);
+        breaks(
+                Rule.RELEASED_UNGRANTED,
+                new HistoryBuilder().granted("a", 1, 0, 1).released("b", 7, 2, 3),
+                2);
+        breaks(
+                Rule.RELEASED_UNGRANTED,
+                new HistoryBuilder().released("a", 7, 2, 3).lostAcquire("a", 4),
+                1);
     }
 
     @Test
     void aKeyThatAllHaveReleasedIsNotRefused() {
         breaks(
                 Rule.HELD_BY_NOBODY,
-                new Told()
+                new HistoryBuilder()
                         .granted("a", 1, 0, 1)
                         .released("a", 1, 2, 3)
                         .granted("a", 2, 4, 5)
@@ -182,7 +204,7 @@ class HistoryCheckerTest {
     void aHolderThatWasOvertakenCannotReleaseAnyMore() {
         breaks(
                 Rule.NO_ORDER,
-                new Told()
+                new HistoryBuilder()
                         .granted("a", 1, 0, 1)
                         .granted("b", 2, 0, 1)
                         .granted("a", 3, 10, 11)
@@ -198,7 +220,10 @@ class HistoryCheckerTest {
     void leasesThatCannotAllHaveBeenOverAreSeenThoughNoTwoOfThemShowIt() {
         breaks(
                 Rule.NO_ORDER,
-                new Told().granted("a", 1, 0, 1).granted("a", 2, 0, 12).granted("a", 3, 0, 19),
+                new HistoryBuilder()
+                        .granted("a", 1, 0, 1)
+                        .granted("a", 2, 0, 12)
+                        .granted("a", 3, 0, 19),
                 1,
                 2,
                 3);
@@ -206,7 +231,7 @@ class HistoryCheckerTest {
 
     @Test
     void aReleaseOfOtherKeysThanThoseOfTheGrantIsNone() {
-        breaks(Rule.NO_ORDER, new Told().granted("a+b", 1, 0, 1).released("a", 1, 2, 3), 1, 2);
+        breaks(Rule.NO_ORDER, new HistoryBuilder().granted("a+b", 1, 0, 1).released("a", 1, 2, 3), 1, 2);
     }
 
     // ---- what cannot be judged
@@ -214,7 +239,7 @@ class HistoryCheckerTest {
     @Test
     void aHistoryThatLacksItsLaterOperationsIsNotCalledPossible() {
         BoundedHistory two = new BoundedHistory(2);
-        new Told()
+        new HistoryBuilder()
                 .granted("a", 1, 0, 1)
                 .lostAcquire("a", 1)
                 .lostAcquire("a", 2)
@@ -230,7 +255,7 @@ class HistoryCheckerTest {
     @Test
     void whatIsWrongBeforeTheFirstOperationThatWasNotKeptIsFound() {
         BoundedHistory two = new BoundedHistory(2);
-        new Told()
+        new HistoryBuilder()
                 .granted("a", 1, 0, 1)
                 .granted("a", 1, 2, 3)
                 .lostAcquire("a", 4)
@@ -248,9 +273,10 @@ class HistoryCheckerTest {
         BoundedHistory two = new BoundedHistory(2);
         HistoryRecorder recorder = new HistoryRecorder(clock::incrementAndGet, two);
         KeySet a = KeySet.of(Key.of("a"));
-        recorder.called("c1", new Request.Acquire(a, 1, Told.SECOND, Told.SECOND))
+        recorder.called("c1", new Request.Acquire(a, 1, HistoryBuilder.SECOND, HistoryBuilder.SECOND))
                 .returned(new Outcome.Granted(1));
-        HistoryRecorder.Call next = recorder.called("c2", new Request.Acquire(a, 2, Told.SECOND, Told.SECOND));
+        HistoryRecorder.Call next =
+                recorder.called("c2", new Request.Acquire(a, 2, HistoryBuilder.SECOND, HistoryBuilder.SECOND));
         recorder.called("c1", new Request.Release(a, 1)).returned(new Outcome.Released());
         next.returned(new Outcome.Granted(2));
 
@@ -259,23 +285,23 @@ class HistoryCheckerTest {
 
     @Test
     void aSearchThatWouldTakeTooLongIsGivenUp() {
-        Told told = new Told().granted("a", 1, 0, 1).released("a", 1, 2, 3);
+        HistoryBuilder told = new HistoryBuilder().granted("a", 1, 0, 1).released("a", 1, 2, 3);
 
         assertThat(new HistoryChecker(0, 1).check(told.history())).isInstanceOf(Verdict.GaveUp.class);
     }
 
     @Test
     void slackLetsALeaseEndThatMuchEarlier() {
-        Told told = new Told().granted("a", 1, 0, 1).granted("a", 2, 8, 9.5);
+        HistoryBuilder told = new HistoryBuilder().granted("a", 1, 0, 1).granted("a", 2, 8, 9.5);
 
-        assertThat(new HistoryChecker(Told.SECOND / 2, 100).check(told.history()))
+        assertThat(new HistoryChecker(HistoryBuilder.SECOND / 2, 100).check(told.history()))
                 .isInstanceOf(Verdict.Possible.class);
         assertThat(told.verdict()).isInstanceOf(Verdict.Broken.class);
     }
 
     @Test
     void longHistoriesOfOneKeyAreSearchedInOneGo() {
-        Told told = new Told();
+        HistoryBuilder told = new HistoryBuilder();
         for (int i = 0; i < 20_000; i++) {
             told.granted("a", i + 1, i - 8, i + 0.2).released("a", i + 1, i + 0.5, i + 1.5);
             told.notCurrent("a", i + 1, i + 1.5, i + 20);

@@ -11,7 +11,6 @@ import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.config.ServerConfig;
 import io.ticketing.server.frontend.FrontEnd;
 import io.ticketing.server.frontend.FrontEndContext;
-import io.ticketing.server.history.HistoryLimits;
 import io.ticketing.server.loop.Clocks;
 import io.ticketing.server.loop.ConnectionLog;
 import io.ticketing.server.loop.FrontEndFigures;
@@ -27,6 +26,7 @@ import io.ticketing.server.net.RateLimitedLog;
 import io.ticketing.server.net.ServerTls;
 import io.ticketing.server.observer.FiguresSource;
 import io.ticketing.server.observer.ObserverPort;
+import io.ticketing.server.past.PastLimits;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.List;
@@ -111,8 +111,8 @@ public final class TicketingServer implements AutoCloseable {
                 observerPort.open(config.observer().get(), () -> welcome(serverId));
             }
             openListeners(new RateLimitedLog(LOG, clocks.nanoTime()), random);
-            observerPort.keepHistory(
-                    HistoryLimits.of(config.settings()), welcome(serverId).build());
+            observerPort.keepPast(
+                    PastLimits.of(config.settings()), welcome(serverId).build());
             mode.start();
         } catch (IOException failed) {
             close();

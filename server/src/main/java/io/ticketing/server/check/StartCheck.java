@@ -2,8 +2,8 @@ package io.ticketing.server.check;
 
 import io.ticketing.server.config.ServerConfig;
 import io.ticketing.server.config.ServerSettings;
-import io.ticketing.server.history.HistoryDirectory;
 import io.ticketing.server.net.FileHandles;
+import io.ticketing.server.past.PastDirectory;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ public final class StartCheck {
     /** A warning at worst: the server starts without the directory. */
     private static Checked history(Path directory) {
         String what = "history directory";
-        return HistoryDirectory.problemOf(directory)
+        return PastDirectory.problemOf(directory)
                 .map(problem -> Checked.warning(
                         what,
                         "the history would stay in memory, and not be written to " + directory + ": " + problem + "."))

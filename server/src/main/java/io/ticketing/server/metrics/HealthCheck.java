@@ -3,7 +3,7 @@ package io.ticketing.server.metrics;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Role;
 import io.ticketing.server.certificate.CertificateNotice;
-import io.ticketing.server.raft.Finding;
+import io.ticketing.server.raft.HealthProblem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,8 +48,8 @@ final class HealthCheck {
         return sorted(notices, CertificateNotice::stopsConnections, CertificateNotice::sentence);
     }
 
-    static Health node(List<Finding> findings) {
-        return sorted(findings, Finding::isUnready, Finding::sentence);
+    static Health node(List<HealthProblem> findings) {
+        return sorted(findings, HealthProblem::isUnready, HealthProblem::sentence);
     }
 
     private static <T> Health sorted(List<T> all, Predicate<T> isReason, Function<T, String> sentence) {

@@ -94,7 +94,7 @@ final class ObserverConnection extends SimpleChannelInboundHandler<ObserverReque
             malformed(context, "The history is read once for each connection, and only where Welcome offers it.");
         } else {
             hasReadHistory = true;
-            hub.sendHistory(context.channel(), wanted);
+            hub.sendPast(context.channel(), wanted);
         }
     }
 

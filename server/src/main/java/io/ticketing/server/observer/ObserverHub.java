@@ -8,10 +8,10 @@ import io.ticketing.observer.proto.ReadHistory;
 import io.ticketing.observer.proto.Subscribe;
 import io.ticketing.observer.proto.WatchQueues;
 import io.ticketing.protocol.Key;
-import io.ticketing.server.history.HistoryLimits;
-import io.ticketing.server.history.ServerHistory;
 import io.ticketing.server.loop.Clocks;
 import io.ticketing.server.loop.LockService;
+import io.ticketing.server.past.PastLimits;
+import io.ticketing.server.past.ServerPast;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Serves the observers. Every tick it asks the lock loop for what changed, one request at a time, keeps a mirror
- * while somebody wants keys, and sends each subscriber what that one is due. The history asks likewise, at its own pace. On the
+ * while somebody wants keys, and sends each subscriber what that one is due. The past asks likewise, at its own pace. On the
  * observers' loop only, but for what it hands to the lock loop.
  */
 final class ObserverHub {
@@ -58,7 +58,7 @@ final class ObserverHub {
     private long newestEvent;
     private long servedNanos;
     private @Nullable Runnable onFinalStateSent;
-    private @Nullable HistorySampler history;
+    private @Nullable PastSampler past;
 
     ObserverHub(Executor observersLoop, LockService lockLoop, Clocks clocks, FiguresSource figures, int ringEvents) {
         this.observersLoop = observersLoop;
@@ -79,9 +79,9 @@ final class ObserverHub {
     }
 
     /** From now on, with or without observers. */
-    void keepHistory(ServerHistory kept, Executor thread, ObserverSignal.Connected welcome, HistoryLimits limits) {
-        history = new HistorySampler(lockLoop, ring, new HistoryWriter(kept, thread, welcome, names), limits);
-        StateFeed itsFeed = history.feed();
+    void keepPast(ServerPast kept, Executor thread, ObserverSignal.Connected welcome, PastLimits limits) {
+        past = new PastSampler(lockLoop, ring, new PastWriter(kept, thread, welcome, names), limits);
+        StateFeed itsFeed = past.feed();
         lockLoop.execute(() -> {
             lockLoop.watch(itsFeed);
             itsFeed.activate();
@@ -90,11 +90,11 @@ final class ObserverHub {
     }
 
     boolean keepsHistory() {
-        return history != null;
+        return past != null;
     }
 
-    void sendHistory(Channel channel, ReadHistory wanted) {
-        Objects.requireNonNull(history).writer().send(wanted, channel, lockLoop.nowNanos());
+    void sendPast(Channel channel, ReadHistory wanted) {
+        Objects.requireNonNull(past).writer().send(wanted, channel, lockLoop.nowNanos());
     }
 
     private void mirrorIfWanted() {
@@ -123,8 +123,8 @@ final class ObserverHub {
     /** Asks the lock loop for nothing any more. */
     void stop() {
         stopped = true;
-        if (history != null) {
-            history.finish(clock());
+        if (past != null) {
+            past.finish(clock());
         }
     }
 
@@ -193,8 +193,8 @@ final class ObserverHub {
         reportFinalStateSent();
         Set<Long> series = names.series().takeChanged();
         mirror.seriesChanged(series);
-        if (history != null) {
-            history.mirror().seriesChanged(series);
+        if (past != null) {
+            past.mirror().seriesChanged(series);
         }
         areEventsDue = true;
         askForHistory();
@@ -202,7 +202,7 @@ final class ObserverHub {
     }
 
     private void askForHistory() {
-        HistorySampler sampler = history;
+        PastSampler sampler = past;
         if (sampler == null || !sampler.isDue(lockLoop.nowNanos()) || askedForHistory || stopped) {
             return;
         }
@@ -288,7 +288,7 @@ final class ObserverHub {
 
     private NodeFigures.Builder withOwnFigures(NodeFigures.Builder read) {
         return read.setObservers(subscribers.size())
-                .setHistoryMillis(history == null ? 0 : history.writer().ageMillis(lockLoop.nowNanos()));
+                .setHistoryMillis(past == null ? 0 : past.writer().ageMillis(lockLoop.nowNanos()));
     }
 
     private void sendFigures(NodeFigures.Builder read, long nowNanos) {

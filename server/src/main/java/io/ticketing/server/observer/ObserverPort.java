@@ -10,13 +10,13 @@ import io.ticketing.observer.ObserverToken;
 import io.ticketing.observer.proto.ObserverRequest;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.protocol.HostPort;
-import io.ticketing.server.history.HistoryLimits;
-import io.ticketing.server.history.ServerHistory;
 import io.ticketing.server.loop.Clocks;
 import io.ticketing.server.net.Ports;
 import io.ticketing.server.net.RateLimitedLog;
 import io.ticketing.server.net.ServerTls;
 import io.ticketing.server.observer.ObserverConnection.ServerStops;
+import io.ticketing.server.past.PastLimits;
+import io.ticketing.server.past.ServerPast;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -39,7 +39,7 @@ public final class ObserverPort implements AutoCloseable {
     private final EventLoop thread = ports.thread();
 
     /** Started by its first task. Tasks that come after its end are for observers that are gone. */
-    private final ExecutorService historyThread = new ThreadPoolExecutor(
+    private final ExecutorService pastThread = new ThreadPoolExecutor(
             1,
             1,
             0,
@@ -48,7 +48,7 @@ public final class ObserverPort implements AutoCloseable {
             Thread.ofPlatform().name("ticketing-history").daemon().factory(),
             new ThreadPoolExecutor.DiscardPolicy());
 
-    private volatile Optional<ServerHistory> history = Optional.empty();
+    private volatile Optional<ServerPast> past = Optional.empty();
     private final ObserverHub hub;
     private final ObserverToken token;
     private final Optional<ServerTls> tls;
@@ -77,13 +77,12 @@ public final class ObserverPort implements AutoCloseable {
                 hub::tick, ObserverHub.TICK_MILLIS, ObserverHub.TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /** Begins to keep a history, if the port is open and the limits leave room for one. */
-    public void keepHistory(HistoryLimits limits, Welcome welcome) {
+    /** Begins to keep a past, if the port is open and the limits leave room for one. */
+    public void keepPast(PastLimits limits, Welcome welcome) {
         address.filter(_ -> limits.memoryBytes() > 0).ifPresent(own -> {
-            ServerHistory kept = new ServerHistory(limits);
-            history = Optional.of(kept);
-            thread.execute(
-                    () -> hub.keepHistory(kept, historyThread, new ObserverSignal.Connected(own, welcome), limits));
+            ServerPast kept = new ServerPast(limits);
+            past = Optional.of(kept);
+            thread.execute(() -> hub.keepPast(kept, pastThread, new ObserverSignal.Connected(own, welcome), limits));
         });
     }
 
@@ -137,10 +136,10 @@ public final class ObserverPort implements AutoCloseable {
     public void close() {
         thread.submit(this::announceStop).awaitUninterruptibly();
         ports.close();
-        history.ifPresent(kept -> historyThread.execute(kept::close));
-        historyThread.shutdown();
+        past.ifPresent(kept -> pastThread.execute(kept::close));
+        pastThread.shutdown();
         try {
-            var _ = historyThread.awaitTermination(LAST_WRITE_SECONDS, TimeUnit.SECONDS);
+            var _ = pastThread.awaitTermination(LAST_WRITE_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException ending) {
             Thread.currentThread().interrupt();
         }

@@ -19,15 +19,16 @@ final class HealthProblemLog {
     private final Map<String, Long> dueNanos = new HashMap<>();
     private final Map<String, String> told = new HashMap<>();
 
-    void tell(List<Finding> findings, long nowNanos) {
-        dueNanos.keySet().retainAll(findings.stream().map(Finding::subject).toList());
+    void tell(List<HealthProblem> findings, long nowNanos) {
+        dueNanos.keySet()
+                .retainAll(findings.stream().map(HealthProblem::subject).toList());
         for (String subject : List.copyOf(told.keySet())) {
             if (!dueNanos.containsKey(subject)) {
                 told.remove(subject);
                 LOG.info("the warning about {} holds no more", subject);
             }
         }
-        for (Finding finding : findings) {
+        for (HealthProblem finding : findings) {
             String wording = finding.sentence().replaceAll("\\d+", "");
             boolean isDue = nowNanos - dueNanos.computeIfAbsent(finding.subject(), _ -> nowNanos + LASTING_NANOS) >= 0;
             if (isDue || !told.getOrDefault(finding.subject(), wording).equals(wording)) {

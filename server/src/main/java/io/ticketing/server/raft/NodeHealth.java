@@ -28,76 +28,77 @@ public record NodeHealth(
     private static final long UNUSABLE_FLUSH_MILLIS = 1_000;
 
     /** What is wrong; a node counts as away or behind after {@code silenceMillis}. */
-    List<Finding> findings(long silenceMillis) {
-        List<Finding> found = new ArrayList<>();
+    List<HealthProblem> findings(long silenceMillis) {
+        List<HealthProblem> found = new ArrayList<>();
         whyNoVote.ifPresentOrElse(
-                why -> found.add(new Finding("this node's vote", true, why)), () -> ofMember(silenceMillis, found));
+                why -> found.add(new HealthProblem("this node's vote", true, why)),
+                () -> ofMember(silenceMillis, found));
         status.followers().forEach(follower -> ofFollower(follower, silenceMillis, found));
         ofDisk(found);
         return found;
     }
 
-    private void ofMember(long silenceMillis, List<Finding> found) {
+    private void ofMember(long silenceMillis, List<HealthProblem> found) {
         if (status.role() != Role.LEADER && TimeUnit.NANOSECONDS.toMillis(behindNanos) > silenceMillis) {
-            found.add(new Finding(
+            found.add(new HealthProblem(
                     "following the leader",
                     true,
                     "This node is not up to date with any leader. If that lasts, see \"ticketing members list\"."));
         }
         if (voters < members) {
-            found.add(new Finding(
+            found.add(new HealthProblem(
                     "the voters",
                     false,
                     voters + " of " + members + " members answer and vote; " + Peers.majorityOf(members)
                             + " are needed. See \"ticketing members list\"."));
         }
         if (!unconfigured.isEmpty()) {
-            found.add(new Finding(
+            found.add(new HealthProblem(
                     "this node's peers",
                     false,
                     "The members at slots " + unconfigured
                             + " are not among this node's --peers; start it again with all five."));
         }
         if (members < 3) {
-            found.add(new Finding(
+            found.add(new HealthProblem(
                     "the number of members",
                     false,
                     "With fewer than 3 members the cluster bears no loss of a node; see \"ticketing members add\"."));
         }
     }
 
-    private void ofFollower(Follower follower, long silenceMillis, List<Finding> found) {
+    private void ofFollower(Follower follower, long silenceMillis, List<HealthProblem> found) {
         String who = "follower at slot " + follower.slot();
         long lag = status.commitIndex() - follower.matchIndex();
         if (follower.sinceContactMillis() > silenceMillis) {
-            found.add(new Finding(
+            found.add(new HealthProblem(
                     "the " + who,
                     false,
                     "The " + who + " has not answered for " + follower.sinceContactMillis() / 1_000
                             + " s; see that it runs and can be reached."));
         } else if (lag > BEHIND_ENTRIES) {
-            found.add(new Finding(
+            found.add(new HealthProblem(
                     "the " + who,
                     false,
                     "The " + who + " is " + lag + " entries behind; if that lasts, look at its disk and its log."));
         }
     }
 
-    private void ofDisk(List<Finding> found) {
+    private void ofDisk(List<HealthProblem> found) {
         long flushMillis = TimeUnit.NANOSECONDS.toMillis(disk.flushNanos());
         disk.failure()
-                .ifPresent(why -> found.add(new Finding(
+                .ifPresent(why -> found.add(new HealthProblem(
                         "writing to the disk",
                         true,
                         "This node cannot write to its disk: " + why + ". See that it has room and file handles.")));
         if (disk.isSlow()) {
-            found.add(new Finding(
+            found.add(new HealthProblem(
                     "the disk's speed",
                     flushMillis >= UNUSABLE_FLUSH_MILLIS,
                     "This node's disk takes " + flushMillis + " ms to flush; see what else uses it."));
         }
         if (disk.freeBytes() < Disk.LOW_BYTES) {
-            found.add(new Finding(
+            found.add(new HealthProblem(
                     "room on the disk",
                     false,
                     "This node's disk has " + (disk.freeBytes() >> 20) + " MiB left; make room."));

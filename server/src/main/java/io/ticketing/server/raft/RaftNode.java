@@ -115,7 +115,7 @@ public final class RaftNode implements DecisionLog, AutoCloseable {
     }
 
     /** What is wrong with it or its cluster; waits for nothing. */
-    public List<Finding> findings() {
+    public List<HealthProblem> findings() {
         return supervision.findings(health());
     }
 

@@ -153,7 +153,7 @@ final class Supervision implements AutoCloseable {
                 parts.disk().state());
     }
 
-    List<Finding> findings(NodeHealth health) {
+    List<HealthProblem> findings(NodeHealth health) {
         return health.findings(Math.max(SILENCE_MILLIS, 2 * electionMillis));
     }
 

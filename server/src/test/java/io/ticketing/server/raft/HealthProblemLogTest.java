@@ -14,7 +14,7 @@ class HealthProblemLogTest {
     @Test
     void aSlowDiskAndAFollowerThatIsBehindAreToldOnceWhenTheyLast() {
         RaftStatus status = new RaftStatus(Role.LEADER, 1, 50_000, List.of(new Follower(1, 0, 10)));
-        List<Finding> findings = new NodeHealth(
+        List<HealthProblem> findings = new NodeHealth(
                         status,
                         3,
                         List.of(),
@@ -24,7 +24,7 @@ class HealthProblemLogTest {
                         new DiskState(2_000_000_000L, true, 1L << 40, Optional.empty()))
                 .findings(3_000);
         HealthProblemLog log = new HealthProblemLog();
-        assertThat(findings).extracting(Finding::isUnready).containsExactly(false, true);
+        assertThat(findings).extracting(HealthProblem::isUnready).containsExactly(false, true);
 
         try (LogLines lines = new LogLines()) {
             log.tell(findings, 0);

@@ -1,7 +1,7 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.keyring.TokenSafe;
-import io.ticketing.app.keyring.TokenSafe.Lookup;
+import io.ticketing.app.keyring.TokenStore;
+import io.ticketing.app.keyring.TokenStore.Lookup;
 import io.ticketing.app.settings.Profile;
 import io.ticketing.app.settings.TokenPlace;
 import io.ticketing.app.state.Target;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class SavedServer {
     private final Profile profile;
     private final Target target;
-    private final TokenSafe safe;
+    private final TokenStore safe;
     private final Prompt prompt;
     private final Function<String, RuntimeException> wrong;
     private @Nullable Tokens kept;
@@ -40,7 +40,7 @@ final class SavedServer {
     }
 
     /** @param wrong makes a failure out of a sentence */
-    SavedServer(Profile profile, TokenSafe safe, Prompt prompt, Function<String, RuntimeException> wrong) {
+    SavedServer(Profile profile, TokenStore safe, Prompt prompt, Function<String, RuntimeException> wrong) {
         this.profile = profile;
         this.safe = safe;
         this.prompt = prompt;

@@ -1,6 +1,6 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.keyring.TokenSafe;
+import io.ticketing.app.keyring.TokenStore;
 import io.ticketing.app.names.Names;
 import io.ticketing.app.settings.Profile;
 import io.ticketing.app.settings.SettingsFile;
@@ -62,7 +62,7 @@ final class ServerOption extends CommandPart {
             SettingsFile settings = SettingsFile.standard()
                     .orElseThrow(() -> wrong("This user has no home folder, and so no saved servers. Set HOME."));
             saved = new SavedServer(
-                    named(profile, settings), TokenSafe.beside(settings), SavedServer.Prompt::atTerminal, this::wrong);
+                    named(profile, settings), TokenStore.beside(settings), SavedServer.Prompt::atTerminal, this::wrong);
         }
         return Optional.ofNullable(saved);
     }

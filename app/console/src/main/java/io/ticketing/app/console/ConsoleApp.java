@@ -14,7 +14,7 @@ import io.ticketing.app.intent.Intent;
 import io.ticketing.app.intent.IntentRunner;
 import io.ticketing.app.intent.TappedNetwork;
 import io.ticketing.app.intent.TcpNetwork;
-import io.ticketing.app.keyring.TokenSafe;
+import io.ticketing.app.keyring.TokenStore;
 import io.ticketing.app.names.ReverseNames;
 import io.ticketing.app.names.ServerNames;
 import io.ticketing.app.past.Backfill;
@@ -114,7 +114,7 @@ public final class ConsoleApp extends Application {
         settings = new SettingsKeeper(file, loaded.settings(), this::complainLater);
         servers = new ConnectViewModel(
                 settings,
-                TokenSafe.beside(file),
+                TokenStore.beside(file),
                 secrets.tokens(),
                 this::run,
                 patient,

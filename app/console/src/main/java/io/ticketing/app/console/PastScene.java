@@ -20,7 +20,7 @@ import javafx.stage.WindowEvent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows a moment of the server's history on the stage of the present. The present goes on out of sight, so that its alarms are still
+ * Shows a moment of the server's past on the stage of the present. The present goes on out of sight, so that its alarms are still
  * told and it is up to date when it returns. On the JavaFX thread.
  */
 public final class PastScene implements PastViewModel.Display {

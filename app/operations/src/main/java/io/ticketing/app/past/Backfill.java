@@ -28,11 +28,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fills a console from the history of the server that it has connected to. The present is shown meanwhile: a thread of its own works
- * insight and alarms out anew, from the history and then from the steps seen live, and they take over between two steps of the store.
+ * Fills a console from the past of the server that it has connected to. The present is shown meanwhile: a thread of its own works
+ * insight and alarms out anew, from the past and then from the steps seen live, and they take over between two steps of the store.
  */
 public final class Backfill implements AutoCloseable {
-    /** Steps, keys that changed and events which wait for the history: some 200 MB. */
+    /** Steps, keys that changed and events which wait for the past: some 200 MB. */
     private static final int MOST_WAITING = 1_000_000;
 
     /** For the other nodes of a cluster to answer, after its leader. */
@@ -56,7 +56,7 @@ public final class Backfill implements AutoCloseable {
     /**
      * Follows a store whose clock is {@link System#nanoTime}.
      *
-     * @param problems told, on any thread, when a history cannot be read
+     * @param problems told, on any thread, when a past cannot be read
      */
     public Backfill(Store store, InsightFeed insights, AlarmFeed alarms, Consumer<Problem> problems) {
         this.store = store;
@@ -154,7 +154,7 @@ public final class Backfill implements AutoCloseable {
                             && nodes.stream().anyMatch(node -> node.link() instanceof Link.Connecting))) {
                 return;
             }
-            if (nodes.stream().anyMatch(NodeState::offersHistory)) {
+            if (nodes.stream().anyMatch(NodeState::offersPast)) {
                 reader = Thread.ofPlatform().name("console-backfill").daemon().start(() -> read(step.state()));
                 readers.removeIf(earlier -> !earlier.isAlive());
                 readers.add(reader);
@@ -164,11 +164,11 @@ public final class Backfill implements AutoCloseable {
         }
 
         private void read(ConsoleState live) {
-            try (FetchedHistory history = FetchedHistory.of(live, Duration.ZERO, HistoryRecordings.BYTES_TO_SHOW)) {
+            try (FetchedPast history = FetchedPast.of(live, Duration.ZERO, PastRecordings.BYTES_TO_SHOW)) {
                 List<LeaderChange> leaderChanges = play(history, live);
                 EarlierEvents earlier = joined.earlier();
                 catchUp();
-                store.dispatch(new Action.HistoryRead(() -> equals(run), earlier, leaderChanges));
+                store.dispatch(new Action.PastRead(() -> equals(run), earlier, leaderChanges));
             } catch (IOException | UncheckedIOException | InterruptedException failed) {
                 if (equals(run)) {
                     problems.accept(AppProblem.of("past.unread", Problem.from(failed)));
@@ -178,7 +178,7 @@ public final class Backfill implements AutoCloseable {
         }
 
         /** Up to the first live step, through a store of its own, which knows whose events count. */
-        private List<LeaderChange> play(FetchedHistory history, ConsoleState live) throws IOException {
+        private List<LeaderChange> play(FetchedPast history, ConsoleState live) throws IOException {
             Target all = new Target(
                     "", live.nodes().all().stream().map(NodeState::endpoint).toList(), Tokens.NONE);
             Store past = Store.ofCaller(history::nowNanos);

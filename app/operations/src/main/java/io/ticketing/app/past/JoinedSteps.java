@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Makes one run of steps of a history and of what was seen live after it. The two overlap, since a server begins a subscription with
+ * Makes one run of steps of a past and of what was seen live after it. The two overlap, since a server begins a subscription with
  * the events that it still has: the numbers of the events say which are new and how many are missing. One thread at a time.
  */
 final class JoinedSteps {

@@ -8,17 +8,17 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A replay of a server's history, whose temporary file goes when it is closed. */
+/** A replay of a server's past, whose temporary file goes when it is closed. */
 public final class PastReplay implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PastReplay.class);
 
-    private final FetchedHistory history;
+    private final FetchedPast past;
     private final Replay replay;
 
-    /** Stands at this moment, or as near to it as the history goes. */
-    PastReplay(FetchedHistory history, Instant moment) throws IOException {
-        this.history = history;
-        this.replay = Replay.open(history.record(), System::nanoTime);
+    /** Stands at this moment, or as near to it as the past goes. */
+    PastReplay(FetchedPast past, Instant moment) throws IOException {
+        this.past = past;
+        this.replay = Replay.open(past.record(), System::nanoTime);
         RecordingFacts facts = replay.recorded();
         if (moment.toEpochMilli() > facts.startWallMillis()) {
             replay.moveTo(facts.startNanos()
@@ -42,7 +42,7 @@ public final class PastReplay implements AutoCloseable {
     private void closeFiles() {
         replay.close();
         try {
-            history.close();
+            past.close();
         } catch (IOException left) {
             LOG.warn("{} could not be closed.", replay.recorded().file(), left);
         }

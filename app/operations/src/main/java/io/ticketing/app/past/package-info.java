@@ -1,4 +1,4 @@
-/** The history that servers keep: fetched as a recording, and joined to what the console sees live. */
+/** The past that servers keep: fetched as a recording, and joined to what the console sees live. */
 @NullMarked
 package io.ticketing.app.past;
 

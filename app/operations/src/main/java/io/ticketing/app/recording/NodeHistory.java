@@ -79,7 +79,7 @@ public final class NodeHistory implements AutoCloseable {
     }
 
     private void gap() {
-        add(lastNanos, new ObserverSignal.Lost(node, Link.NO_HISTORY, lastNanos));
+        add(lastNanos, new ObserverSignal.Lost(node, Link.NO_PAST, lastNanos));
     }
 
     private void add(long atNanos, ObserverSignal signal) {

@@ -65,7 +65,7 @@ public final class Replay implements Player, AutoCloseable {
     private long begunNanos;
 
     private long sinceNanos;
-    private boolean needsHistory;
+    private boolean needsPast;
     private @Nullable Thread thread;
 
     /**
@@ -203,7 +203,7 @@ public final class Replay implements Player, AutoCloseable {
 
     private ReplayStatus status(long shownNanos, boolean isReading) {
         OptionalLong partlySince =
-                needsHistory || catchUp.isReading() ? OptionalLong.of(sinceNanos) : OptionalLong.empty();
+                needsPast || catchUp.isReading() ? OptionalLong.of(sinceNanos) : OptionalLong.empty();
         return new ReplayStatus(shownNanos, clock.isPlaying(), isReading, partlySince, problem);
     }
 
@@ -291,12 +291,12 @@ public final class Replay implements Player, AutoCloseable {
             catchUp.forget();
             begunNanos = seeker.beganNanos();
             sinceNanos = begunNanos;
-            needsHistory = true;
+            needsPast = true;
         }
         catchUp.follow(seeker.nowNanos());
         catchUp.take().ifPresent(this::learn);
-        if (hasArrived && needsHistory) {
-            needsHistory = false;
+        if (hasArrived && needsPast) {
+            needsPast = false;
             catchUp.readBefore(sinceNanos, seeker.nowNanos());
         }
     }
@@ -306,7 +306,7 @@ public final class Replay implements Player, AutoCloseable {
         next.refresh(seeker.nowNanos());
         insights = next;
         sinceNanos = found.sinceNanos();
-        needsHistory = true;
+        needsPast = true;
     }
 
     /** Works figures out for whoever looks at what stands; otherwise no more often than they are read. */

@@ -29,7 +29,7 @@ public final class ReplayInsights {
     private final ReplayQueries queries;
     private final LongUnaryOperator wallMillis;
     private ThresholdMonitor monitor = new ThresholdMonitor(_ -> true);
-    private boolean lacksHistory;
+    private boolean lacksPast;
     private long begunNanos;
     private long judgedNanos;
     private volatile InsightSnapshot snapshot = InsightSnapshot.NONE;
@@ -64,13 +64,13 @@ public final class ReplayInsights {
             monitor = new ThresholdMonitor(_ -> true);
             monitor.watch(queries.thresholds(), moment(nowNanos));
         }
-        if (lacksHistory && state.link().isLive()) {
+        if (lacksPast && state.link().isLive()) {
             insight.resumeAfterGap(nowNanos);
         }
         // Of a cluster the change of the source tells that.
-        lacksHistory = !state.nodes().isCluster()
+        lacksPast = !state.nodes().isCluster()
                 && state.link() instanceof Link.Lost lost
-                && lost.reason().equals(Link.NO_HISTORY);
+                && lost.reason().equals(Link.NO_PAST);
         insight.accept(changes, nowNanos);
         insight.pass(nowNanos);
         // What a recording begins with comes at one instant, and the server was heard before: no new connection.

@@ -35,12 +35,12 @@ public sealed interface Action {
     }
 
     /**
-     * The history of the target was read.
+     * The past of the target was read.
      *
      * @param isWanted asked on the state thread: false once another server is looked at
      * @param leaderChanges that it tells of, newest first
      */
-    record HistoryRead(BooleanSupplier isWanted, EarlierEvents events, List<LeaderChange> leaderChanges)
+    record PastRead(BooleanSupplier isWanted, EarlierEvents events, List<LeaderChange> leaderChanges)
             implements Action {}
 
     /** The client connection changed. */

@@ -19,7 +19,7 @@ import java.util.Set;
  * @param client how the client connection stands
  * @param clientAddresses where requests go
  * @param requests the operator's requests, newest first, a bounded number
- * @param earlier what the history of the target told, once it is read
+ * @param earlier what the past of the target told, once it is read
  */
 public record ConsoleState(
         Optional<Target> target,

@@ -5,9 +5,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 
-/** The events that came from the servers' history, as opposed to live. Immutable, and equal only to itself. */
+/** The events that came from the servers' past, as opposed to live. Immutable, and equal only to itself. */
 public final class EarlierEvents {
-    /** No history was read. */
+    /** No past was read. */
     public static final EarlierEvents NONE = new EarlierEvents(List.of(), Map.of());
 
     private final List<Batch> batches;
@@ -21,7 +21,7 @@ public final class EarlierEvents {
     public record Batch(String node, List<ObservedEvent> events) {}
 
     /**
-     * What a history had.
+     * What a past had.
      *
      * @param batches its newest events, oldest first
      * @param lastSequences the number of its last event, by server id
@@ -36,12 +36,12 @@ public final class EarlierEvents {
         return batches;
     }
 
-    /** The number of the last event of this server that the history had; 0 for none. */
+    /** The number of the last event of this server that the past had; 0 for none. */
     public long lastSequence(ServerFacts server) {
         return lastSequences.getOrDefault(server.welcome().getServerId(), 0L);
     }
 
-    /** What this server tells live, without the events that the history has told or counted as missed. */
+    /** What this server tells live, without the events that the past has told or counted as missed. */
     public Changes newIn(Changes live, ServerFacts server) {
         long last = lastSequence(server);
         if (last == 0 || live.events().isEmpty()) {

@@ -12,7 +12,7 @@ package io.ticketing.app.state;
  *     0 if none was seen before
  */
 public record LeaderChange(long atNanos, long wallMillis, int from, int to, long term, long withoutNanos) {
-    /** Whether both tell of the same leader in the same term, as seen live and by a history. */
+    /** Whether both tell of the same leader in the same term, as seen live and by a past. */
     public boolean isSameAs(LeaderChange other) {
         return to == other.to && term == other.term;
     }

@@ -5,8 +5,8 @@ import io.ticketing.problem.Problem;
 
 /** How the observer link to a server or a cluster stands. Instants are of the local monotonic clock. */
 public sealed interface Link {
-    /** Why a node is {@link Lost} in a time of which it has no history. It may have been well then. */
-    Problem NO_HISTORY = AppProblem.of("past.gap");
+    /** Why a node is {@link Lost} in a time of which it has no past. It may have been well then. */
+    Problem NO_PAST = AppProblem.of("past.gap");
 
     /** Nothing is connected. */
     record None() implements Link {}

@@ -52,8 +52,8 @@ public record NodeState(Endpoint endpoint, int slot, boolean told, Link link, Se
         return facts.isWelcomed() && facts.welcome().getMode() == Mode.MODE_CLUSTER;
     }
 
-    /** Whether its history can be read now. */
-    public boolean offersHistory() {
+    /** Whether its past can be read now. */
+    public boolean offersPast() {
         return isLive() && facts.welcome().getKeepsHistory();
     }
 

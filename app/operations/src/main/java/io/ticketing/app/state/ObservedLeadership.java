@@ -38,7 +38,7 @@ public record ObservedLeadership(
         return leader.isPresent() ? ledBy(leader.get()) : without(nowNanos);
     }
 
-    /** With the changes of a history, which knows better who led before the first leader that was seen live. */
+    /** With the changes of a past, which knows better who led before the first leader that was seen live. */
     ObservedLeadership withEarlier(List<LeaderChange> earlier) {
         Stream<LeaderChange> later =
                 changes.stream().filter(change -> earlier.stream().noneMatch(change::isSameAs));

@@ -37,7 +37,7 @@ final class Reducer {
                     case Action.SandboxStarting _ -> unchanged(state.starting());
                     case Action.SandboxFailed failed -> unchanged(state.withProblem(failed.problem()));
                     case Action.Observed observed -> observed(state, observed);
-                    case Action.HistoryRead read ->
+                    case Action.PastRead read ->
                         unchanged(
                                 read.isWanted().getAsBoolean()
                                         ? state.withEarlier(read.events())

@@ -54,7 +54,7 @@ final class Watched {
             HostPort client = node.endpoint().client();
             if (node.isLive()) {
                 unseenSince.remove(client);
-            } else if (node.link() instanceof Link.Lost lost && lost.reason().equals(Link.NO_HISTORY)) {
+            } else if (node.link() instanceof Link.Lost lost && lost.reason().equals(Link.NO_PAST)) {
                 unseenSince.put(client, lastContact(state, node).orElse(nowNanos));
             } else {
                 unseenSince.merge(client, lastContact(state, node).orElse(nowNanos), Math::min);

@@ -21,8 +21,8 @@ public final class FakeKeyRing implements KeyRing {
     public volatile Optional<Problem> problem = Optional.empty();
 
     /** A safe of this key ring and a file there, which costs nothing to open. */
-    public TokenSafe safe(Path file) {
-        return new TokenSafe(this, file(file));
+    public TokenStore safe(Path file) {
+        return new TokenStore(this, file(file));
     }
 
     static SealedFile file(Path path) {

@@ -72,7 +72,7 @@ class JoinedStepsTest {
 
     @Test
     void eventsOfTheHistoryThatComeLiveAfterItWasReadAreNotToldAgain() {
-        steps.reduce(new Action.HistoryRead(() -> true, joined.earlier(), List.of()));
+        steps.reduce(new Action.PastRead(() -> true, joined.earlier(), List.of()));
 
         Changes late = events(4, 7, 3).changes();
 
@@ -82,7 +82,7 @@ class JoinedStepsTest {
 
     @Test
     void theHistoryOfAServerThatWasLeftChangesNothing() {
-        steps.reduce(new Action.HistoryRead(() -> false, joined.earlier(), List.of()));
+        steps.reduce(new Action.PastRead(() -> false, joined.earlier(), List.of()));
 
         assertThat(events(4, 7, 0).changes().events()).hasSize(4);
     }

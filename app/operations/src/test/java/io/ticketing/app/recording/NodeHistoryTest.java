@@ -50,7 +50,7 @@ class NodeHistoryTest {
     }
 
     private static ObserverSignal gap(long atNanos) {
-        return new ObserverSignal.Lost(NODE, Link.NO_HISTORY, atNanos);
+        return new ObserverSignal.Lost(NODE, Link.NO_PAST, atNanos);
     }
 
     /** All keys at its start, and a delta at each of the two instants after it. */

@@ -54,7 +54,7 @@ class ReplayInsightsTest {
         hear(new ObserverSignal.Snapshot(List.of(), 0, now));
         hear(new ObserverSignal.Events(new EventScript(now).granted(1, 5, "k").take(), 0));
         now += SECOND;
-        hear(new ObserverSignal.Lost(SERVER.observer(), Link.NO_HISTORY, now));
+        hear(new ObserverSignal.Lost(SERVER.observer(), Link.NO_PAST, now));
         now += 90 * SECOND;
         hear(new ObserverSignal.Snapshot(List.of(), 0, now));
         pass(1);

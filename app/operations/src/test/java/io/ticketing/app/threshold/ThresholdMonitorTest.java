@@ -381,7 +381,7 @@ class ThresholdMonitorTest {
     @Test
     void aNodeThatOnlyLacksHistoryIsNotDown() {
         server.watch("node-down");
-        server.cluster().node(2, new ObserverSignal.Lost(ClusterObservations.observer(2), Link.NO_HISTORY, 0));
+        server.cluster().node(2, new ObserverSignal.Lost(ClusterObservations.observer(2), Link.NO_PAST, 0));
         server.pass(60).leads(0, 5);
 
         assertThat(server.evaluate()).isEmpty();

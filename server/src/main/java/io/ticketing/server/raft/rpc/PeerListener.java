@@ -24,7 +24,7 @@ final class PeerListener implements Closeable {
     private final ServerSocket port = new ServerSocket();
     private final InetSocketAddress address;
     private final PeerSecurity security;
-    private final Answers answers;
+    private final RpcHandler answers;
     private final RefusalListener refusals;
     private final int longestSilenceMillis;
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
@@ -33,7 +33,7 @@ final class PeerListener implements Closeable {
     PeerListener(
             InetSocketAddress address,
             PeerSecurity security,
-            Answers answers,
+            RpcHandler answers,
             RefusalListener refusals,
             int longestSilenceMillis)
             throws IOException {

@@ -47,7 +47,11 @@ final class SocketRpc implements RaftServerRpc {
         this.rules = settings.rules();
         this.address = settings.address();
         this.listener = new PeerListener(
-                address, settings.security(), new Answers(server, rules), settings.refusals(), LONGEST_SILENCE_MILLIS);
+                address,
+                settings.security(),
+                new RpcHandler(server, rules),
+                settings.refusals(),
+                LONGEST_SILENCE_MILLIS);
     }
 
     @Override

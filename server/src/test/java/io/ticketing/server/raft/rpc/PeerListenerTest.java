@@ -31,7 +31,7 @@ class PeerListenerTest {
         listener = new PeerListener(
                 address,
                 new PeerSecurity.None(),
-                new Answers(unused(RaftServer.class), unused(PeerRules.class)),
+                new RpcHandler(unused(RaftServer.class), unused(PeerRules.class)),
                 (_, why) -> refusals.add(why),
                 100);
         listener.open();

@@ -1,8 +1,8 @@
 package io.ticketing.app.ui.connect;
 
 import io.ticketing.app.intent.Intent;
-import io.ticketing.app.keyring.TokenSafe;
-import io.ticketing.app.keyring.TokenSafe.Lookup;
+import io.ticketing.app.keyring.TokenStore;
+import io.ticketing.app.keyring.TokenStore.Lookup;
 import io.ticketing.app.settings.Profile;
 import io.ticketing.app.settings.Profiles;
 import io.ticketing.app.settings.SettingsKeeper;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ConnectViewModel {
     private final SettingsKeeper settings;
-    private final TokenSafe safe;
+    private final TokenStore safe;
     private final Tokens environment;
     private final Consumer<Intent> intents;
     private final Executor patient;
@@ -92,7 +92,7 @@ public final class ConnectViewModel {
      */
     public ConnectViewModel(
             SettingsKeeper settings,
-            TokenSafe safe,
+            TokenStore safe,
             Tokens environment,
             Consumer<Intent> intents,
             Executor patient,

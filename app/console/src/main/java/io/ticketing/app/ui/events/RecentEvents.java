@@ -59,7 +59,7 @@ final class RecentEvents {
         return fresh;
     }
 
-    /** Puts the events of the servers' history before those seen live, and in place of those that are among both. */
+    /** Puts the events of the servers' past before those seen live, and in place of those that are among both. */
     void addEarlier(ConsoleState state) {
         Map<String, Long> lastSequences = new HashMap<>();
         state.nodes()

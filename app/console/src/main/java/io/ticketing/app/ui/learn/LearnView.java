@@ -99,8 +99,9 @@ public final class LearnView extends BorderPane implements View {
 
     private Node make(Mode part) {
         return switch (part) {
-            case LESSONS -> new ScenarioPane(new ScenarioShelf(ScenarioFiles.lessons(), worker, fx), isStill);
-            case SCENARIOS -> new ScenarioPane(new ScenarioShelf(ScenarioFiles.ofSpecification(), worker, fx), isStill);
+            case LESSONS -> new ScenarioPane(new ScenarioCatalog(ScenarioFiles.lessons(), worker, fx), isStill);
+            case SCENARIOS ->
+                new ScenarioPane(new ScenarioCatalog(ScenarioFiles.ofSpecification(), worker, fx), isStill);
             case OWN -> new OwnStepsPane(isStill);
             case CLASS -> new ClassView(fx, nanoTime, ClassServer::networkHosts);
             case LIVE -> live;

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class ScenarioBox extends ComboBox<Scenario> {
     private final Texts texts = Texts.beside(ScenarioBox.class);
 
-    ScenarioBox(ScenarioShelf shelf) {
+    ScenarioBox(ScenarioCatalog shelf) {
         setId("scenario-choice");
         setAccessibleText(texts.text("mode.SCENARIOS"));
         setMaxWidth(Double.MAX_VALUE);

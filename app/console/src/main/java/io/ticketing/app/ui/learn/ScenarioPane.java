@@ -23,11 +23,11 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 final class ScenarioPane extends StoryPane {
     private static final int MOST_PROBLEMS = 4;
 
-    private final ScenarioShelf shelf;
+    private final ScenarioCatalog shelf;
 
     private final Label problems = Labels.note("scenario-problems", "problem");
 
-    ScenarioPane(ScenarioShelf shelf, BooleanSupplier isStill) {
+    ScenarioPane(ScenarioCatalog shelf, BooleanSupplier isStill) {
         super(shelf.chosenProperty().get(), isStill);
         this.shelf = shelf;
         ScenarioBox choice = new ScenarioBox(shelf);

@@ -50,7 +50,7 @@ final class Findings {
             case Link.Silent silent ->
                 wrong(texts.text("link.silent", situation.time(silent.lastFrameNanos())), "connect");
             case Link.Lost lost
-            when lost.reason().equals(Link.NO_HISTORY) -> unknown(texts.text("link.lost", lost.reason()));
+            when lost.reason().equals(Link.NO_PAST) -> unknown(texts.text("link.lost", lost.reason()));
             case Link.Lost lost -> wrong(texts.text("link.lost", lost.reason()), "connect");
             case Link.Refused refused -> wrong(texts.text("link.lost", refused.problem()), "connect");
             case Link.NoLeader none -> wrong(texts.text("link.leaderless", situation.time(none.sinceNanos())), "nodes");

@@ -1,6 +1,6 @@
 package io.ticketing.app.ui.recordings;
 
-import io.ticketing.app.past.HistoryRecordings;
+import io.ticketing.app.past.PastRecordings;
 import io.ticketing.app.past.PastReplay;
 import io.ticketing.app.settings.ProfileLink;
 import io.ticketing.app.state.ConsoleState;
@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** Takes a window back to a moment of its server's history, and to now again. On the JavaFX thread. */
+/** Takes a window back to a moment of its server's past, and to now again. On the JavaFX thread. */
 public final class PastViewModel {
     private final Texts texts = Texts.beside(PastViewModel.class);
     private final Display display;
@@ -75,10 +75,10 @@ public final class PastViewModel {
         return live;
     }
 
-    /** How far the history goes back; empty where none can be read now. */
+    /** How far the past goes back; empty where none can be read now. */
     Optional<Duration> reach() {
         return live.nodes().all().stream()
-                .filter(NodeState::offersHistory)
+                .filter(NodeState::offersPast)
                 .map(node -> Duration.ofMillis(node.facts().figures().getHistoryMillis()))
                 .max(Comparator.naturalOrder());
     }
@@ -94,7 +94,7 @@ public final class PastViewModel {
         }
         int mine = ++newestRequest;
         isLoading = true;
-        var _ = HistoryRecordings.replayAt(live, moment)
+        var _ = PastRecordings.replayAt(live, moment)
                 .whenCompleteAsync(
                         (past, failure) -> {
                             if (mine != newestRequest) {

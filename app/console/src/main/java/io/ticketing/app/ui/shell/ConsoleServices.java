@@ -6,7 +6,7 @@ import io.ticketing.app.export.Instants;
 import io.ticketing.app.insight.Insights;
 import io.ticketing.app.intent.Intent;
 import io.ticketing.app.names.ServerNames;
-import io.ticketing.app.past.HistoryRecordings;
+import io.ticketing.app.past.PastRecordings;
 import io.ticketing.app.settings.SettingsKeeper;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Target;
@@ -78,15 +78,15 @@ public record ConsoleServices(
 
     /**
      * Writes the last hour, or the recording that is shown, in the background and in place of a file that is there. From any thread. Where it fails, as
-     * with a server that keeps no history, {@code Problem.from} says why.
+     * with a server that keeps no past, {@code Problem.from} says why.
      */
     CompletableFuture<Void> saveLastHour(Path file) {
         return switch (recordings) {
             case RecordingsPart.OfPresent present ->
-                HistoryRecordings.saveLastHour(
+                PastRecordings.saveLastHour(
                         present.past().map(PastViewModel::live).orElse(ConsoleState.EMPTY), file);
             case RecordingsPart.OfPast past ->
-                HistoryRecordings.copy(past.model().recorded().file(), file);
+                PastRecordings.copy(past.model().recorded().file(), file);
         };
     }
 

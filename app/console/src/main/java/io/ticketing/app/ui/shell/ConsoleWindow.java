@@ -7,7 +7,7 @@ import io.ticketing.app.settings.Settings.Language;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.support.SupportBundle;
-import io.ticketing.app.ui.alarms.AlarmBell;
+import io.ticketing.app.ui.alarms.AlarmNotifier;
 import io.ticketing.app.ui.keys.KeysViewModel;
 import io.ticketing.app.ui.kit.CutTextTooltip;
 import io.ticketing.app.ui.kit.LiveTable;
@@ -36,11 +36,11 @@ public final class ConsoleWindow extends BorderPane {
     private final LanguageSwitch languages;
     private final LayoutPerServer layouts;
     private final Notices notices;
-    private final AlarmBell bell;
+    private final AlarmNotifier bell;
     private final CurrentServer server;
     private final KeyActions actions;
     private final NamesViewModel names;
-    private final Workbench workbench;
+    private final KeysRoom workbench;
     private final WindowDialogs dialogs;
     private final TopBar topBar;
     private final Footer footer;
@@ -56,7 +56,7 @@ public final class ConsoleWindow extends BorderPane {
         this.languages = new LanguageSwitch(services.settings(), this);
         this.layouts = new LayoutPerServer(services.settings());
         this.notices = new Notices(services.clocks().pace(), services.names(), appearance::isStill);
-        this.bell = new AlarmBell(
+        this.bell = new AlarmNotifier(
                 services.alarms(), services.names(), this::isQuiet, notices::sayWhereSeen, () -> open("alarms"));
         this.topBar = new TopBar(
                 services,
@@ -72,7 +72,7 @@ public final class ConsoleWindow extends BorderPane {
                 this::window,
                 services.names(),
                 services.isPast());
-        this.workbench = new Workbench(services, navigation, actions, layouts);
+        this.workbench = new KeysRoom(services, navigation, actions, layouts);
         this.dialogs = dialogs();
         // A shared folder may hang, and must not hold up the worker.
         this.names = new NamesViewModel(

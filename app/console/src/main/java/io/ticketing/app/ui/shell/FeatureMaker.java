@@ -51,12 +51,12 @@ final class FeatureMaker {
     private final Texts texts = Texts.beside(FeatureMaker.class);
     private final ConsoleServices services;
     private final Navigation navigation;
-    private final Workbench workbench;
+    private final KeysRoom workbench;
     private final EventsViewModel events;
     private final WindowDialogs dialogs;
     private final List<Feature> made = new ArrayList<>();
 
-    FeatureMaker(ConsoleServices services, Navigation navigation, Workbench workbench, WindowDialogs dialogs) {
+    FeatureMaker(ConsoleServices services, Navigation navigation, KeysRoom workbench, WindowDialogs dialogs) {
         this.services = services;
         this.navigation = navigation;
         this.workbench = workbench;

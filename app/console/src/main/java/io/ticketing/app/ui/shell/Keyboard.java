@@ -18,7 +18,7 @@ import javafx.scene.input.KeyEvent;
  */
 record Keyboard(
         Navigation navigation,
-        Workbench workbench,
+        KeysRoom workbench,
         WindowDialogs dialogs,
         Runnable openPalette,
         Optional<ReplayBar> replay) {

@@ -11,10 +11,10 @@ public sealed interface RecordingsPart {
     /** It shows the present, which can be recorded, and opens what was. */
     record OfPresent(RecordingsViewModel model, Optional<PastViewModel> past) implements RecordingsPart {}
 
-    /** It shows a moment of a recording, which with {@code past} is the history of the server that is connected. */
+    /** It shows a moment of a recording, which with {@code past} is the past of the server that is connected. */
     record OfPast(ReplayViewModel model, Optional<PastViewModel> past) implements RecordingsPart {}
 
-    /** The way through the history of the server; empty for a recording from a file. */
+    /** The way through the past of the server; empty for a recording from a file. */
     Optional<PastViewModel> past();
 
     /** The wall clock of the time that is shown. */

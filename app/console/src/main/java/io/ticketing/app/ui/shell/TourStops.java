@@ -16,7 +16,7 @@ import javafx.scene.Node;
  * @param state the one that is shown
  */
 record TourStops(
-        Navigation navigation, Workbench workbench, Node bar, Supplier<ConsoleState> state, Consumer<Intent> intents) {
+        Navigation navigation, KeysRoom workbench, Node bar, Supplier<ConsoleState> state, Consumer<Intent> intents) {
     List<TourStep> all() {
         return List.of(
                 new TourStep(

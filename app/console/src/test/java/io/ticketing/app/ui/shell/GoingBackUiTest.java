@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.archive.EventLine;
-import io.ticketing.app.past.HistoryRecordings;
+import io.ticketing.app.past.PastRecordings;
 import io.ticketing.app.past.PastReplay;
 import io.ticketing.app.recording.Recording;
 import io.ticketing.app.replay.StoreSeeker;
@@ -61,7 +61,7 @@ class GoingBackUiTest {
     /** The first life begins 100 s ago, and its clock jumps where it would have to be waited for. */
     @BeforeEach
     void liveAndRestart() {
-        HistoryFolder history = new HistoryFolder(folder.resolve("history"));
+        PastFolder history = new PastFolder(folder.resolve("history"));
         AtomicLong skipped = new AtomicLong();
         Clocks real = Clocks.system();
         Clocks earlier = new Clocks(
@@ -174,7 +174,7 @@ class GoingBackUiTest {
                 .containsExactly("payment:settle 1", "payment:settle 2", "today 1", "today 2"));
 
         Path file = folder.resolve("hour.rec");
-        HistoryRecordings.saveLastHour(console.past.live(), file).join();
+        PastRecordings.saveLastHour(console.past.live(), file).join();
 
         try (Recording recording = Recording.open(file)) {
             assertThat(recording.flaws()).isEmpty();
@@ -197,7 +197,7 @@ class GoingBackUiTest {
         console.connect(target);
         awaitKey(Key.of("today"));
         PastReplay past =
-                HistoryRecordings.replayAt(console.past.live(), whileHeld).join();
+                PastRecordings.replayAt(console.past.live(), whileHeld).join();
         Path files = past.replay().recorded().file().getParent();
         assertThat(files).isNotEmptyDirectory();
 

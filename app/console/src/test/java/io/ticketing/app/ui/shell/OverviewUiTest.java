@@ -55,7 +55,7 @@ class OverviewUiTest {
     private ConsoleFixture console;
 
     OverviewUiTest(@TempDir Path history) {
-        server = new PaymentsServer(new HistoryFolder(history));
+        server = new PaymentsServer(new PastFolder(history));
     }
 
     @Start

@@ -34,7 +34,7 @@ final class PaymentsServer implements AutoCloseable {
     private final TicketingServer server;
     private final PaymentsStory story;
 
-    PaymentsServer(HistoryFolder history) {
+    PaymentsServer(PastFolder history) {
         LongSupplier machine = Clocks.system().nanoTime();
         Clocks clocks = new Clocks(() -> machine.getAsLong() + TimeUnit.SECONDS.toNanos(skipped.get()), wall);
         server = history.serve(clocks);

@@ -24,11 +24,11 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /** What this node answers to its peers, and to who looks after the cluster. Thread-safe. */
-final class Answers {
+final class RpcHandler {
     private final RaftServer server;
     private final PeerRules rules;
 
-    Answers(RaftServer server, PeerRules rules) {
+    RpcHandler(RaftServer server, PeerRules rules) {
         this.rules = rules;
         this.server = server;
     }
@@ -36,7 +36,7 @@ final class Answers {
     /** Always completes with a reply; entries on another thread, when they are on the disk. */
     CompletableFuture<RaftNettyServerReplyProto> to(RaftNettyServerRequestProto request) {
         try {
-            return replyTo(request).exceptionally(Answers::failed);
+            return replyTo(request).exceptionally(RpcHandler::failed);
         } catch (IOException | RuntimeException failure) {
             return CompletableFuture.completedFuture(failed(failure));
         }
@@ -75,15 +75,15 @@ final class Answers {
             case SETCONFIGURATIONREQUEST ->
                 server.setConfigurationAsync(
                                 ClientProtoUtils.toSetConfigurationRequest(request.getSetConfigurationRequest()))
-                        .thenApply(Answers::ofClient);
+                        .thenApply(RpcHandler::ofClient);
             case TRANSFERLEADERSHIPREQUEST ->
                 server.transferLeadershipAsync(
                                 ClientProtoUtils.toTransferLeadershipRequest(request.getTransferLeadershipRequest()))
-                        .thenApply(Answers::ofClient);
+                        .thenApply(RpcHandler::ofClient);
             case SNAPSHOTMANAGEMENTREQUEST ->
                 server.snapshotManagementAsync(
                                 ClientProtoUtils.toSnapshotManagementRequest(request.getSnapshotManagementRequest()))
-                        .thenApply(Answers::ofClient);
+                        .thenApply(RpcHandler::ofClient);
             default -> throw new IOException("Nodes do not ask this of each other.");
         };
     }

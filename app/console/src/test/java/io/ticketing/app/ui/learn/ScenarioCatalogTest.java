@@ -12,15 +12,15 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class ScenarioShelfTest {
+class ScenarioCatalogTest {
     private static final String MINE =
             "title: Mine\nrows: [A1]\nactors: [ada]\nsteps:\n- {acquire: k, by: ada, expect: A1 granted ada}\n";
 
     @TempDir
     Path folder;
 
-    private final ScenarioShelf shelf =
-            new ScenarioShelf(ScenarioFiles.ofSpecification(), Runnable::run, Runnable::run);
+    private final ScenarioCatalog shelf =
+            new ScenarioCatalog(ScenarioFiles.ofSpecification(), Runnable::run, Runnable::run);
 
     private Path write(String name, String text) throws IOException {
         return Files.writeString(folder.resolve(name), text);
@@ -81,7 +81,7 @@ class ScenarioShelfTest {
 
     @Test
     void theTeachersPageHasQuestionsAnswersStagesAndSummariesAndKeepsTextAsText() throws IOException {
-        ScenarioShelf lessons = new ScenarioShelf(ScenarioFiles.lessons(), Runnable::run, Runnable::run);
+        ScenarioCatalog lessons = new ScenarioCatalog(ScenarioFiles.lessons(), Runnable::run, Runnable::run);
         lessons.open(write("mine.yaml", MINE.replace("Mine", "<script>")));
         Path page = folder.resolve("page.html");
         lessons.savePage(page, () -> {});

@@ -7,13 +7,13 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import org.junit.jupiter.api.Test;
 
-final class AnswersTest {
+final class RpcHandlerTest {
     private static final AppendEntriesRequestProto.Builder LEADER_AT_7 =
             AppendEntriesRequestProto.newBuilder().setLeaderCommit(7);
 
     @Test
     void aHeartbeatThatNamesNoEntryCommitsNone() {
-        assertThat(Answers.vouchedFor(LEADER_AT_7.clone().build()).getLeaderCommit())
+        assertThat(RpcHandler.vouchedFor(LEADER_AT_7.clone().build()).getLeaderCommit())
                 .isEqualTo(-1);
     }
 
@@ -25,7 +25,7 @@ final class AnswersTest {
                 .addEntries(LogEntryProto.newBuilder().setIndex(1))
                 .build();
 
-        assertThat(Answers.vouchedFor(two).getLeaderCommit()).isEqualTo(1);
+        assertThat(RpcHandler.vouchedFor(two).getLeaderCommit()).isEqualTo(1);
     }
 
     @Test
@@ -33,6 +33,6 @@ final class AnswersTest {
         AppendEntriesRequestProto next =
                 LEADER_AT_7.clone().setPreviousLog(TermIndexProto.newBuilder()).build();
 
-        assertThat(Answers.vouchedFor(next)).isSameAs(next);
+        assertThat(RpcHandler.vouchedFor(next)).isSameAs(next);
     }
 }

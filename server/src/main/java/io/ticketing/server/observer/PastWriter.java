@@ -9,7 +9,7 @@ import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.ReadHistory;
 import io.ticketing.recording.Block;
 import io.ticketing.recording.RecordedSignal;
-import io.ticketing.server.history.ServerHistory;
+import io.ticketing.server.past.ServerPast;
 import java.io.IOException;
 import java.util.AbstractList;
 import java.util.ArrayList;
@@ -24,12 +24,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Turns samples into the signals that an observer would have recorded, on the history's thread. Called on the observers' loop. */
-final class HistoryWriter {
-    private static final Logger LOG = LoggerFactory.getLogger(HistoryWriter.class);
+/** Turns samples into the signals that an observer would have recorded, on the past's thread. Called on the observers' loop. */
+final class PastWriter {
+    private static final Logger LOG = LoggerFactory.getLogger(PastWriter.class);
     private static final int MOST_WAITING = 4;
 
-    private final ServerHistory history;
+    private final ServerPast past;
     private final Executor thread;
     private final ObserverSignal.Connected welcome;
     private final StateTranslator states;
@@ -39,8 +39,8 @@ final class HistoryWriter {
     private volatile OptionalLong startNanos = OptionalLong.empty();
     private @Nullable NodeFigures last;
 
-    HistoryWriter(ServerHistory history, Executor thread, ObserverSignal.Connected welcome, ConnectionNames names) {
-        this.history = history;
+    PastWriter(ServerPast past, Executor thread, ObserverSignal.Connected welcome, ConnectionNames names) {
+        this.past = past;
         this.thread = thread;
         this.welcome = welcome;
         this.states = new StateTranslator(names);
@@ -57,16 +57,16 @@ final class HistoryWriter {
         return wantsWhole.getAndSet(false);
     }
 
-    /** How far the history goes back; 0 while there is none. */
+    /** How far the past goes back; 0 while there is none. */
     long ageMillis(long nowNanos) {
         return TimeUnit.NANOSECONDS.toMillis(nowNanos - startNanos.orElse(nowNanos));
     }
 
     void send(ReadHistory wanted, Channel channel, long nowNanos) {
-        thread.execute(() -> new HistoryStream(history, history.select(wanted, nowNanos), channel, thread).sendNext());
+        thread.execute(() -> new PastStream(past, past.select(wanted, nowNanos), channel, thread).sendNext());
     }
 
-    void write(HistorySample sample) {
+    void write(PastSample sample) {
         waiting.incrementAndGet();
         thread.execute(() -> {
             try {
@@ -79,29 +79,29 @@ final class HistoryWriter {
         });
     }
 
-    private void store(HistorySample sample) throws IOException {
+    private void store(PastSample sample) throws IOException {
         Clock clock = sample.figures().getClock();
         long nowNanos = clock.getMonotonicNanos();
         if (last == null) {
             beginSegment(sample);
         }
-        history.add(Block.of(false, clock.getWallMillis(), news(sample)));
-        if (history.wantsWhole(nowNanos)) {
+        past.add(Block.of(false, clock.getWallMillis(), news(sample)));
+        if (past.wantsWhole(nowNanos)) {
             beginSegment(sample);
         }
         last = sample.figures();
-        wantsWhole.set(history.wantsWhole(nowNanos));
-        startNanos = history.startNanos();
+        wantsWhole.set(past.wantsWhole(nowNanos));
+        startNanos = past.startNanos();
     }
 
-    private void beginSegment(HistorySample sample) throws IOException {
+    private void beginSegment(PastSample sample) throws IOException {
         if (sample.all() != null) {
             Clock clock = sample.figures().getClock();
             List<ObserverSignal> signals = List.of(
                     welcome,
                     new ObserverSignal.Figures(sample.figures(), clock.getMonotonicNanos()),
                     snapshot(sample.all(), sample.figures()));
-            history.add(Block.of(
+            past.add(Block.of(
                     true,
                     clock.getWallMillis(),
                     signals.stream()
@@ -111,12 +111,12 @@ final class HistoryWriter {
     }
 
     /** A reader takes events only from the node that leads: they follow the figures of a new leader, and precede those of a former. */
-    private List<RecordedSignal> news(HistorySample sample) {
+    private List<RecordedSignal> news(PastSample sample) {
         NodeFigures figures = sample.figures();
         long nowNanos = figures.getClock().getMonotonicNanos();
         List<RecordedSignal> news = new ArrayList<>();
         news.add(entry(nowNanos, new ObserverSignal.Figures(figures, nowNanos)));
-        if (last != null && HistorySample.decides(last)) {
+        if (last != null && PastSample.decides(last)) {
             long newestNanos = sample.events().isEmpty()
                     ? nowNanos
                     : sample.events().getLast().atNanos();
@@ -141,7 +141,7 @@ final class HistoryWriter {
         return news;
     }
 
-    private Optional<ObserverSignal> eventsOf(HistorySample sample) {
+    private Optional<ObserverSignal> eventsOf(PastSample sample) {
         FrameReader reader = reader(sample.figures().getClock());
         return sample.events().isEmpty() && sample.missed() == 0
                 ? Optional.empty()

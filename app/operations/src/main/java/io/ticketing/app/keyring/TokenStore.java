@@ -13,7 +13,7 @@ import java.security.SecureRandom;
 import java.util.Optional;
 
 /** The tokens of saved servers, each where its profile says. Calls may wait for people. Thread-safe. */
-public final class TokenSafe {
+public final class TokenStore {
     private final KeyRing system;
     private final SealedFile file;
 
@@ -30,14 +30,14 @@ public final class TokenSafe {
     }
 
     /** These two places. */
-    public TokenSafe(KeyRing system, SealedFile file) {
+    public TokenStore(KeyRing system, SealedFile file) {
         this.system = system;
         this.file = file;
     }
 
     /** This system's key ring, and the file beside these settings. */
-    public static TokenSafe beside(SettingsFile settings) {
-        return new TokenSafe(SystemKeyRing.open(), new SealedFile(settings.tokensPath(), new SecureRandom()));
+    public static TokenStore beside(SettingsFile settings) {
+        return new TokenStore(SystemKeyRing.open(), new SealedFile(settings.tokensPath(), new SecureRandom()));
     }
 
     /** Looks for the tokens of the server with these client addresses. */

@@ -3,8 +3,8 @@ package io.ticketing.server.observer;
 import io.ticketing.observer.proto.Clock;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.protocol.Key;
-import io.ticketing.server.history.HistoryLimits;
 import io.ticketing.server.loop.LockService;
+import io.ticketing.server.past.PastLimits;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -17,22 +17,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Collects for the history twice a second, and no more than its rate allows, so that its cost does not grow with the load. Events of a
+ * Collects for the past twice a second, and no more than its rate allows, so that its cost does not grow with the load. Events of a
  * burst wait in the ring, and changed keys in a set, each once. It has a feed and a mirror of its own, both bounded.
  * On the observers' loop only.
  */
-final class HistorySampler {
-    private static final Logger LOG = LoggerFactory.getLogger(HistorySampler.class);
+final class PastSampler {
+    private static final Logger LOG = LoggerFactory.getLogger(PastSampler.class);
     private static final long SECOND = 1_000_000_000L;
     private static final long EVERY_NANOS = SECOND / 2;
 
     private final Mirror mirror = new Mirror(this::changed);
     private final StateFeed feed;
     private final EventRing ring;
-    private final HistoryWriter writer;
-    private final HistoryLimits limits;
+    private final PastWriter writer;
+    private final PastLimits limits;
 
-    /** The keys that changed, and whether the history has an older state of each. */
+    /** The keys that changed, and whether the past has an older state of each. */
     private Map<Key, Boolean> pending = new HashMap<>();
 
     private @Nullable NodeFigures last;
@@ -42,7 +42,7 @@ final class HistorySampler {
     private boolean isMirrorRecent;
     private boolean hasWarned;
 
-    HistorySampler(LockService lockLoop, EventRing ring, HistoryWriter writer, HistoryLimits limits) {
+    PastSampler(LockService lockLoop, EventRing ring, PastWriter writer, PastLimits limits) {
         this.feed = new StateFeed(lockLoop, limits.perSecond(), limits.mostKeys());
         this.ring = ring;
         this.writer = writer;
@@ -54,7 +54,7 @@ final class HistorySampler {
         return feed;
     }
 
-    HistoryWriter writer() {
+    PastWriter writer() {
         return writer;
     }
 
@@ -97,7 +97,7 @@ final class HistorySampler {
         }
     }
 
-    /** The server stops: what waits goes into the history now. */
+    /** The server stops: what waits goes into the past now. */
     void finish(Clock clock) {
         if (last != null) {
             keysDueNanos = 0;
@@ -105,22 +105,22 @@ final class HistorySampler {
         }
     }
 
-    private HistorySample collect(NodeFigures figures, int mostEvents) {
+    private PastSample collect(NodeFigures figures, int mostEvents) {
         long nowNanos = figures.getClock().getMonotonicNanos();
-        boolean decides = HistorySample.decides(figures);
-        boolean tookOver = decides && (last == null || !HistorySample.decides(last));
+        boolean decides = PastSample.decides(figures);
+        boolean tookOver = decides && (last == null || !PastSample.decides(last));
         last = figures;
         long firstWanted = nextEvent;
         List<RingEntry> events = takeEvents(mostEvents);
         long missed = nextEvent - firstWanted - events.size();
         if ((nowNanos < keysDueNanos || !isMirrorRecent) && !tookOver) {
-            return new HistorySample(figures, events, missed, null, List.of(), null);
+            return new PastSample(figures, events, missed, null, List.of(), null);
         }
         Set<Key> keys = decides ? pending.keySet() : Set.of();
         pending = new HashMap<>();
         keysDueNanos = nowNanos + keys.size() * SECOND / limits.perSecond();
         Stream<KeySnapshot> all = decides ? mirror.rows() : Stream.empty();
-        return new HistorySample(
+        return new PastSample(
                 figures,
                 events,
                 missed,

@@ -1,4 +1,4 @@
-package io.ticketing.server.history;
+package io.ticketing.server.past;
 
 import com.google.protobuf.ByteString;
 import io.ticketing.observer.proto.ReadHistory;
@@ -20,28 +20,28 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The segments of a server's history: the newest in memory, and copies of them in a directory if there is one. Instants are of the
+ * The segments of a server's past: the newest in memory, and copies of them in a directory if there is one. Instants are of the
  * server's monotonic clock. Used by one thread, which may wait for the disk.
  */
-public final class ServerHistory implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(ServerHistory.class);
+public final class ServerPast implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ServerPast.class);
     private static final long RETRY_NANOS = TimeUnit.MINUTES.toNanos(5);
     private static final long CENTURY_MILLIS = TimeUnit.DAYS.toMillis(36_500);
 
-    private final HistoryLimits limits;
-    private final Optional<HistoryDirectory> directory;
+    private final PastLimits limits;
+    private final Optional<PastDirectory> directory;
     private final NavigableMap<Long, Segment> memory = new TreeMap<>();
     private long nextSegmentNanos = Long.MIN_VALUE;
     private long fullAtBytes;
 
     /** Touches no file yet. */
-    public ServerHistory(HistoryLimits limits) {
+    public ServerPast(PastLimits limits) {
         this(limits, path -> path.toFile().getUsableSpace());
     }
 
-    ServerHistory(HistoryLimits limits, ToLongFunction<Path> freeBytes) {
+    ServerPast(PastLimits limits, ToLongFunction<Path> freeBytes) {
         this.limits = limits;
-        this.directory = limits.directory().map(path -> new HistoryDirectory(path, limits, freeBytes));
+        this.directory = limits.directory().map(path -> new PastDirectory(path, limits, freeBytes));
     }
 
     /** Whether a whole block is due, to begin the next segment. */
@@ -94,8 +94,7 @@ public final class ServerHistory implements AutoCloseable {
 
     /** The oldest instant that is kept. */
     public OptionalLong startNanos() {
-        return Stream.concat(
-                        memory.keySet().stream().limit(1), directory.flatMap(HistoryDirectory::startNanos).stream())
+        return Stream.concat(memory.keySet().stream().limit(1), directory.flatMap(PastDirectory::startNanos).stream())
                 .mapToLong(Long::longValue)
                 .min();
     }
@@ -144,6 +143,6 @@ public final class ServerHistory implements AutoCloseable {
 
     @Override
     public void close() {
-        directory.ifPresent(HistoryDirectory::close);
+        directory.ifPresent(PastDirectory::close);
     }
 }

@@ -16,8 +16,8 @@ import io.ticketing.protocol.Key;
 import io.ticketing.recording.Block;
 import io.ticketing.recording.RecordedSignal;
 import io.ticketing.recording.RecordingHeader;
-import io.ticketing.server.history.HistoryLimits;
-import io.ticketing.server.history.ServerHistory;
+import io.ticketing.server.past.PastLimits;
+import io.ticketing.server.past.ServerPast;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -30,9 +30,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class HistorySamplerTest {
-    private static final HistoryLimits LIMITS =
-            new HistoryLimits(1 << 20, Optional.empty(), 1 << 20, Duration.ofHours(1), 100);
+class PastSamplerTest {
+    private static final PastLimits LIMITS =
+            new PastLimits(1 << 20, Optional.empty(), 1 << 20, Duration.ofHours(1), 100);
     private static final ObserverRequest READ = ObserverRequest.newBuilder()
             .setReadHistory(ReadHistory.newBuilder().setReachMillis(-1).setMaxBytes(-1))
             .build();
@@ -45,8 +45,8 @@ class HistorySamplerTest {
     }
 
     private void keep(Executor thread) {
-        bench.hub.keepHistory(
-                new ServerHistory(LIMITS),
+        bench.hub.keepPast(
+                new ServerPast(LIMITS),
                 thread,
                 new ObserverSignal.Connected(new HostPort("db7", 5325), Welcome.getDefaultInstance()),
                 LIMITS);

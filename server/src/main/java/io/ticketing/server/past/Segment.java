@@ -1,4 +1,4 @@
-package io.ticketing.server.history;
+package io.ticketing.server.past;
 
 import com.google.protobuf.ByteString;
 import io.ticketing.recording.Block;
@@ -6,7 +6,7 @@ import io.ticketing.recording.RecordingHeader;
 import java.io.IOException;
 
 /**
- * A stretch of the history that is a recording by itself: it begins with all keys.
+ * A stretch of the past that is a recording by itself: it begins with all keys.
  *
  * @param bytes as in its file, the header too
  */

@@ -23,7 +23,7 @@ import javafx.collections.ObservableList;
  * The scenarios to choose from: those that come with the program, and files that somebody opened. A file that cannot be
  * read changes nothing but what is said of it. On the JavaFX thread.
  */
-final class ScenarioShelf {
+final class ScenarioCatalog {
     private final ObservableList<Scenario> all;
     private final ObjectProperty<Scenario> chosen;
     private final ReadOnlyObjectWrapper<List<ScenarioProblem>> problems = new ReadOnlyObjectWrapper<>(List.of());
@@ -36,7 +36,7 @@ final class ScenarioShelf {
      * @param worker reads and writes files
      * @param fx brings what was read back to the JavaFX thread
      */
-    ScenarioShelf(List<Scenario> scenarios, Executor worker, Executor fx) {
+    ScenarioCatalog(List<Scenario> scenarios, Executor worker, Executor fx) {
         this.all = FXCollections.observableArrayList(scenarios);
         this.chosen = new SimpleObjectProperty<>(scenarios.getFirst());
         this.worker = worker;

@@ -16,14 +16,14 @@ import javafx.scene.control.Button;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignB;
 
 /** Lets alarms be noticed whatever view is open: a badge with their number, and a notice now and then. */
-public final class AlarmBell {
+public final class AlarmNotifier {
     private final AlarmNotices notices = new AlarmNotices();
     private final AlarmWords words = new AlarmWords();
     private final Alarms alarms;
     private final Names names;
     private final BooleanSupplier isQuiet;
     private final Consumer<String> tell;
-    private final Texts texts = Texts.beside(AlarmBell.class);
+    private final Texts texts = Texts.beside(AlarmNotifier.class);
     private final Button badge;
 
     /**
@@ -33,7 +33,7 @@ public final class AlarmBell {
      * @param tell says a line outside the view
      * @param open leads to the alarms
      */
-    public AlarmBell(Alarms alarms, Names names, BooleanSupplier isQuiet, Consumer<String> tell, Runnable open) {
+    public AlarmNotifier(Alarms alarms, Names names, BooleanSupplier isQuiet, Consumer<String> tell, Runnable open) {
         this.alarms = alarms;
         this.names = names;
         this.isQuiet = isQuiet;

@@ -1,4 +1,4 @@
-package io.ticketing.server.history;
+package io.ticketing.server.past;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,7 +16,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class HistoryLimitsTest {
+class PastLimitsTest {
     private static final ServerFlags ON_DISK = ServerFlags.NONE.with(ServerSettings.HISTORY, "past");
 
     @Test
@@ -27,8 +27,8 @@ class HistoryLimitsTest {
         ConfigOutcome.Valid read =
                 (ConfigOutcome.Valid) ServerConfigReader.read(Optional.of(file), Map.of(), ServerFlags.NONE);
 
-        assertThat(HistoryLimits.of(read.config().settings()))
-                .isEqualTo(new HistoryLimits(
+        assertThat(PastLimits.of(read.config().settings()))
+                .isEqualTo(new PastLimits(
                         1 << 20, Optional.of(folder.resolve("past")), 3 << 20, Duration.ofMinutes(90), 50));
     }
 

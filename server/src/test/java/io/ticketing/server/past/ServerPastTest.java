@@ -1,4 +1,4 @@
-package io.ticketing.server.history;
+package io.ticketing.server.past;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-class ServerHistoryTest {
+class ServerPastTest {
     private static final long SECOND = 1_000_000_000L;
     private static final HostPort NODE = new HostPort("db7", 5325);
     private static final ReadHistory ALL =
@@ -32,25 +32,25 @@ class ServerHistoryTest {
     @TempDir
     private Path folder;
 
-    private final List<ServerHistory> opened = new ArrayList<>();
+    private final List<ServerPast> opened = new ArrayList<>();
     private long now;
     private long wallMillis = 1_764_590_400_000L;
     private long freeBytes = Long.MAX_VALUE;
 
     @AfterEach
     void close() {
-        opened.forEach(ServerHistory::close);
+        opened.forEach(ServerPast::close);
     }
 
-    private ServerHistory history(long memoryBytes, long diskBytes, int minutes) {
-        opened.add(new ServerHistory(
-                new HistoryLimits(memoryBytes, Optional.of(folder), diskBytes, Duration.ofMinutes(minutes), 1),
+    private ServerPast history(long memoryBytes, long diskBytes, int minutes) {
+        opened.add(new ServerPast(
+                new PastLimits(memoryBytes, Optional.of(folder), diskBytes, Duration.ofMinutes(minutes), 1),
                 _ -> freeBytes));
         return opened.getLast();
     }
 
     /** Some 70 bytes a second. */
-    private ServerHistory run(ServerHistory history, int seconds) throws IOException {
+    private ServerPast run(ServerPast history, int seconds) throws IOException {
         for (int i = 0; i < seconds; i++) {
             now += SECOND;
             wallMillis += 1_000;
@@ -62,14 +62,14 @@ class ServerHistoryTest {
         return history;
     }
 
-    private List<ByteString> segments(ServerHistory history) {
+    private List<ByteString> segments(ServerPast history) {
         return history.select(ALL, now).entrySet().stream()
                 .map(segment ->
                         history.read(segment.getKey(), 0, segment.getValue().intValue()))
                 .toList();
     }
 
-    private long bytes(ServerHistory history) {
+    private long bytes(ServerPast history) {
         return ByteString.copyFrom(segments(history)).size();
     }
 
@@ -81,8 +81,8 @@ class ServerHistoryTest {
 
     @Test
     void withAFullDiskMemoryKeepsTheNewestUpToItsLimit() throws IOException {
-        freeBytes = HistoryDirectory.RESERVE_BYTES;
-        ServerHistory history = run(history(8_000, 80_000, 60), 500);
+        freeBytes = PastDirectory.RESERVE_BYTES;
+        ServerPast history = run(history(8_000, 80_000, 60), 500);
 
         assertThat(bytes(history)).isBetween(6_500L, 8_000L);
         assertThat(history.startNanos().orElseThrow()).isGreaterThan(350 * SECOND);
@@ -92,7 +92,7 @@ class ServerHistoryTest {
     @Test
     void theDiskKeepsMoreUpToItsLimitAndOtherFilesStay() throws IOException {
         Path other = Files.createFile(folder.resolve("history-monday.rec"));
-        ServerHistory history = run(history(8_000, 16_000, 60), 500);
+        ServerPast history = run(history(8_000, 16_000, 60), 500);
 
         assertThat(bytes(history)).isBetween(14_500L, 16_000L).isEqualTo(bytesOnDisk());
         assertThat(other).exists();
@@ -100,7 +100,7 @@ class ServerHistoryTest {
 
     @Test
     void nothingOlderThanTheAgeIsKept() throws IOException {
-        ServerHistory history = run(history(80_000, 80_000, 1), 200);
+        ServerPast history = run(history(80_000, 80_000, 1), 200);
 
         assertThat(now - history.startNanos().orElseThrow()).isBetween(50 * SECOND, 60 * SECOND);
         assertThat(bytesOnDisk()).isEqualTo(bytes(history));
@@ -108,7 +108,7 @@ class ServerHistoryTest {
 
     @Test
     void whatAFullDiskMissedIsWrittenLaterAndOutlastsARestart() throws IOException {
-        ServerHistory first = run(history(8_000, 80_000, 60), 20);
+        ServerPast first = run(history(8_000, 80_000, 60), 20);
         freeBytes = 0;
         run(first, 40);
         freeBytes = Long.MAX_VALUE;
@@ -116,7 +116,7 @@ class ServerHistoryTest {
         first.close();
         now = 0;
 
-        ServerHistory second = run(history(8_000, 80_000, 60), 1);
+        ServerPast second = run(history(8_000, 80_000, 60), 1);
 
         assertThat(segments(second).subList(0, before.size())).isEqualTo(before);
         assertThat(second.startNanos()).hasValue(-79 * SECOND);
@@ -124,8 +124,8 @@ class ServerHistoryTest {
 
     @Test
     void aSecondServerLeavesTheDirectoryToTheFirst() throws IOException {
-        ServerHistory first = run(history(8_000, 80_000, 60), 20);
-        ServerHistory second = run(history(8_000, 80_000, 60), 20);
+        ServerPast first = run(history(8_000, 80_000, 60), 20);
+        ServerPast second = run(history(8_000, 80_000, 60), 20);
 
         assertThat(bytesOnDisk()).isEqualTo(bytes(first));
         assertThat(second.startNanos()).hasValue(21 * SECOND);
@@ -133,7 +133,7 @@ class ServerHistoryTest {
 
     @Test
     void aRequestGetsTheSegmentOfItsMomentAndTheNeighboursThatReachAndRoomAllow() throws IOException {
-        ServerHistory history = run(history(80_000, 80_000, 8), 400);
+        ServerPast history = run(history(80_000, 80_000, 8), 400);
         ReadHistory.Builder at150 = ALL.toBuilder().setAgeMillis(250_000).setReachMillis(60_000);
 
         assertThat(history.select(at150.build(), now)).containsOnlyKeys(61 * SECOND, 121 * SECOND, 181 * SECOND);
@@ -142,7 +142,7 @@ class ServerHistoryTest {
 
     @Test
     void keysThatDoNotFitAreNotTriedAgainAndAgain() throws IOException {
-        ServerHistory history = run(history(100, 80_000, 60), 5);
+        ServerPast history = run(history(100, 80_000, 60), 5);
 
         assertThat(history.startNanos()).isEmpty();
         assertThat(history.wantsWhole(now)).isFalse();
@@ -160,9 +160,9 @@ class ServerHistoryTest {
 
     @Test
     void aCheckFindsThatAnotherServerUsesTheDirectory() throws IOException {
-        ServerHistory running = run(history(8_000, 80_000, 60), 1);
-        assertThat(HistoryDirectory.problemOf(folder).orElseThrow()).contains("another server uses it");
+        ServerPast running = run(history(8_000, 80_000, 60), 1);
+        assertThat(PastDirectory.problemOf(folder).orElseThrow()).contains("another server uses it");
         running.close();
-        assertThat(HistoryDirectory.problemOf(folder)).isEmpty();
+        assertThat(PastDirectory.problemOf(folder)).isEmpty();
     }
 }

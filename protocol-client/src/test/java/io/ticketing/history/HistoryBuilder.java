@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A history as a test tells it, in seconds; what is told first has the lower id. */
-final class Told {
+final class HistoryBuilder {
     static final long SECOND = 1_000_000_000L;
     private static final long LEASE = 10 * SECOND;
 
@@ -16,7 +16,7 @@ final class Told {
         return KeySet.sorted(List.of(names.split("\\+")).stream().map(Key::of).toList());
     }
 
-    private Told add(Request request, double call, double end, Outcome outcome) {
+    private HistoryBuilder add(Request request, double call, double end, Outcome outcome) {
         long id = operations.size() + 1L;
         long returned = outcome instanceof Outcome.Unknown ? Operation.OPEN : nanos(end);
         operations.add(new Operation(id, "c" + id, request, nanos(call), returned, outcome));
@@ -28,35 +28,35 @@ final class Told {
     }
 
     /** An acquire with a lease of 10 s. */
-    Told acquire(String names, double call, double end, Outcome outcome) {
+    HistoryBuilder acquire(String names, double call, double end, Outcome outcome) {
         return add(new Request.Acquire(keys(names), 1, 5 * SECOND, LEASE), call, end, outcome);
     }
 
-    Told granted(String names, long token, double call, double end) {
+    HistoryBuilder granted(String names, long token, double call, double end) {
         return acquire(names, call, end, new Outcome.Granted(token));
     }
 
-    Told timedOut(String names, double call, double end) {
+    HistoryBuilder timedOut(String names, double call, double end) {
         return acquire(names, call, end, new Outcome.TimedOut());
     }
 
-    Told lostAcquire(String names, double call) {
+    HistoryBuilder lostAcquire(String names, double call) {
         return acquire(names, call, call, new Outcome.Unknown());
     }
 
-    Told release(String names, long token, double call, double end, Outcome outcome) {
+    HistoryBuilder release(String names, long token, double call, double end, Outcome outcome) {
         return add(new Request.Release(keys(names), token), call, end, outcome);
     }
 
-    Told released(String names, long token, double call, double end) {
+    HistoryBuilder released(String names, long token, double call, double end) {
         return release(names, token, call, end, new Outcome.Released());
     }
 
-    Told notCurrent(String names, long token, double call, double end) {
+    HistoryBuilder notCurrent(String names, long token, double call, double end) {
         return release(names, token, call, end, new Outcome.NotCurrent());
     }
 
-    Told lostRelease(String names, long token, double call) {
+    HistoryBuilder lostRelease(String names, long token, double call) {
         return release(names, token, call, call, new Outcome.Unknown());
     }
 

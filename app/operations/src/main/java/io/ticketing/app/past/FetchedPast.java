@@ -27,36 +27,35 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The history of all nodes around a moment, in temporary files until it is closed or the program ends. It can be read once, by one thread. */
-final class FetchedHistory implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(FetchedHistory.class);
+/** The past of all nodes around a moment, in temporary files until it is closed or the program ends. It can be read once, by one thread. */
+final class FetchedPast implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(FetchedPast.class);
     private static final Duration REACH = Duration.ofHours(1);
 
     /** The threads that fetch and close are not waited for at the program's end. */
     private static final Set<Path> FOLDERS = ConcurrentHashMap.newKeySet();
 
     static {
-        Runtime.getRuntime()
-                .addShutdownHook(new Thread(() -> FOLDERS.forEach(FetchedHistory::delete), "history-cleanup"));
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> FOLDERS.forEach(FetchedPast::delete), "history-cleanup"));
     }
 
     private final Path folder;
     private final List<NodeHistory> nodes = new ArrayList<>();
     private long nowNanos;
 
-    private FetchedHistory(Path folder) {
+    private FetchedPast(Path folder) {
         this.folder = folder;
         FOLDERS.add(folder);
     }
 
     /**
-     * Asks the nodes that are live and keep a history, for an hour before and after the moment. Blocks.
+     * Asks the nodes that are live and keep a past, for an hour before and after the moment. Blocks.
      *
      * @param age of the moment
      * @param maxBytes from each node
      * @throws IOException if one of them fails: the rest would pass for all there was
      */
-    static FetchedHistory of(ConsoleState state, Duration age, long maxBytes) throws IOException, InterruptedException {
+    static FetchedPast of(ConsoleState state, Duration age, long maxBytes) throws IOException, InterruptedException {
         Target target = state.target()
                 .filter(_ -> state.nodes().all().stream().anyMatch(NodeState::isLive))
                 .orElseThrow(() -> new ProblemException(AppProblem.of("past.unconnected")));
@@ -65,12 +64,12 @@ final class FetchedHistory implements AutoCloseable {
                 .setReachMillis(REACH.toMillis())
                 .setMaxBytes(maxBytes)
                 .build();
-        FetchedHistory history = new FetchedHistory(Files.createTempDirectory("ticketing-history-"));
+        FetchedPast past = new FetchedPast(Files.createTempDirectory("ticketing-history-"));
         try {
-            history.download(target, state.nodes().all(), wanted);
-            return history;
+            past.download(target, state.nodes().all(), wanted);
+            return past;
         } catch (IOException | InterruptedException | RuntimeException failed) {
-            history.close();
+            past.close();
             throw failed;
         }
     }
@@ -81,7 +80,7 @@ final class FetchedHistory implements AutoCloseable {
         for (NodeState node : all) {
             segments.put(
                     node.id(),
-                    node.offersHistory()
+                    node.offersPast()
                             ? HistoryDownload.read(
                                     target.observerOptions(node.id(), "ticketing console, history"), wanted, folder)
                             : List.of());

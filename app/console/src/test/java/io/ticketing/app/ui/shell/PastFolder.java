@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Where a server of a test keeps its history, which so can be waited for. */
-record HistoryFolder(Path path) {
+record PastFolder(Path path) {
     TicketingServer serve(Clocks clocks) {
         ServerFlags flags = ServerFlags.NONE
                 .with(ServerSettings.LISTEN, "0.3=127.0.0.1:0")

@@ -4,23 +4,23 @@ import com.google.protobuf.ByteString;
 import io.netty.channel.Channel;
 import io.ticketing.observer.proto.HistoryPart;
 import io.ticketing.observer.proto.ObserverReply;
-import io.ticketing.server.history.ServerHistory;
+import io.ticketing.server.past.ServerPast;
 import java.util.NavigableMap;
 import java.util.concurrent.Executor;
 
-/** Sends segments to one observer, each part when the one before has left: a slow reader costs one part. On the history's thread. */
-final class HistoryStream {
+/** Sends segments to one observer, each part when the one before has left: a slow reader costs one part. On the past's thread. */
+final class PastStream {
     private static final int PART_BYTES = 64 * 1024;
 
-    private final ServerHistory history;
+    private final ServerPast past;
     private final NavigableMap<Long, Long> unsent;
     private final Channel channel;
     private final Executor thread;
     private int offset;
 
     /** @param unsent the bytes of each segment by its start */
-    HistoryStream(ServerHistory history, NavigableMap<Long, Long> unsent, Channel channel, Executor thread) {
-        this.history = history;
+    PastStream(ServerPast past, NavigableMap<Long, Long> unsent, Channel channel, Executor thread) {
+        this.past = past;
         this.unsent = unsent;
         this.channel = channel;
         this.thread = thread;
@@ -40,7 +40,7 @@ final class HistoryStream {
     private HistoryPart nextPart() {
         while (!unsent.isEmpty()) {
             int length = (int) Math.min(PART_BYTES, unsent.firstEntry().getValue() - offset);
-            ByteString data = history.read(unsent.firstKey(), offset, length);
+            ByteString data = past.read(unsent.firstKey(), offset, length);
             if (!data.isEmpty()) {
                 offset += data.size();
                 return HistoryPart.newBuilder()

@@ -1,4 +1,4 @@
-package io.ticketing.server.history;
+package io.ticketing.server.past;
 
 import com.google.protobuf.ByteString;
 import io.ticketing.problem.Problem;
@@ -36,11 +36,11 @@ import org.slf4j.LoggerFactory;
  * A file for each segment, named by when it begins. Nothing here throws: what could not be written is written later, as far as it is
  * still in memory then. Other files in the directory are left alone.
  */
-public final class HistoryDirectory {
+public final class PastDirectory {
     /** Left free for the log of a cluster, which may be on the same disk and cannot do without. */
     static final long RESERVE_BYTES = 512L * 1024 * 1024;
 
-    private static final Logger LOG = LoggerFactory.getLogger(HistoryDirectory.class);
+    private static final Logger LOG = LoggerFactory.getLogger(PastDirectory.class);
     private static final String LOCK = "history.lock";
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern(
@@ -48,7 +48,7 @@ public final class HistoryDirectory {
             .withZone(ZoneOffset.UTC);
 
     private final Path path;
-    private final HistoryLimits limits;
+    private final PastLimits limits;
     private final ToLongFunction<Path> freeBytes;
     private final NavigableMap<Long, SegmentFile> files = new TreeMap<>();
     private @Nullable FileChannel lock;
@@ -60,13 +60,13 @@ public final class HistoryDirectory {
     /** @param isOffered false for one that is dated after this server's start, by a clock that was set back since */
     private record SegmentFile(Path path, long bytes, boolean isOffered) {}
 
-    HistoryDirectory(Path path, HistoryLimits limits, ToLongFunction<Path> freeBytes) {
+    PastDirectory(Path path, PastLimits limits, ToLongFunction<Path> freeBytes) {
         this.path = path;
         this.limits = limits;
         this.freeBytes = freeBytes;
     }
 
-    /** Why the history could not be written there, with the next move; or empty. Makes nothing, and lets go at once of what it locks. */
+    /** Why the past could not be written there, with the next move; or empty. Makes nothing, and lets go at once of what it locks. */
     public static Optional<String> problemOf(Path path) {
         Path nearest = path.toAbsolutePath();
         while (!Files.exists(nearest, LinkOption.NOFOLLOW_LINKS) && nearest.getParent() != null) {

@@ -7,4 +7,4 @@ package io.ticketing.server.raft;
  * @param isUnready whether this node is of no use to clients because of it
  * @param sentence for people, with the next move
  */
-public record Finding(String subject, boolean isUnready, String sentence) {}
+public record HealthProblem(String subject, boolean isUnready, String sentence) {}

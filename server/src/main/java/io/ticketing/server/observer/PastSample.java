@@ -7,13 +7,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What happened since the sample before, as the observers' loop hands it to the history's thread. Immutable.
+ * What happened since the sample before, as the observers' loop hands it to the past's thread. Immutable.
  *
  * @param missed events that were left out before the first
  * @param changed null while changed keys wait for their turn
  * @param all keys, where a segment or this node's leadership begins; else null
  */
-record HistorySample(
+record PastSample(
         NodeFigures figures,
         List<RingEntry> events,
         long missed,

@@ -12,20 +12,20 @@ import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/** Makes recordings of the history of the server that a state shows. Any thread; each call works on a thread of its own. */
-public final class HistoryRecordings {
+/** Makes recordings of the past of the server that a state shows. Any thread; each call works on a thread of its own. */
+public final class PastRecordings {
     /** From each node: about a million events, which are read in some seconds. */
     static final long BYTES_TO_SHOW = 32L * 1024 * 1024;
 
     private static final long BYTES_TO_SAVE = 8 * BYTES_TO_SHOW;
 
-    private HistoryRecordings() {}
+    private PastRecordings() {}
 
     /** Writes the last hour to this file, in place of one that is there. Of a failure {@link Problem#from} says why. */
     public static CompletableFuture<Void> saveLastHour(ConsoleState state, Path file) {
         return inBackground(() -> {
-                    try (FetchedHistory history = FetchedHistory.of(state, Duration.ZERO, BYTES_TO_SAVE)) {
-                        return write(history.record(), file);
+                    try (FetchedPast past = FetchedPast.of(state, Duration.ZERO, BYTES_TO_SAVE)) {
+                        return write(past.record(), file);
                     }
                 })
                 .thenAccept(_ -> {});
@@ -39,11 +39,11 @@ public final class HistoryRecordings {
     /** Opens the time around a moment of this machine's wall clock. */
     public static CompletableFuture<PastReplay> replayAt(ConsoleState state, Instant moment) {
         return inBackground(() -> {
-            FetchedHistory history = FetchedHistory.of(state, Duration.between(moment, Instant.now()), BYTES_TO_SHOW);
+            FetchedPast past = FetchedPast.of(state, Duration.between(moment, Instant.now()), BYTES_TO_SHOW);
             try {
-                return new PastReplay(history, moment);
+                return new PastReplay(past, moment);
             } catch (IOException | RuntimeException failed) {
-                history.close();
+                past.close();
                 throw failed;
             }
         });
