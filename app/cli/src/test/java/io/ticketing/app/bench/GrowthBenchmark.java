@@ -17,7 +17,7 @@ import java.util.TreeMap;
 final class GrowthBenchmark {
     private static final Duration WARM_UP = Duration.ofSeconds(2);
     private static final Duration TURN = Duration.ofMillis(60);
-    private static final int ROUNDS = 12;
+    private static final int ROUNDS = 30;
     private static final int LEASES = 1_000_000;
     private static final long SECOND = 1_000_000_000L;
 

@@ -90,7 +90,7 @@ record GrowthReport(List<Series> all, long longestNanos) {
 
     private static Drawing panel(Series series) {
         Sketch panel = new Sketch(PANEL_WIDTH, HEIGHT, EM);
-        for (int ratio = 0; ratio <= GOAL; ratio++) {
+        for (int ratio = 0; ratio <= GOAL + 1; ratio++) {
             panel.text(EM, yOf(ratio), ratio + "×", Ink.MUTED);
             panel.line(3 * EM, yOf(ratio), PANEL_WIDTH - EM, yOf(ratio), ratio == GOAL ? Ink.ALARM : Ink.TRACK);
         }
@@ -110,6 +110,6 @@ record GrowthReport(List<Series> all, long longestNanos) {
     }
 
     private static double yOf(double ratio) {
-        return HEIGHT - 4 * EM - ratio * 5.5 * EM;
+        return HEIGHT - 4 * EM - ratio * 4 * EM;
     }
 }
