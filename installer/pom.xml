@@ -112,6 +112,22 @@
             <artifactId>exec-maven-plugin</artifactId>
             <executions>
               <execution>
+                <id>raise-old-class-files</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${java.home}/bin/java</executable>
+                  <arguments>
+                    <argument>-cp</argument>
+                    <classpath/>
+                    <argument>io.ticketing.app.rehearsal.OldClassFiles</argument>
+                    <argument>${project.build.directory}/jars</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+              <execution>
                 <id>third-party</id>
                 <phase>prepare-package</phase>
                 <goals>
@@ -242,6 +258,7 @@
                     <classpath/>
                     <argument>io.ticketing.installer.Training</argument>
                     <argument>${project.build.directory}/dist</argument>
+                    <argument>${project.basedir}/..</argument>
                   </arguments>
                 </configuration>
               </execution>

@@ -24,9 +24,6 @@ public final class Main {
 
     /** Runs the command line on the standard streams, and returns its exit code. */
     public static int run(String... arguments) {
-        // For logback.xml.
-        System.setProperty(
-                "ticketing.stderr.encoding", StandardStreams.errorCharset().name());
         StandardOutput output = new StandardOutput(new FileOutputStream(FileDescriptor.out));
         PrintWriter out = new PrintWriter(new EscapingWriter(output, outputCharset(arguments)), true);
         PrintWriter err = new PrintWriter(new EscapingWriter(System.err, StandardStreams.errorCharset()), true);

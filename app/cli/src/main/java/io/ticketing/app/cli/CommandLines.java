@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.TypeConversionException;
 
 /** Runs a command line: every ending is an exit code, every failure one line. */
@@ -19,7 +20,7 @@ public final class CommandLines {
 
     /** Runs with these arguments, and returns the exit code. */
     public static int run(PrintWriter out, PrintWriter err, String... arguments) {
-        return describe()
+        return describe(neededFor(List.of(arguments)))
                 // "@name" is a key or somebody's argument, not a file of more arguments.
                 .setExpandAtFiles(false)
                 .setColorScheme(CommandHelp.colours())
@@ -32,7 +33,15 @@ public final class CommandLines {
 
     /** All commands with their options, to write about them elsewhere, such as in the manual page. */
     public static CommandLine describe() {
-        return CommandHelp.addTo(new CommandLine(new TicketingCommand()))
+        return describe(TicketingCommand.COMMANDS);
+    }
+
+    /** @param commands classes of commands, or their summaries */
+    private static CommandLine describe(List<?> commands) {
+        CommandLine program = new CommandLine(new TicketingCommand());
+        // Only as a command line of its own does a command get the options of its model transformer.
+        commands.forEach(command -> program.addSubcommand(new CommandLine(command)));
+        return CommandHelp.addTo(program)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .registerConverter(Path.class, new PathArgument())
                 .registerConverter(Fault.class, text -> byLabel("fault", text, Fault.values(), Fault::label))
@@ -42,6 +51,32 @@ public final class CommandLines {
                     case ThresholdReader.Reading.Valid(Threshold threshold) -> threshold;
                     case ThresholdReader.Reading.Unreadable bad -> throw new TypeConversionException(bad.sentence());
                 });
+    }
+
+    /**
+     * Reading the options of all commands takes longer than running one. So the one that is called stands alone; where all may be
+     * listed, those that no argument names are only summaries.
+     */
+    private static List<?> neededFor(List<String> arguments) {
+        for (Class<?> command : TicketingCommand.COMMANDS) {
+            if (arguments.indexOf(about(command).name()) == 0 && !about(command).helpCommand()) {
+                return List.of(command);
+            }
+        }
+        return TicketingCommand.COMMANDS.stream()
+                .map(command -> arguments.contains(about(command).name()) ? command : summary(about(command)))
+                .toList();
+    }
+
+    private static CommandLine.Command about(Class<?> command) {
+        return command.getAnnotation(CommandLine.Command.class);
+    }
+
+    /** As much of a command as the list in the help needs. */
+    private static CommandSpec summary(CommandLine.Command about) {
+        CommandSpec summary = CommandSpec.create().name(about.name());
+        summary.usageMessage().header(about.header()).description(about.description());
+        return summary;
     }
 
     private static <T> T byLabel(String what, String text, T[] values, Function<T, String> label) {

@@ -5,13 +5,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.type.TypeReference;
-import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Prints either words or JSON, one object a line. Numbers that may exceed 2^53 are JSON strings. */
 final class Printer {
-    private static final ObjectMapper JSON = JsonMapper.builder().build();
-
     private final PrintWriter out;
     private final boolean json;
 
@@ -26,7 +23,7 @@ final class Printer {
 
     /** The sentence, or the fields; names and values in turn. */
     void print(String sentence, Object... fields) {
-        out.println(json ? JSON.writeValueAsString(object(fields)) : sentence);
+        out.println(json ? JsonMapper.shared().writeValueAsString(object(fields)) : sentence);
         out.flush();
     }
 
@@ -50,12 +47,12 @@ final class Printer {
     }
 
     void document(Object document) {
-        out.println(JSON.writeValueAsString(document));
+        out.println(JsonMapper.shared().writeValueAsString(document));
         out.flush();
     }
 
     /** The components of a record, by their names. */
     static Map<String, Object> fields(Record record) {
-        return JSON.convertValue(record, new TypeReference<>() {});
+        return JsonMapper.shared().convertValue(record, new TypeReference<>() {});
     }
 }

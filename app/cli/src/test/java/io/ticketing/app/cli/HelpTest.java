@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
 
 /** Help and manual against the commands as they are. Nothing is carried out here; {@link ExamplesTest} does that. */
 class HelpTest {
@@ -77,6 +78,18 @@ class HelpTest {
         assertThatCode(() ->
                         CommandLines.describe().parseArgs(example.arguments().toArray(String[]::new)))
                 .doesNotThrowAnyException();
+    }
+
+    @ParameterizedTest
+    @MethodSource("io.ticketing.app.cli.Example#commands")
+    void helpIsTheSameAsWhenAllCommandsAreRead(CommandLine command) {
+        assertThat(help(command.getCommandSpec().qualifiedName()))
+                .isEqualTo(command.getUsageMessage(CommandHelp.colours()));
+    }
+
+    @Test
+    void theHelpCommandKnowsTheOptionsOfAnother() {
+        assertThat(new RunningCommand("help", "serve").endedWith(0).out()).contains("--listen=", "--check");
     }
 
     @Test

@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import picocli.CommandLine;
 
 /** The files that run a server as a service name what there is: commands, flags, variables and paths. */
 class PackagingTest {
@@ -31,7 +30,7 @@ class PackagingTest {
     }
 
     private static void parse(String arguments) {
-        new CommandLine(new TicketingCommand()).parseArgs(arguments.split(" "));
+        CommandLines.describe().parseArgs(arguments.split(" "));
     }
 
     @Test

@@ -29,6 +29,12 @@ final class ProgramTest {
     }
 
     @Test
+    void theNodesOfAConsoleCompileAsEarlyAsOthers() {
+        assertThat(Program.flags(List.of("-XX:-AOTReplayTraining", "-XX:CompileThresholdScaling=3")))
+                .isEqualTo(Program.flags(List.of()));
+    }
+
+    @Test
     void aChildIsNotToldTheDirectoriesOfAServerOfThisMachine() {
         assertThat(Program.NOT_INHERITED)
                 .contains(ServerSettings.DATA_DIRECTORY.variable(), ServerSettings.HISTORY.variable());

@@ -15,7 +15,7 @@ final class Program {
     private static final List<String> NEEDED_FLAGS =
             List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow");
 
-    /** What only one process can have: a debugger's or an agent's port, and the writing of an archive. */
+    /** What is for one process only: a debugger's or an agent's port, the writing of an archive, and a console's late compiling. */
     private static final List<String> FLAGS_OF_ONE = List.of(
             "-agentlib:",
             "-agentpath:",
@@ -23,6 +23,8 @@ final class Program {
             "-Xrunjdwp",
             "-Dcom.sun.management.jmxremote",
             "-Djpackage.",
+            "-XX:-AOTReplayTraining",
+            "-XX:CompileThresholdScaling=",
             "-XX:AOTCacheOutput=",
             "-XX:+AutoCreateSharedArchive");
 

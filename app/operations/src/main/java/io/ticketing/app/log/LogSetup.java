@@ -9,7 +9,8 @@ import org.slf4j.LoggerFactory;
 
 /** Changes the log while the program runs. */
 public final class LogSetup {
-    static final String STANDARD_ERROR = "err";
+    /** The name of the appender that writes there. */
+    public static final String STANDARD_ERROR = "err";
 
     private LogSetup() {}
 

@@ -44,6 +44,9 @@ public record TimeText(ZoneId zone, long nowMillis) {
     /** In milliseconds since 1970; empty for what is no time. */
     public OptionalLong read(String text) {
         String typed = TypedText.plain(text);
+        if (typed.isEmpty()) {
+            return OptionalLong.empty();
+        }
         if (typed.startsWith("-")) {
             return DurationText.read(typed.substring(1)).stream()
                     .mapToLong(ago -> nowMillis - ago.toMillis())

@@ -50,6 +50,7 @@ public final class ConsoleWindow extends BorderPane {
 
     /** The window's content, which knows of no server until the first frame. */
     public ConsoleWindow(ConsoleServices given) {
+        Theming.applyBase(given.settings().now().theme());
         this.services = given.asking(() -> state.target());
         this.navigation = Navigation.between(views, services);
         this.appearance = new Appearance(services.settings(), views::resizeColumns);

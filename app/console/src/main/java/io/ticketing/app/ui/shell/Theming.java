@@ -22,10 +22,14 @@ final class Theming {
 
     /** Gives the program this look, and this scene our rules with every size in this many percent. On the JavaFX thread. */
     static void apply(Scene scene, Theme theme, int percent) {
-        boolean dark = isDark(theme);
+        applyBase(theme);
+        scene.getStylesheets().setAll(List.of(address(isDark(theme) ? "dark.css" : "light.css"), rules(percent)));
+    }
+
+    /** The base theme alone. Unless that comes before the first control is made, JavaFX reads its own theme for nothing. */
+    static void applyBase(Theme theme) {
         Application.setUserAgentStylesheet(
-                dark ? new PrimerDark().getUserAgentStylesheet() : new PrimerLight().getUserAgentStylesheet());
-        scene.getStylesheets().setAll(List.of(address(dark ? "dark.css" : "light.css"), rules(percent)));
+                (isDark(theme) ? new PrimerDark() : new PrimerLight()).getUserAgentStylesheet());
     }
 
     /** Whether this theme is dark by now. */

@@ -1,0 +1,68 @@
+package io.ticketing.app.boot;
+
+import ch.qos.logback.classic.ClassicConstants;
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.PatternLayout;
+import ch.qos.logback.classic.spi.Configurator;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.ConsoleAppender;
+import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
+import ch.qos.logback.core.spi.ContextAwareBase;
+import io.ticketing.app.cli.StandardStreams;
+import io.ticketing.app.log.LogSetup;
+
+/**
+ * The log as it begins: warnings and errors go to standard error. Logback finds this as a service; reading the same from XML would
+ * slow down every command. A file named by {@code -Dlogback.configurationFile} takes its place.
+ */
+public final class StandardErrorLog extends ContextAwareBase implements Configurator {
+    private static final String PATTERN = "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %msg%n%ex{short}";
+
+    @Override
+    public ExecutionStatus configure(LoggerContext loggers) {
+        if (System.getProperty(ClassicConstants.CONFIG_FILE_PROPERTY) != null) {
+            return ExecutionStatus.INVOKE_NEXT_IF_ANY;
+        }
+        Logger root = loggers.getLogger(Logger.ROOT_LOGGER_NAME);
+        root.setLevel(Level.WARN);
+        root.addAppender(appender(loggers));
+        // A node that is down makes Ratis warn without end; what matters of it is told in our own lines.
+        loggers.getLogger("org.apache.ratis").setLevel(Level.OFF);
+        return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
+    }
+
+    private static ConsoleAppender<ILoggingEvent> appender(LoggerContext loggers) {
+        ConsoleAppender<ILoggingEvent> appender = new ConsoleAppender<>();
+        appender.setContext(loggers);
+        appender.setName(LogSetup.STANDARD_ERROR);
+        appender.setTarget("System.err");
+        appender.setEncoder(encoder(loggers));
+        appender.start();
+        return appender;
+    }
+
+    private static LayoutWrappingEncoder<ILoggingEvent> encoder(LoggerContext loggers) {
+        PatternLayout layout = new LazyLayout();
+        layout.setContext(loggers);
+        layout.setPattern(PATTERN);
+        LayoutWrappingEncoder<ILoggingEvent> encoder = new LayoutWrappingEncoder<>();
+        encoder.setContext(loggers);
+        encoder.setCharset(StandardStreams.errorCharset());
+        encoder.setLayout(layout);
+        encoder.start();
+        return encoder;
+    }
+
+    /** Reads its pattern and the time zones for the first line, which most commands never write. */
+    private static final class LazyLayout extends PatternLayout {
+        @Override
+        public synchronized String doLayout(ILoggingEvent event) {
+            if (!isStarted()) {
+                start();
+            }
+            return super.doLayout(event);
+        }
+    }
+}

@@ -1,0 +1,91 @@
+package io.ticketing.app.rehearsal;
+
+import io.ticketing.app.boot.Main;
+import io.ticketing.app.cli.CommandLines;
+import io.ticketing.app.intent.Sandbox;
+import io.ticketing.app.sandbox.EmbeddedSandbox;
+import io.ticketing.app.settings.Marks;
+import io.ticketing.app.settings.Profile;
+import io.ticketing.app.settings.Profiles;
+import io.ticketing.app.settings.Settings;
+import io.ticketing.app.settings.SettingsFile;
+import io.ticketing.app.settings.TokenPlace;
+import io.ticketing.app.state.Target;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Runs the short commands against a server of its own. Java loads all classes of a cache at every start, so one of these alone is
+ * quicker for them than that of the whole {@link Rehearsal}. They write an audit file: give it a home folder of its own.
+ */
+public final class CommandsRehearsal {
+    private CommandsRehearsal() {}
+
+    /** Ends with 0, or with 1 when a command failed. */
+    public static void main(String[] arguments) throws IOException {
+        run();
+        Main.main(new String[] {"--version"});
+    }
+
+    /** @throws IOException with what a command said that failed */
+    static void run() throws IOException {
+        output("--help");
+        for (String command : CommandLines.describe().getSubcommands().keySet()) {
+            output("help", command);
+        }
+        try (Sandbox sandbox = new EmbeddedSandbox(_ -> () -> {})) {
+            switch (sandbox.start(false)) {
+                case Sandbox.Start.Failed failed ->
+                    throw new IOException(failed.problem().toString());
+                case Sandbox.Start.Running(Target server) -> {
+                    readSaved(server);
+                    use("--server=" + server.client(), "--observer=" + server.observer());
+                }
+            }
+        }
+    }
+
+    private static void use(String server, String observer) throws IOException {
+        String token = output("acquire", server, "--wait", "1", "--lease", "600", "first");
+        output("acquire", server, "--json", "--lease", "600", "second");
+        output("keys", server, observer);
+        output("keys", server, observer, "--json");
+        output("release", server, "first", token);
+        String next = output("acquire", server, "--lease", "600", "first");
+        output("force-release", server, observer, "first", "--yes", "--token", next, "--reason", "rehearsal");
+        Path java = Path.of(System.getProperty("java.home"), "bin", "java");
+        output("acquire", server, "third", "--", java.toString(), "--version");
+    }
+
+    /** Commands look for the marks of saved servers, where the console has been used. */
+    private static void readSaved(Target server) throws IOException {
+        Path folder = Files.createTempDirectory("ticketing-rehearsal");
+        SettingsFile file = new SettingsFile(folder.resolve("console.json"));
+        Profile profile = Profile.of(server, "", Marks.NONE, TokenPlace.NONE).usedAt(Instant.EPOCH);
+        file.save(Settings.FIRST.with(new Profiles(List.of(profile))));
+        var _ = file.load();
+        var _ = file.profiles().known(server.clients()).flatMap(Profile::target);
+        try (Stream<Path> written = Files.list(folder)) {
+            for (Path each : written.toList()) {
+                Files.delete(each);
+            }
+        }
+        Files.delete(folder);
+    }
+
+    private static String output(String... arguments) throws IOException {
+        StringWriter out = new StringWriter();
+        StringWriter err = new StringWriter();
+        int code = CommandLines.run(new PrintWriter(out), new PrintWriter(err), arguments);
+        if (code != 0) {
+            throw new IOException("ticketing " + String.join(" ", arguments) + " ended with " + code + ": " + err);
+        }
+        return out.toString().strip();
+    }
+}

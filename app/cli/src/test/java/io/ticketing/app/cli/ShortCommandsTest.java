@@ -1,0 +1,77 @@
+package io.ticketing.app.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.rehearsal.CommandsRehearsal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What keeps their start cheap; {@code ./bench start} has the times. */
+class ShortCommandsTest {
+    private static final Path ROOT = Path.of("../..").toAbsolutePath();
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--version", "--help", "acquire --help"})
+    void helpSetsUpNeitherOtherCommandsNorLogNorJson(String arguments, @TempDir Path folder) throws Exception {
+        new Shell(folder).run("JAVA_TOOL_OPTIONS=-Xlog:class+load:file=loaded ticketing " + arguments);
+
+        assertThat(Files.readAllLines(folder.resolve("loaded")))
+                .anyMatch(line -> line.contains("TicketingCommand"))
+                .noneMatch(line -> line.matches(".*(FilterOption|ServerSettings|LoggerContext|JsonMapper) .*"));
+    }
+
+    @Test
+    void allOfThemWorkWithTheirOptionsOfJavaAndTheUsersCollector(@TempDir Path folder) throws Exception {
+        String output = new Shell(folder)
+                .run("JAVA_TOOL_OPTIONS=-XX:+UseParallelGC '%s/bin/java' '@%s' -cp '%s' %s; echo ended with $?"
+                        .formatted(
+                                System.getProperty("java.home"),
+                                ROOT.resolve(".mvn/short-commands.jvm"),
+                                System.getProperty("java.class.path"),
+                                CommandsRehearsal.class.getName()));
+
+        assertThat(output).endsWith("ended with 0\n");
+        assertThat(folder.resolve("home/ticketing/audit.jsonl"))
+                .content()
+                .contains("\"acquire\"", "\"release\"", "\"force release\"");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', true",
+        "--version, true",
+        "help serve, true",
+        "serve --help, true",
+        "drill -h, true",
+        "keys, true",
+        "acquire k, true",
+        "release k 1, true",
+        "force-release k, true",
+        "serve, false",
+        "cluster --nodes 3, false",
+        "console keys, false",
+        "watch, false"
+    })
+    void theLaunchersOfCheckoutAndPackageGiveTheseOptionsToThemAlone(
+            String arguments, boolean isShort, @TempDir Path folder) throws Exception {
+        Shell shell = new Shell(folder);
+        shell.run("mkdir -p 'a b/bin' 'a b/lib/runtime/bin' 'a b/.mvn/bin' jdk/bin; ln -s 'a b/bin/ticketing' linked");
+        shell.program("a b/bin/ticketing", Files.readString(ROOT.resolve("installer/linux/launcher")));
+        shell.program("a b/lib/runtime/bin/ticketing", "echo \"$@\"");
+        shell.program("a b/ticketing", Files.readString(ROOT.resolve("ticketing")));
+        shell.program("a b/.mvn/bin/find-jdk", "echo jdk");
+        shell.program("a b/.mvn/bin/build-if-needed", "");
+        shell.program("jdk/bin/java", "echo \"$@\"");
+
+        assertThat(shell.run("linked " + arguments + "; 'a b/ticketing' " + arguments)
+                        .lines())
+                .hasSize(2)
+                .allMatch(line -> line.endsWith(("Main " + arguments).strip()))
+                .allMatch(line -> line.contains("short-commands.jvm") == isShort);
+    }
+}
