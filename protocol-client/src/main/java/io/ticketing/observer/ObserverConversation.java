@@ -118,6 +118,10 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
     }
 
     private void welcomed(ChannelHandlerContext active, Welcome message) {
+        if (welcome != null) {
+            // Each further one would start the timers once more.
+            return;
+        }
         hasAnswered = true;
         welcome = message;
         sequence.serverIs(message.getServerId());

@@ -82,8 +82,12 @@ public record Block(boolean isWhole, long firstNanos, long lastNanos, long wallM
         SignalIn in = new SignalIn(
                 new DataInputStream(new BufferedInputStream(new InflaterInputStream(head), BUFFER_BYTES)), shiftNanos);
         List<RecordedSignal> entries = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            entries.add(in.entry());
+        try {
+            for (int i = 0; i < count; i++) {
+                entries.add(in.entry());
+            }
+        } catch (IndexOutOfBoundsException | IllegalArgumentException unknown) {
+            throw new IOException("Entry " + entries.size() + " has a value that this release does not know.", unknown);
         }
         return new Block(isWhole, first, last, wall, entries);
     }

@@ -3,6 +3,7 @@ package io.ticketing.server.config;
 import io.ticketing.file.PathText;
 import io.ticketing.file.TextFile;
 import io.ticketing.file.UnreadableText;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.AddressText;
 import io.ticketing.protocol.WireVersion;
 import java.nio.file.InvalidPathException;
@@ -64,8 +65,9 @@ final class ConfigFile {
             int line = notYaml.getProblemMark().map(mark -> mark.getLine() + 1).orElse(1);
             problems.add(new ConfigProblem(
                     fileName + ":" + line, "This is not YAML (" + notYaml.getProblem() + "); correct the line."));
-        } catch (YamlEngineException notYaml) {
-            problem("This is not YAML (" + notYaml.getMessage() + "); correct the file.");
+        } catch (YamlEngineException | NumberFormatException | StackOverflowError notYaml) {
+            // The last two are the parser's answers to an escape beyond Unicode, and to thousands of levels.
+            problem("This is not YAML (" + Problem.from(notYaml) + "); correct the file.");
         }
     }
 

@@ -3,6 +3,8 @@ package io.ticketing.server.raft;
 import io.ticketing.server.raft.RaftStatus.Role;
 import io.ticketing.server.raft.rpc.NodeInfo;
 import io.ticketing.server.replica.GrantTimes;
+import java.io.IOException;
+import java.nio.BufferUnderflowException;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -30,7 +32,19 @@ record SurveyedNode(
         boolean isSettled,
         Set<Integer> followers,
         NodeReport report) {
-    static SurveyedNode of(NodeInfo info, long nowNanos) {
+    /** Of a node's answer; one that makes no sense fails like one that never came. */
+    static SurveyedNode of(NodeInfo info, long nowNanos) throws IOException {
+        try {
+            return read(info, nowNanos);
+        } catch (IllegalArgumentException
+                | IllegalStateException
+                | IndexOutOfBoundsException
+                | BufferUnderflowException unreadable) {
+            throw new IOException("What the node says of itself cannot be read.", unreadable);
+        }
+    }
+
+    private static SurveyedNode read(NodeInfo info, long nowNanos) {
         GroupInfoReplyProto group = info.group();
         LogInfoProto log = group.getLogInfo();
         TermIndexProto last = log.hasLastEntry() ? log.getLastEntry() : log.getLastSnapshot();

@@ -35,6 +35,14 @@ final class Bytes {
         return new DataInputStream(new ByteArrayInputStream(bytes));
     }
 
+    static int readCount(DataInputStream in) throws IOException {
+        int count = in.readInt();
+        if (count < 0) {
+            throw new IOException("Damaged count: " + count + ".");
+        }
+        return count;
+    }
+
     static void writeKeys(KeySet keys, DataOutputStream out) throws IOException {
         out.writeByte(keys.size());
         for (Key key : keys.keys()) {

@@ -98,7 +98,7 @@ public final class EntryCodec {
     private static LogEntry readDecisions(DataInputStream in) throws IOException {
         long takeoverIndex = in.readLong();
         long sequence = in.readLong();
-        int count = in.readInt();
+        int count = Bytes.readCount(in);
         List<Decision> decisions = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             decisions.add(readDecision(in));

@@ -74,8 +74,8 @@ public final class SnapshotCodec {
         Replica.Progress progress =
                 new Replica.Progress(in.readLong(), in.readLong(), in.readLong(), in.readInt(), in.readLong());
         long checksum = in.readLong();
-        int count = in.readInt();
-        List<Held> holders = new ArrayList<>(Math.clamp(count, 0, MAX_HOLDERS_PLANNED));
+        int count = Bytes.readCount(in);
+        List<Held> holders = new ArrayList<>(Math.min(count, MAX_HOLDERS_PLANNED));
         for (int i = 0; i < count; i++) {
             holders.add(readHeld(in, nowNanos));
         }

@@ -72,7 +72,8 @@ public final class ScenarioReader {
         } catch (MarkedYamlEngineException notYaml) {
             int line = notYaml.getProblemMark().map(mark -> mark.getLine() + 1).orElse(1);
             problems.add(line, AppProblem.of("scenario.yaml.line", notYaml.getProblem()));
-        } catch (YamlEngineException notYaml) {
+        } catch (YamlEngineException | NumberFormatException | StackOverflowError notYaml) {
+            // The last two are the parser's answers to an escape beyond Unicode, and to thousands of levels.
             problems.ofFile(AppProblem.of("scenario.yaml", Problem.from(notYaml)));
         }
         return Optional.empty();

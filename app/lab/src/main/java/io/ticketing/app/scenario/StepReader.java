@@ -79,7 +79,10 @@ final class StepReader {
         } else if (depth >= DEEPEST) {
             fields.problem("steps", AppProblem.of("scenario.deep", DEEPEST));
         } else {
-            for (long i = 0; i < times && !tooMany; i++) {
+            int before = -1;
+            // Steps that cannot be read add none, so the limit would never end their rounds.
+            for (long i = 0; i < times && !tooMany && read.size() > before; i++) {
+                before = read.size();
                 readInto(read, steps.get(), depth + 1);
             }
         }

@@ -45,7 +45,8 @@ final class NamesYaml {
         } catch (MarkedYamlEngineException wrong) {
             throw NamesReading.mistake(
                     wrong.getProblemMark().map(mark -> mark.getLine() + 1).orElse(1), AppProblem.of("names.yaml"));
-        } catch (YamlEngineException _) {
+        } catch (YamlEngineException | NumberFormatException | StackOverflowError _) {
+            // The last two are the parser's answers to an escape beyond Unicode, and to thousands of levels.
             throw NamesReading.mistake(1, AppProblem.of("names.yaml"));
         }
         return reading.content();

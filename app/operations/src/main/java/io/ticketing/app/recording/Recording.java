@@ -81,7 +81,9 @@ public final class Recording implements AutoCloseable {
 
     /** When it ends, by the monotonic clock of its entries. */
     public long endNanos() {
-        return scan.blocks().isEmpty() ? startNanos() : scan.blocks().getLast().lastNanos();
+        return scan.blocks().isEmpty()
+                ? startNanos()
+                : Math.max(startNanos(), scan.blocks().getLast().lastNanos());
     }
 
     /** What the wall clock showed at an instant, had it not been set meanwhile. */
@@ -235,9 +237,18 @@ public final class Recording implements AutoCloseable {
             if (Block.checksum(body.duplicate()) != place.checksum()) {
                 throw new ProblemException(AppProblem.of("recording.changed"));
             }
-            return Block.read(body.array(), shiftNanos).entries();
+            return entries(body.array(), place, shiftNanos);
         } catch (IOException changed) {
             throw new UncheckedIOException(changed);
+        }
+    }
+
+    /** A right checksum says that nothing changed on the way, not that a recorder wrote the block. */
+    private List<RecordedSignal> entries(byte[] body, Scan.Place place, long shiftNanos) throws ProblemException {
+        try {
+            return Block.read(body, shiftNanos).entries();
+        } catch (IOException unreadable) {
+            throw new ProblemException(AppProblem.of("recording.block", place.begin()), unreadable);
         }
     }
 
