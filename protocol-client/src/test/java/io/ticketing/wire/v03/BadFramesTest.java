@@ -9,6 +9,7 @@ import io.ticketing.protocol.Key;
 import io.ticketing.testing.Seeds;
 import io.ticketing.wire.Channels;
 import io.ticketing.wire.v03.reply.Busy;
+import io.ticketing.wire.v03.reply.ErrorReply;
 import io.ticketing.wire.v03.reply.ReplyType;
 import io.ticketing.wire.v03.reply.Skipped;
 import io.ticketing.wire.v03.request.Malformed;
@@ -118,5 +119,33 @@ class BadFramesTest {
 
     private static byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void anEmptyLineBetweenRequestsMeansNothing() {
+        assertThat(decoded(bytes("\n"), GOOD)).containsExactly(good());
+    }
+
+    @Test
+    void aFrameWithoutTextNeedsNoMoreBytesBehindIt() {
+        EmbeddedChannel server = new EmbeddedChannel(new RequestDecoder());
+        server.writeInbound(Unpooled.copiedBuffer(release("")));
+        assertThat(Channels.received(server)).containsExactly(new Malformed(Reason.BAD_KEY));
+        assertThat(Channels.decode(new ReplyDecoder(), bytes("E\n"))).containsExactly(new ErrorReply(""));
+    }
+
+    @Test
+    void aReplyWithTextOf192BytesIsReadThoughItsEndComesLater() {
+        String text = "x".repeat(192);
+        assertThat(Channels.decode(new ReplyDecoder(), bytes("E" + text), bytes("\n")))
+                .containsExactly(new ErrorReply(text));
+    }
+
+    @Test
+    void onlyTwoReasonsEndTheConnection() {
+        assertThat(Reason.values())
+                .filteredOn(Reason::losesFraming)
+                .extracting(Reason::text)
+                .containsExactly("bad_op", "too_long");
     }
 }

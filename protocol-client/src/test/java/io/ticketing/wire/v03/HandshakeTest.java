@@ -63,4 +63,11 @@ class HandshakeTest {
     private static byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
     }
+
+    @Test
+    void anEmptyLineIsALine() {
+        assertThat(Channels.decode(new HandshakeLineDecoder(), bytes("\n")))
+                .extracting(line -> ((HandshakeLine) line).text())
+                .containsExactly("");
+    }
 }

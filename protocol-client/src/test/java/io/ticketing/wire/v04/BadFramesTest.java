@@ -43,6 +43,7 @@ class BadFramesTest {
         "S, 00010201620161, BAD_KEY_SET",
         "S, 00010201610161, BAD_KEY_SET",
         "S, 00010201610962, BAD_KEY_SET",
+        "S, 00010201610262, BAD_KEY_SET",
         "S, 0001020161016263, BAD_KEY_SET",
         "S, 00010201610120, BAD_KEY",
         "S, 000102, BAD_KEY_SET",
@@ -76,6 +77,8 @@ class BadFramesTest {
         assertThatThrownBy(() -> channel.writeInbound(Unpooled.copiedBuffer(frame)))
                 .isInstanceOf(ProtocolException.class)
                 .hasMessageContaining("request id 0");
+        channel.writeInbound(Unpooled.copiedBuffer(GOOD));
+        assertThat(Channels.received(channel)).isEmpty();
     }
 
     @ParameterizedTest

@@ -137,4 +137,11 @@ class FrameVectorsTest {
             default -> throw new AssertionError(vector);
         };
     }
+
+    @Test
+    void everyByteOfIdAndTokenIsWrittenInItsPlace() {
+        ByteBuf out = Unpooled.buffer();
+        ReplyEncoder.encode(new Granted(0x0102_0304_0506_0708L, 0xF1F2_F3F4_F5F6_F7F8L), out);
+        assertThat(ByteBufUtil.hexDump(out)).isEqualTo("410010" + "0102030405060708" + "f1f2f3f4f5f6f7f8");
+    }
 }

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
+import io.ticketing.server.config.LockLimits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -160,5 +161,31 @@ class TimeAndConnectionsTest {
                 .forEach(view -> shown.add(view.key()));
         assertThat(shown).containsExactlyInAnyOrder(Key.of("k"), Key.of("l"), Key.of("m"));
         assertThat(driver.table.keys()).containsExactlyInAnyOrderElementsOf(shown);
+    }
+
+    @Test
+    void aConnectionHoldsUntilItsLastGrantHasEnded() {
+        TableDriver several = new TableDriver();
+        List<String> names = List.of("a", "b", "c", "d");
+        names.forEach(name -> several.hold(1, 10, name));
+
+        for (String name : names) {
+            assertThat(several.table.holdsAny(1)).isTrue();
+            several.release(several.holderOf(name), name);
+        }
+        assertThat(several.table.holdsAny(1)).isFalse();
+    }
+
+    @Test
+    void veryManyLeasesEndAndAreSweptInPortions() {
+        TableDriver many = new TableDriver(LockLimits.DEFAULT);
+        for (int i = 0; i <= ExpiryRules.MOST_AT_ONCE; i++) {
+            many.hold(1, 1, "k" + i);
+        }
+        many.pass(1);
+
+        assertThat(many.advance()).hasSize(ExpiryRules.MOST_AT_ONCE);
+        many.sweep();
+        assertThat(many.table.keyCount()).isOne();
     }
 }

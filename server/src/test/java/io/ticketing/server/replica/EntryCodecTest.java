@@ -112,4 +112,13 @@ class EntryCodecTest {
                         + "01000000000000000500000000000000060000000000000007010161"
                         + "02010000000000000008010162");
     }
+
+    @Test
+    void anEndOfAnUnknownCauseIsNone() {
+        byte[] bytes =
+                HexFormat.of().parseHex("01020000000000000003000000000000000400000001" + "02030000000000000008010162");
+        assertThatThrownBy(() -> EntryCodec.decode(bytes))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("no cause 3");
+    }
 }

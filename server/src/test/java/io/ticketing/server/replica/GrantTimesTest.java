@@ -57,4 +57,26 @@ class GrantTimesTest {
 
         assertThat(grantedNanos(times, 1, 9 * SECOND)).isEqualTo(5 * SECOND);
     }
+
+    @Test
+    void whatIsLearntOfOlderGrantsTakesNothingFromNewerOnes() {
+        GrantTimes times = GrantTimes.upTo(7, 5 * SECOND).with(GrantTimes.upTo(3, SECOND), 9 * SECOND);
+
+        assertThat(grantedNanos(times, 3, 9 * SECOND)).isEqualTo(SECOND);
+        assertThat(grantedNanos(times, 7, 9 * SECOND)).isEqualTo(5 * SECOND);
+    }
+
+    @Test
+    void aMarkThatTellsNothingNewIsNotKept() {
+        GrantTimes times = GrantTimes.upTo(7, SECOND);
+
+        assertThat(times.with(times, SECOND).toAges(SECOND)).isEqualTo(times.toAges(SECOND));
+    }
+
+    @Test
+    void aGrantBetweenTwoThatAreHalfASecondApartCountsFromTheLater() {
+        GrantTimes times = GrantTimes.of(List.of(held(1, 0), held(2, 1), held(3, SECOND / 2)), SECOND);
+
+        assertThat(grantedNanos(times, 2, SECOND)).isEqualTo(SECOND / 2);
+    }
 }

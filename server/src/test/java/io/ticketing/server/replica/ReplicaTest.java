@@ -153,4 +153,38 @@ class ReplicaTest {
         replica.apply(decisions(1, 1, decisions), 2, 0);
         return replica.checksum();
     }
+
+    @Test
+    void aSetCountsAsOneHolderOfSeveralKeys() {
+        replica.apply(decisions(1, 1, granted(A, 5), granted(BC, 6)), 2, 0);
+        assertThat(List.of(replica.holderCount(), replica.keyCount())).containsExactly(2, 3);
+        assertThat(replica.grantedKeyCount()).isEqualTo(3);
+        assertThat(replica.holdsAny(1)).as("by a connection of this node").isFalse();
+        replica.apply(decisions(1, 2, released(BC, 6)), 3, 0);
+        assertThat(List.of(replica.holderCount(), replica.keyCount())).containsExactly(1, 1);
+    }
+
+    @Test
+    void aHolderThatEndedLeavesTheChecksumOfANewGenerationWithoutIt() {
+        replica.apply(decisions(1, 1, granted(A, 5), granted(BC, 6), released(BC, 6)), 2, 0);
+
+        Replica.Copy fresh = Replica.Copy.of(9, 6, List.of(new Held(A, 7, 5, 0, 100)));
+        assertThat(replica.mark()).isEqualTo(new Replica.Mark(2, fresh.checksum()));
+    }
+
+    /** Snapshots hold it, and nodes of two releases compare it. */
+    @Test
+    void theChecksumStays() {
+        assertThat(checksum(granted(A, 5))).isEqualTo(0xC22F_ACA4_BD0D_6521L);
+    }
+
+    @Test
+    void whatItLearnsOfAGrantsAgeCountsAndIsPassedOn() {
+        GrantTimes known = GrantTimes.upTo(5, 10);
+        replica.learn(known, 30);
+        replica.apply(decisions(1, 1, granted(A, 5)), 2, 40);
+
+        assertThat(replica.copy().holders()).containsExactly(new Held(A, 7, 5, 10, 100));
+        assertThat(replica.grantTimes().toAges(50)).isEqualTo(known.toAges(50));
+    }
 }

@@ -113,4 +113,9 @@ class SnapshotCodecTest {
                 .isInstanceOf(NewerFormat.class)
                 .hasMessageContaining("format 2, of a newer release");
     }
+
+    @Test
+    void aNewerVersionWithoutAChecksumIsDamage() {
+        assertThatThrownBy(() -> read("TCKSNAP2".getBytes(UTF_8))).isExactlyInstanceOf(IOException.class);
+    }
 }

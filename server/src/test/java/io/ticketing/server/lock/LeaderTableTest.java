@@ -1,0 +1,57 @@
+package io.ticketing.server.lock;
+
+import static io.ticketing.server.lock.TableDriver.keys;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A leader's table inherits holders, and its leases begin when their grants are certain. */
+class LeaderTableTest {
+    private static final Held INHERITED = new Held(keys("a", "b"), 1, 5, 10, 1_000);
+
+    private final LockTable table = inheriting(INHERITED);
+
+    private static LockTable inheriting(Held... holders) {
+        return new LockTable(TableDriver.ROOMY, 7, List.of(holders), _ -> {});
+    }
+
+    private Command.Acquire acquire(String... names) {
+        Command.Acquire request = new Command.Acquire(new Requester(2, 1), keys(names), 2, 5_000, 100);
+        table.apply(request, 20);
+        return request;
+    }
+
+    @Test
+    void anInheritedLeaseRunsFromItsGrant() {
+        assertThat(table.holderCount()).isOne();
+        assertThat(table.nextDeadlineNanos()).isEqualTo(1_010);
+    }
+
+    @Test
+    void twoHoldersOfOneKeyAreRefused() {
+        assertThatThrownBy(() -> inheriting(INHERITED, new Held(keys("b"), 2, 6, 10, 1_000)))
+                .isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @Test
+    void aNewLeaseRunsFromWhenItsOwnTokenIsCertain() {
+        acquire("c");
+        table.beginLease(keys("c"), 7, 30);
+        assertThat(table.nextDeadlineNanos()).isEqualTo(1_010);
+
+        table.beginLease(keys("c"), 8, 40);
+        assertThat(table.nextDeadlineNanos()).isEqualTo(140);
+    }
+
+    @Test
+    void aWaiterForSeveralKeysIsShownOnce() {
+        Command.Acquire request = acquire("a", "b");
+
+        List<Command.Acquire> waiting = new ArrayList<>();
+        table.forEachWaiting(waiting::add);
+        assertThat(waiting).containsExactly(request);
+    }
+}
