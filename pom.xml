@@ -47,7 +47,7 @@
     <!-- One wrapper gives the tests a screen where the machine has none. -->
     <test.jvm>${maven.multiModuleProjectDirectory}/.mvn/bin/java-test</test.jvm>
     <!-- The tags of docs/testing.md. -->
-    <test.left.out>pictures,clusters,clients,slow,failures</test.left.out>
+    <test.left.out>pictures,clusters,clients,slow,fuzz,failures</test.left.out>
     <!-- Tests and the nodes that they start are short-lived: the quick compiler alone halves their processor time. -->
     <test.jvm.flags>-XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading -Xshare:auto</test.jvm.flags>
   </properties>
@@ -241,6 +241,16 @@
         <artifactId>testfx-junit5</artifactId>
         <version>4.0.18</version>
       </dependency>
+      <dependency>
+        <groupId>com.code-intelligence</groupId>
+        <artifactId>jazzer</artifactId>
+        <version>0.30.0</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jetbrains.lincheck</groupId>
+        <artifactId>lincheck</artifactId>
+        <version>3.7</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 
@@ -360,6 +370,37 @@
                 <version>${palantir.version}</version>
               </palantirJavaFormat>
             </java>
+          </configuration>
+        </plugin>
+        <plugin>
+          <groupId>org.cyclonedx</groupId>
+          <artifactId>cyclonedx-maven-plugin</artifactId>
+          <version>2.9.3</version>
+        </plugin>
+        <plugin>
+          <groupId>org.pitest</groupId>
+          <artifactId>pitest-maven</artifactId>
+          <version>1.30.2</version>
+          <dependencies>
+            <dependency>
+              <groupId>org.pitest</groupId>
+              <artifactId>pitest-junit5-plugin</artifactId>
+              <version>1.2.3</version>
+            </dependency>
+          </dependencies>
+          <!-- ./test names one package at a time, which its own quick tests must cover. -->
+          <configuration>
+            <targetClasses>io.ticketing.${mutated}.*</targetClasses>
+            <targetTests>io.ticketing.${mutated}.*Test</targetTests>
+            <parseSurefireConfig>false</parseSurefireConfig>
+            <excludedGroups>${test.left.out}</excludedGroups>
+            <mutationThreshold>90</mutationThreshold>
+            <failWhenNoMutations>false</failWhenNoMutations>
+            <threads>2</threads>
+            <timeoutConstant>2000</timeoutConstant>
+            <jvmArgs>-Xmx512m,-XX:+UseSerialGC,-XX:TieredStopAtLevel=1</jvmArgs>
+            <outputFormats>HTML,XML</outputFormats>
+            <reportsDirectory>${maven.multiModuleProjectDirectory}/target/mutants/${mutated}</reportsDirectory>
           </configuration>
         </plugin>
       </plugins>

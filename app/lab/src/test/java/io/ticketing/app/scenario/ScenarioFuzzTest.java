@@ -1,0 +1,36 @@
+package io.ticketing.app.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.testing.FuzzTarget;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A scenario has a bounded number of steps, or its problems are told. */
+class ScenarioFuzzTest extends FuzzTarget {
+    @Override
+    protected List<byte[]> examples() throws IOException {
+        List<byte[]> examples = new ArrayList<>();
+        for (String name :
+                List.of("a5-full-queue", "rule-many-rounds", "rule-key-set", "rule-disconnect", "rule-stale-token")) {
+            examples.add(Files.readAllBytes(Path.of("../../resources/scenarios", name + ".yaml")));
+        }
+        return examples;
+    }
+
+    @Override
+    protected boolean read(byte[] input, Path folder) {
+        ReadOutcome outcome = ScenarioReader.read("a.yaml", new String(input, StandardCharsets.UTF_8));
+        switch (outcome) {
+            case ReadOutcome.Valid readable ->
+                assertThat(readable.scenario().steps()).hasSizeBetween(1, Scenario.MOST_STEPS);
+            case ReadOutcome.Unreadable unreadable ->
+                assertThat(unreadable.problems()).isNotEmpty();
+        }
+        return outcome instanceof ReadOutcome.Valid;
+    }
+}

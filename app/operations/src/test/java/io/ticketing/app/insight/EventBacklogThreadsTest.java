@@ -1,0 +1,43 @@
+package io.ticketing.app.insight;
+
+import static io.ticketing.testing.Interleavings.require;
+import static io.ticketing.testing.Interleavings.together;
+
+import io.ticketing.app.Observed;
+import io.ticketing.app.state.Changes;
+import io.ticketing.testing.Interleavings;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("slow")
+class EventBacklogThreadsTest {
+    @Test
+    void eachEventIsTakenOnceOrCountedAsMissed() {
+        Changes event = TestChanges.events(List.of(Observed.granted(1, "k", 1)));
+        Interleavings.check(() -> {
+            EventBacklog backlog = new EventBacklog(1);
+            AtomicLong first = new AtomicLong();
+            together(
+                    () -> {
+                        backlog.add(event);
+                        backlog.add(event);
+                    },
+                    () -> first.set(take(backlog)));
+            require(first.get() + take(backlog) == 2, "both events count");
+        });
+    }
+
+    private static long take(EventBacklog backlog) {
+        try {
+            long count = 0;
+            for (Changes changes : backlog.take(0)) {
+                count += changes.events().size() + changes.missedEvents();
+            }
+            return count;
+        } catch (InterruptedException interrupted) {
+            throw new AssertionError(interrupted);
+        }
+    }
+}

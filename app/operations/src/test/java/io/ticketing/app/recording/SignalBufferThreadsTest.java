@@ -1,0 +1,44 @@
+package io.ticketing.app.recording;
+
+import static io.ticketing.testing.Interleavings.require;
+import static io.ticketing.testing.Interleavings.together;
+
+import io.ticketing.app.Observed;
+import io.ticketing.app.state.ClusterObservations;
+import io.ticketing.app.state.Target;
+import io.ticketing.observer.ObserverSignal;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.testing.Interleavings;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("slow")
+class SignalBufferThreadsTest {
+    @Test
+    void eachEventIsRecordedOnceOrAsMissed() {
+        Target target = ClusterObservations.cluster();
+        HostPort node = ClusterObservations.observer(0);
+        ObserverSignal event = new ObserverSignal.Events(List.of(Observed.granted(1, "k", 1)), 0);
+        Interleavings.check(() -> {
+            SignalBuffer buffer = new SignalBuffer(() -> 0, 2);
+            buffer.opened(target, node);
+            var _ = buffer.begin();
+            buffer.heard(target, node, event);
+            AtomicLong first = new AtomicLong();
+            together(() -> buffer.heard(target, node, event), () -> first.set(takeAll(buffer)));
+            require(first.get() + takeAll(buffer) == 2, "both events count");
+        });
+    }
+
+    private static long takeAll(SignalBuffer buffer) {
+        long count = 0;
+        for (var next = buffer.take(); next.isPresent(); next = buffer.take()) {
+            if (next.get().signal() instanceof ObserverSignal.Events batch) {
+                count += batch.events().size() + batch.missed();
+            }
+        }
+        return count;
+    }
+}

@@ -1,0 +1,74 @@
+package io.ticketing.server.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeySet;
+import io.ticketing.server.lock.Held;
+import io.ticketing.testing.FuzzTarget;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.zip.CRC32C;
+
+/** What is read as a log entry or as a snapshot is written as the same bytes. A snapshot gets its checksum here. */
+class ReplicaFuzzTest extends FuzzTarget {
+    @Override
+    protected int seededInputs() {
+        return 20_000;
+    }
+
+    @Override
+    protected List<byte[]> examples() throws IOException {
+        byte[] snapshot = written(Replica.Copy.of(
+                3,
+                9,
+                List.of(
+                        new Held(KeySet.of(Key.of("a"), Key.of("b")), 1, 8, 0, 50),
+                        new Held(KeySet.of(Key.of("c")), 2, 9, 0, 60))));
+        return Stream.concat(
+                        EntryCodecTest.entries().stream().map(EntryCodec::encode),
+                        Stream.of(Arrays.copyOf(snapshot, snapshot.length - Long.BYTES)))
+                .toList();
+    }
+
+    @Override
+    protected boolean read(byte[] input, Path folder) {
+        CRC32C checksum = new CRC32C();
+        checksum.update(input);
+        return isEntry(input)
+                || isSnapshot(ByteBuffer.allocate(input.length + Long.BYTES)
+                        .put(input)
+                        .putLong(checksum.getValue())
+                        .array());
+    }
+
+    private static boolean isEntry(byte[] bytes) {
+        try {
+            assertThat(EntryCodec.encode(EntryCodec.decode(bytes))).isEqualTo(bytes);
+            return true;
+        } catch (IOException declared) {
+            return false;
+        }
+    }
+
+    private static boolean isSnapshot(byte[] bytes) {
+        try {
+            assertThat(bytes).startsWith(written(SnapshotCodec.read(new ByteArrayInputStream(bytes), 0)));
+            return true;
+        } catch (IOException declared) {
+            return false;
+        }
+    }
+
+    private static byte[] written(Replica.Copy copy) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        SnapshotCodec.write(copy, bytes);
+        return bytes.toByteArray();
+    }
+}

@@ -1,0 +1,74 @@
+package io.ticketing.server.replica;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeySet;
+import io.ticketing.server.lock.KeyMap;
+import java.util.List;
+import org.jetbrains.lincheck.datastructures.ManagedStrategyGuaranteeKt;
+import org.jetbrains.lincheck.datastructures.ModelCheckingOptions;
+import org.jetbrains.lincheck.datastructures.Operation;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The log's thread applies while others read: all must be as if the calls had come one after the other. */
+@Tag("slow")
+class ReplicaThreadsTest {
+    @Test
+    void noHalfOfAnEntryIsSeen() {
+        check(Calls.class);
+    }
+
+    @Test
+    void thePlantedRaceOfAMarkThatIsReadInTwoStepsIsFound() {
+        assertThatThrownBy(() -> check(CallsWithARace.class)).hasMessageContaining("Invalid execution results");
+    }
+
+    private static void check(Class<?> calls) {
+        new ModelCheckingOptions()
+                .iterations(6)
+                .invocationsPerIteration(50)
+                .threads(2)
+                .actorsPerThread(2)
+                .actorsBefore(0)
+                .actorsAfter(0)
+                .minimizeFailedScenario(false)
+                // A loop over all shards would pass for a livelock, and use up the orders that are tried.
+                .loopBound(4 * KeyMap.SHARDS)
+                .addGuarantee(ManagedStrategyGuaranteeKt.forClasses(KeyMap.class.getName())
+                        .allMethods()
+                        .treatAsAtomic())
+                .check(calls);
+    }
+
+    /** What Lincheck calls. */
+    public static class Calls {
+        private static final LogEntry GRANT = new LogEntry.Decisions(
+                0, 1, List.of(new Decision.Granted(KeySet.of(Key.of("a"), Key.of("b")), 1, 2, 3)));
+
+        final Replica replica = new Replica();
+
+        @Operation
+        public boolean apply() {
+            return replica.apply(GRANT, 1, 0);
+        }
+
+        @Operation
+        public Replica.Mark mark() {
+            return replica.mark();
+        }
+
+        @Operation
+        public Replica.Copy copy() {
+            return replica.copy();
+        }
+    }
+
+    public static class CallsWithARace extends Calls {
+        @Override
+        public Replica.Mark mark() {
+            return new Replica.Mark(replica.progress().appliedIndex(), replica.checksum());
+        }
+    }
+}
