@@ -38,8 +38,8 @@ check() {
     passed=$((passed + 1))
     echo "  ok    $what"
   else
+    echo "  FAIL  $what (exit code $?)"
     failed=$((failed + 1))
-    echo "  FAIL  $what"
     sed 's/^/        /' "$work/said" | tail -n 20
     return 1
   fi
