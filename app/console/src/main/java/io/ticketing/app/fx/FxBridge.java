@@ -1,5 +1,6 @@
 package io.ticketing.app.fx;
 
+import java.util.concurrent.CopyOnWriteArrayList;
 import io.ticketing.app.state.Changes;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Store;
@@ -21,7 +22,7 @@ public final class FxBridge implements AutoCloseable {
 
     private final FrameCollector collector = new FrameCollector(MOST_EVENTS);
     private final AtomicBoolean hopPending = new AtomicBoolean();
-    private final List<Consumer<Frame>> views = new ArrayList<>();
+    private final List<Consumer<Frame>> views = new CopyOnWriteArrayList<>();
     private final Store.Subscription subscription;
     private volatile long deliveredNanos = System.nanoTime() - Ticker.EVERY_NANOS;
 
@@ -57,8 +58,8 @@ public final class FxBridge implements AutoCloseable {
         views.forEach(view -> view.accept(frame));
     }
 
-    @Override
-    public void close() {
-        subscription.close();
+    /** No view gets a frame after this, not even one that is on its way. */
+@Override
+    public void close() { subscription.close(); views.clear();
     }
 }

@@ -1,5 +1,6 @@
 package io.ticketing.app.fx;
 
+import java.util.concurrent.CountDownLatch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -41,7 +42,28 @@ class FxBridgeTest {
         }
     }
 
-    private void count(Frame frame) {
+    @Test
+void aFrameOnItsWayReachesNoViewOfAClosedBridge() throws Exception {
+try (Store store = new Store(System::nanoTime)) {
+AtomicLong framesOfLaterBridge = new AtomicLong();
+FxBridge later = WaitForAsyncUtils.asyncFx(() -> {
+try (FxBridge bridge = new FxBridge(store)) {
+bridge.show(this::count);
+FxBridge next = new FxBridge(store);
+next.show(_ -> framesOfLaterBridge.incrementAndGet());
+CountDownLatch sent = new CountDownLatch(1);
+store.listen((_, _) -> sent.countDown());
+store.dispatch(new Action.TargetChosen(TARGET, false));
+sent.await();
+return next;
+}}).get();
+await().until(() -> framesOfLaterBridge.get() > 0);
+later.close();
+
+assertThat(frames).hasValue(0);
+}}
+
+private void count(Frame frame) {
         frames.incrementAndGet();
         events.addAndGet(frame.events().size() + frame.missedEvents());
     }
