@@ -1,12 +1,11 @@
 package io.ticketing.app.fx;
 
-import java.util.concurrent.CopyOnWriteArrayList;
 import io.ticketing.app.state.Changes;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Store;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -59,7 +58,9 @@ public final class FxBridge implements AutoCloseable {
     }
 
     /** No view gets a frame after this, not even one that is on its way. */
-@Override
-    public void close() { subscription.close(); views.clear();
+    @Override
+    public void close() {
+        subscription.close();
+        views.clear();
     }
 }

@@ -1,6 +1,5 @@
 package io.ticketing.app.fx;
 
-import java.util.concurrent.CountDownLatch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -12,6 +11,7 @@ import io.ticketing.app.ui.shell.UiRobot;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.protocol.HostPort;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -43,27 +43,30 @@ class FxBridgeTest {
     }
 
     @Test
-void aFrameOnItsWayReachesNoViewOfAClosedBridge() throws Exception {
-try (Store store = new Store(System::nanoTime)) {
-AtomicLong framesOfLaterBridge = new AtomicLong();
-FxBridge later = WaitForAsyncUtils.asyncFx(() -> {
-try (FxBridge bridge = new FxBridge(store)) {
-bridge.show(this::count);
-FxBridge next = new FxBridge(store);
-next.show(_ -> framesOfLaterBridge.incrementAndGet());
-CountDownLatch sent = new CountDownLatch(1);
-store.listen((_, _) -> sent.countDown());
-store.dispatch(new Action.TargetChosen(TARGET, false));
-sent.await();
-return next;
-}}).get();
-await().until(() -> framesOfLaterBridge.get() > 0);
-later.close();
+    void aFrameOnItsWayReachesNoViewOfAClosedBridge() throws Exception {
+        try (Store store = new Store(System::nanoTime)) {
+            AtomicLong framesOfLaterBridge = new AtomicLong();
+            FxBridge later = WaitForAsyncUtils.asyncFx(() -> {
+                        try (FxBridge bridge = new FxBridge(store)) {
+                            bridge.show(this::count);
+                            FxBridge next = new FxBridge(store);
+                            next.show(_ -> framesOfLaterBridge.incrementAndGet());
+                            CountDownLatch sent = new CountDownLatch(1);
+                            store.listen((_, _) -> sent.countDown());
+                            store.dispatch(new Action.TargetChosen(TARGET, false));
+                            sent.await();
+                            return next;
+                        }
+                    })
+                    .get();
+            await().until(() -> framesOfLaterBridge.get() > 0);
+            later.close();
 
-assertThat(frames).hasValue(0);
-}}
+            assertThat(frames).hasValue(0);
+        }
+    }
 
-private void count(Frame frame) {
+    private void count(Frame frame) {
         frames.incrementAndGet();
         events.addAndGet(frame.events().size() + frame.missedEvents());
     }

@@ -1,12 +1,12 @@
 package io.ticketing.app.past;
 
-import io.ticketing.app.recording.NodeHistory;
+import io.ticketing.app.recording.NodePast;
 import io.ticketing.app.recording.Recorder;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.NodeState;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.words.AppProblem;
-import io.ticketing.observer.HistoryDownload;
+import io.ticketing.observer.PastDownload;
 import io.ticketing.observer.proto.ReadHistory;
 import io.ticketing.problem.ProblemException;
 import io.ticketing.protocol.HostPort;
@@ -40,7 +40,7 @@ final class FetchedPast implements AutoCloseable {
     }
 
     private final Path folder;
-    private final List<NodeHistory> nodes = new ArrayList<>();
+    private final List<NodePast> nodes = new ArrayList<>();
     private long nowNanos;
 
     private FetchedPast(Path folder) {
@@ -76,22 +76,22 @@ final class FetchedPast implements AutoCloseable {
 
     private void download(Target target, List<NodeState> all, ReadHistory wanted)
             throws IOException, InterruptedException {
-        Map<HostPort, List<HistoryDownload.Segment>> segments = new LinkedHashMap<>();
+        Map<HostPort, List<PastDownload.Segment>> segments = new LinkedHashMap<>();
         for (NodeState node : all) {
             segments.put(
                     node.id(),
                     node.offersPast()
-                            ? HistoryDownload.read(
+                            ? PastDownload.read(
                                     target.observerOptions(node.id(), "ticketing console, history"), wanted, folder)
                             : List.of());
         }
         segments.values().stream()
                 .flatMap(List::stream)
-                .mapToLong(HistoryDownload.Segment::startNanos)
+                .mapToLong(PastDownload.Segment::startNanos)
                 .min()
                 .ifPresent(start -> {
                     nowNanos = start;
-                    segments.forEach((node, its) -> nodes.add(new NodeHistory(node, its, start)));
+                    segments.forEach((node, its) -> nodes.add(new NodePast(node, its, start)));
                 });
     }
 
@@ -106,16 +106,16 @@ final class FetchedPast implements AutoCloseable {
 
     /** The next signal of any node; empty at the end. */
     Optional<RecordedSignal> next() throws IOException {
-        NodeHistory first = null;
+        NodePast first = null;
         long firstNanos = Long.MAX_VALUE;
-        for (NodeHistory node : nodes) {
+        for (NodePast node : nodes) {
             if (node.nextNanos() < firstNanos) {
                 first = node;
                 firstNanos = node.nextNanos();
             }
         }
         nowNanos = first == null ? nowNanos : firstNanos;
-        return Optional.ofNullable(first).map(NodeHistory::take);
+        return Optional.ofNullable(first).map(NodePast::take);
     }
 
     /** Writes all of it as one recording, dated by this machine's clocks; the file goes with the others. */
@@ -136,7 +136,7 @@ final class FetchedPast implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        for (NodeHistory node : nodes) {
+        for (NodePast node : nodes) {
             node.close();
         }
         delete(folder);

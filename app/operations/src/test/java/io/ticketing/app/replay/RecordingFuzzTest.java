@@ -6,12 +6,12 @@ import io.ticketing.app.EventScript;
 import io.ticketing.app.Observed;
 import io.ticketing.app.compare.RecordingTotals;
 import io.ticketing.app.recording.NoRecording;
-import io.ticketing.app.recording.NodeHistory;
+import io.ticketing.app.recording.NodePast;
 import io.ticketing.app.recording.Recording;
 import io.ticketing.app.state.ClusterObservations;
-import io.ticketing.observer.HistoryDownload;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.PastDownload;
 import io.ticketing.problem.ProblemException;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.MatrixRow;
@@ -87,7 +87,7 @@ class RecordingFuzzTest extends FuzzTarget {
     }
 
     private static void readAsHistory(Path file) throws IOException {
-        try (NodeHistory history = new NodeHistory(NODE, List.of(new HistoryDownload.Segment(file, SECOND)), 0)) {
+        try (NodePast history = new NodePast(NODE, List.of(new PastDownload.Segment(file, SECOND)), 0)) {
             List<Long> instants = new ArrayList<>();
             while (history.nextNanos() != Long.MAX_VALUE) {
                 instants.add(history.take().atNanos());

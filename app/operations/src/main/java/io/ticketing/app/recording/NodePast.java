@@ -1,8 +1,8 @@
 package io.ticketing.app.recording;
 
 import io.ticketing.app.state.Link;
-import io.ticketing.observer.HistoryDownload;
 import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.PastDownload;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.recording.RecordedSignal;
 import java.io.IOException;
@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * The segments of one node's history as one run of signals, on the local clock and under the address by which the console knows the
  * node. Where something is missing, the node is lost until its next segment. Used by one thread.
  */
-public final class NodeHistory implements AutoCloseable {
+public final class NodePast implements AutoCloseable {
     private final HostPort node;
-    private final Iterator<HistoryDownload.Segment> segments;
+    private final Iterator<PastDownload.Segment> segments;
     private final ArrayDeque<RecordedSignal> ready = new ArrayDeque<>();
     private @Nullable Recording open;
     private int nextBlock;
@@ -25,7 +25,7 @@ public final class NodeHistory implements AutoCloseable {
     private long lastNanos;
 
     /** @param startNanos not after the first segment; until that the node counts as one without history */
-    public NodeHistory(HostPort node, List<HistoryDownload.Segment> segments, long startNanos) {
+    public NodePast(HostPort node, List<PastDownload.Segment> segments, long startNanos) {
         this.node = node;
         this.segments = segments.iterator();
         this.lastNanos = startNanos;
@@ -59,7 +59,7 @@ public final class NodeHistory implements AutoCloseable {
     }
 
     private void openNext() throws IOException {
-        HistoryDownload.Segment segment = segments.next();
+        PastDownload.Segment segment = segments.next();
         Recording next;
         try {
             next = Recording.open(segment.file());

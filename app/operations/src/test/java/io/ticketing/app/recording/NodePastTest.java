@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.Observed;
 import io.ticketing.app.state.Link;
-import io.ticketing.observer.HistoryDownload;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.PastDownload;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.recording.Block;
 import io.ticketing.recording.RecordedSignal;
@@ -20,7 +20,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class NodeHistoryTest {
+class NodePastTest {
     private static final HostPort NODE = new HostPort("db7", 5325);
     private static final long SHIFT = 1_000;
 
@@ -54,7 +54,7 @@ class NodeHistoryTest {
     }
 
     /** All keys at its start, and a delta at each of the two instants after it. */
-    private HistoryDownload.Segment segment(long start, boolean isDamaged) throws IOException {
+    private PastDownload.Segment segment(long start, boolean isDamaged) throws IOException {
         Path file = Files.write(folder.resolve(start + ".rec"), new RecordingHeader(start, 0).bytes());
         for (long at = start; at <= start + 2; at++) {
             byte[] block = Block.of(
@@ -65,12 +65,12 @@ class NodeHistoryTest {
                     .bytes();
             Files.write(file, isDamaged && at == start + 1 ? new byte[block.length] : block, StandardOpenOption.APPEND);
         }
-        return new HistoryDownload.Segment(file, start + SHIFT);
+        return new PastDownload.Segment(file, start + SHIFT);
     }
 
-    private static List<ObserverSignal> read(HistoryDownload.Segment... segments) throws IOException {
+    private static List<ObserverSignal> read(PastDownload.Segment... segments) throws IOException {
         List<RecordedSignal> entries = new ArrayList<>();
-        try (NodeHistory history = new NodeHistory(NODE, List.of(segments), 0)) {
+        try (NodePast history = new NodePast(NODE, List.of(segments), 0)) {
             while (history.nextNanos() != Long.MAX_VALUE) {
                 entries.add(history.take());
             }

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Copies the history of one server into files, over a connection of its own. Source: {@code docs/observer.md}, history. */
-public final class HistoryDownload {
+public final class PastDownload {
     /** The segment of the moment comes whatever its size; no server has a larger one. */
     private static final long MAX_SEGMENT_BYTES = 512L * 1024 * 1024;
 
@@ -40,7 +40,7 @@ public final class HistoryDownload {
      */
     public record Segment(Path file, long startNanos) {}
 
-    private HistoryDownload(ObserverOptions options, ReadHistory wanted, Path folder) {
+    private PastDownload(ObserverOptions options, ReadHistory wanted, Path folder) {
         this.options = options;
         this.wanted = wanted;
         this.folder = folder;
@@ -55,7 +55,7 @@ public final class HistoryDownload {
      */
     public static List<Segment> read(ObserverOptions options, ReadHistory wanted, Path folder)
             throws IOException, InterruptedException {
-        HistoryDownload download = new HistoryDownload(options, wanted, folder);
+        PastDownload download = new PastDownload(options, wanted, folder);
         try (ObserverClient client =
                 ObserverClient.open(options, ObserverSubscription.figuresOnly(0), download::onSignal)) {
             if (!download.await(download.welcome).getKeepsHistory()) {
