@@ -1,5 +1,7 @@
 package io.ticketing.app.ui.keys;
 
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.names.Names;
 import io.ticketing.app.table.KeyColumns;
@@ -42,7 +44,8 @@ public final class KeysViewModel {
     private final ObjectProperty<@Nullable Key> selectedKey = new SimpleObjectProperty<>();
     private final ObjectProperty<KeyFilter> filter = new SimpleObjectProperty<>(KeyFilter.NONE);
     private final ReadOnlyIntegerWrapper passing = new ReadOnlyIntegerWrapper();
-    private final SteadyRows steady;
+    private final AtomicInteger searches = new AtomicInteger();
+private final SteadyRows steady;
     private final Names names;
     private final WindowClocks clocks;
     private final Executor worker;
@@ -113,7 +116,24 @@ public final class KeysViewModel {
         revealed = action;
     }
 
-    /** The key with the most waiters, whatever the filter. */
+    /** Has the worker look for the first keys that pass the filter and contain a text. Only the newest search is answered. */
+public void search(String part, int most, Consumer<List<Key>> answer) {
+int mine = searches.incrementAndGet();
+KeyFilter wanted = filter.get();
+long now = clocks.shownNanos();
+worker.execute(() -> {
+if (mine == searches.get()) {
+List<Key> found = rowOrder.first(most, wanted.at(now, names).and(row -> row.key().toString().contains(part)));
+fx.execute(() -> {
+if (mine == searches.get()) {
+answer.accept(found);
+}
+});
+}
+});
+}
+
+/** The key with the most waiters, whatever the filter. */
     public Optional<Key> busiest() {
         return rows.all().stream()
                 .max(Comparator.comparingLong(row -> row.state().waiters()))

@@ -1,5 +1,6 @@
 package io.ticketing.app.ui.keys;
 
+import io.ticketing.protocol.Key;
 import io.ticketing.observer.ObservedKey;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -58,7 +59,12 @@ final class RowOrder {
         }
     }
 
-    /** In their order. Valid until the next call. */
+    /** The keys of the first rows that pass. */
+List<Key> first(int most, Predicate<KeyRow> filter) {
+return sorted.stream().filter(filter).limit(most).map(KeyRow::key).toList();
+}
+
+/** In their order. Valid until the next call. */
     List<KeyRow> passing(Predicate<KeyRow> filter) {
         passing.clear();
         sorted.stream().filter(filter).forEachOrdered(passing::add);

@@ -1,5 +1,7 @@
 package io.ticketing.app.ui.palette;
 
+import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import io.ticketing.app.ui.kit.Dialogs;
 import io.ticketing.app.ui.kit.Ems;
 import io.ticketing.app.words.Texts;
@@ -26,21 +28,26 @@ public final class Palette {
 
     private final Texts texts = Texts.beside(Palette.class);
     private final Function<String, List<PaletteCommand>> commands;
-    private final Dialog<ButtonType> dialog = new Dialog<>();
+    private final BiConsumer<String, Consumer<List<PaletteCommand>>> slowCommands;
+private final Dialog<ButtonType> dialog = new Dialog<>();
     private final TextField typed = new TextField();
     private final ListView<PaletteCommand> found = new ListView<>();
+private final Label none = new Label();
+private boolean runsWhenFound;
 
-    private Palette(Function<String, List<PaletteCommand>> commands) {
-        this.commands = commands;
+    private Palette(Function<String, List<PaletteCommand>> commands, BiConsumer<String, Consumer<List<PaletteCommand>>> slowCommands) {
+this.commands = commands;
+this.slowCommands = slowCommands;
     }
 
     /**
      * Opens one.
      *
      * @param commands what there is for a typed text; called again with each change of it
+     * @param slowCommands answers a text that is not blank with more of them, later and on the JavaFX thread
      */
-    public static void show(@Nullable Window owner, Function<String, List<PaletteCommand>> commands) {
-        Palette palette = new Palette(commands);
+    public static void show(@Nullable Window owner, Function<String, List<PaletteCommand>> commands, BiConsumer<String, Consumer<List<PaletteCommand>>> slowCommands) {
+Palette palette = new Palette(commands, slowCommands);
         palette.build(owner);
         palette.search();
         palette.dialog.show();
@@ -61,7 +68,7 @@ public final class Palette {
         found.setFocusTraversable(false);
         Ems.prefWidth(found, WIDTH);
         Ems.prefHeight(found, HEIGHT);
-        found.setPlaceholder(new Label(texts.text("none")));
+        found.setPlaceholder(none);
         found.setCellFactory(_ -> new PaletteCell());
         found.addEventHandler(MouseEvent.MOUSE_CLICKED, this::clicked);
         dialog.getDialogPane().setContent(new VBox(typed, found));
@@ -73,16 +80,41 @@ public final class Palette {
     }
 
     private void search() {
-        found.getItems().setAll(PaletteSearch.find(commands.apply(typed.getText()), typed.getText()));
-        found.getSelectionModel().selectFirst();
-        found.scrollTo(0);
+String text = typed.getText();
+runsWhenFound = false;
+none.setText("");
+found.getItems().setAll(PaletteSearch.find(commands.apply(text), text));
+found.getSelectionModel().selectFirst();
+found.scrollTo(0);
+if (!text.isBlank()) {
+slowCommands.accept(text, more -> {
+if (dialog.isShowing() && text.equals(typed.getText())) {
+append(PaletteSearch.find(more, text));
+}
+});
+}
+}
+
+/** At the end, so that what is chosen does not change just before Enter. */
+private void append(List<PaletteCommand> more) {
+none.setText(texts.text("none"));
+found.getItems().addAll(more);
+if (found.getSelectionModel().isEmpty()) {
+found.getSelectionModel().selectFirst();
+}
+if (runsWhenFound) {
+run();
+}
     }
 
     private void pressed(KeyEvent event) {
         switch (event.getCode()) {
             case DOWN -> found.getSelectionModel().selectNext();
             case UP -> found.getSelectionModel().selectPrevious();
-            case ENTER -> run();
+            case ENTER -> {
+runsWhenFound = found.getItems().isEmpty();
+run();
+}
             case ESCAPE -> dialog.close();
             default -> {
                 return;

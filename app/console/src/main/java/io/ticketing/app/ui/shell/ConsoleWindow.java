@@ -140,7 +140,7 @@ public final class ConsoleWindow extends BorderPane {
     }
 
     private void openPalette() {
-        Palette.show(window(), commands::offer);
+        Palette.show(window(), commands::offer, commands::offerKeys);
     }
 
     /** On the scene, which also hears keys while nothing has the focus. */

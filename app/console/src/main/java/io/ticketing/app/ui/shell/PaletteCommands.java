@@ -1,5 +1,6 @@
 package io.ticketing.app.ui.shell;
 
+import java.util.function.Consumer;
 import io.ticketing.app.ui.keys.KeysViewModel;
 import io.ticketing.app.ui.palette.PaletteCommand;
 import io.ticketing.app.words.Texts;
@@ -27,7 +28,7 @@ final class PaletteCommands {
         this.ofWindow = ofWindow;
     }
 
-    /** All there is now for what was typed. */
+    /** All there is now for what was typed, but for keys. */
     List<PaletteCommand> offer(String typed) {
         List<PaletteCommand> offered = new ArrayList<>();
         Stream<String> former = typed.isBlank() ? Stream.empty() : FormerViews.ids().stream();
@@ -35,9 +36,6 @@ final class PaletteCommands {
                 .ifPresent(feature -> offered.add(show(id, feature))));
         offered.addAll(actions.commands());
         offered.addAll(ofWindow.get());
-        if (!typed.isBlank()) {
-            offered.addAll(keysWith(typed.strip()));
-        }
         return offered;
     }
 
@@ -49,13 +47,9 @@ final class PaletteCommands {
         return new PaletteCommand(title, views.shortcutOf(id), () -> views.open(id));
     }
 
-    private List<PaletteCommand> keysWith(String typed) {
-        return keys.shown().stream()
-                .map(row -> row.key())
-                .filter(key -> key.toString().contains(typed))
-                .limit(MOST_KEYS)
-                .map(this::goTo)
-                .toList();
+    /** Answers later, since there may be a million keys. */
+void offerKeys(String typed, Consumer<List<PaletteCommand>> answer) {
+keys.search(typed.strip(), MOST_KEYS, found -> answer.accept(found.stream().map(this::goTo).toList()));
     }
 
     private PaletteCommand goTo(Key key) {

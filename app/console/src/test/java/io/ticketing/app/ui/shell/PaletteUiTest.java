@@ -1,5 +1,9 @@
 package io.ticketing.app.ui.shell;
 
+import java.util.List;
+import java.util.ArrayList;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.control.TextField;
 import static io.ticketing.app.Observed.SECOND;
 import static io.ticketing.app.Observed.held;
 import static io.ticketing.app.ui.shell.UiRobot.onFx;
@@ -67,7 +71,24 @@ class PaletteUiTest {
     }
 
     @Test
-    void whatIsOffSaysWhyAndDoesNothing(FxRobot robot) {
+    void enterBeforeTheKeysAreSearchedGoesToTheFirstThatIsFound(FxRobot robot) {
+open(robot);
+TextField typed = robot.lookup("#palette-typed").query();
+List<PaletteCommand> atOnce = new ArrayList<>();
+
+robot.interact(() -> {
+typed.setText("der:1");
+typed.setText("ock:A");
+atOnce.addAll(found(robot).getItems());
+typed.fireEvent(new KeyEvent(KeyEvent.KEY_PRESSED, "", "", KeyCode.ENTER, false, false, false, false));
+});
+
+assertThat(atOnce).isEmpty();
+await().until(() -> Key.of("stock:A").equals(onFx(() -> console.window.keys().selectedKeyProperty().get())));
+}
+
+@Test
+void whatIsOffSaysWhyAndDoesNothing(FxRobot robot) {
         open(robot);
         robot.write("force release").type(KeyCode.ENTER);
         UiRobot.settle();
