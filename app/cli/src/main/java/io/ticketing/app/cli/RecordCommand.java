@@ -54,6 +54,7 @@ final class RecordCommand extends BaseCommand {
     private SecondsOption endAfter = new SecondsOption();
 
     private volatile boolean isStopped;
+private boolean hasConnected;
 
     /** What a session reported. */
     private record Reported(HostPort node, ObserverSignal signal) {}
@@ -146,7 +147,7 @@ final class RecordCommand extends BaseCommand {
             }
         }
         takeRest(reports, recorder);
-        return ExitCode.OK;
+        return hasConnected || isStopped ? ExitCode.OK : fail(ExitCode.NO_CONNECTION, "No server was reached, so " + file + " has no keys or events. Find out why with ticketing doctor.");
     }
 
     private ExitCode endFor(long neededBytes) {
@@ -168,6 +169,7 @@ final class RecordCommand extends BaseCommand {
 
     private void take(Reported report, Recorder recorder) throws IOException {
         recorder.accept(report.node(), report.signal());
+hasConnected |= report.signal() instanceof ObserverSignal.Connected;
         tell(report.signal());
     }
 

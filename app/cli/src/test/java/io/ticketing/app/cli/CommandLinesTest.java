@@ -111,7 +111,15 @@ class CommandLinesTest {
     }
 
     @Test
-    void aServerThatIsNotThereIsNoConnection() {
+    void aTimedRecordingThatNeverReachedItsServerIsNoConnection(@TempDir Path empty) {
+server.close();
+
+assertThat(onServer("record", "--seconds", "1", empty.resolve("none.rec").toString())).isEqualTo(ExitCode.NO_CONNECTION.number());
+assertThat(err.toString()).contains("No server was reached");
+}
+
+@Test
+void aServerThatIsNotThereIsNoConnection() {
         server.close();
 
         assertThat(onServer("acquire", "order:42")).isEqualTo(ExitCode.NO_CONNECTION.number());
