@@ -1,5 +1,6 @@
 package io.ticketing.server.raft;
 
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.server.config.ClusterConfig;
 import io.ticketing.server.raft.rpc.PeerMap;
@@ -37,9 +38,7 @@ public final class ClusterAdmin implements AutoCloseable {
     /** Long enough for an election, or for another change to end. */
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    private static final String NO_LEADER =
-            "No node leads, so nothing can be changed. Start the nodes that \"members list\""
-                    + " misses; if a majority is lost for good, see \"members recover --help\".";
+    
 
     private final ClusterConfig cluster;
     private final PeerSecurity security;
@@ -85,10 +84,8 @@ public final class ClusterAdmin implements AutoCloseable {
     }
 
     /** What to say when {@link #list} is empty. */
-    public String whyNobodyAnswers() {
-        return refusals.latest()
-                .orElse("No node of this cluster answers. Check the addresses of their logs, the fingerprint, and where"
-                        + " the nodes have --raft-tls-ca that this command has it too, with a certificate.");
+    public Problem whyNobodyAnswers() {
+return refusals.latest().map(Problem::verbatim).orElse(Problem.of("members.silent"));
     }
 
     /** Hands leadership to the node at this slot. */
@@ -107,7 +104,7 @@ public final class ClusterAdmin implements AutoCloseable {
     /** Takes the node at this slot out for good; it stops by itself. The others must be able to go on without it. */
     public MembershipOutcome remove(int slot) {
         return change(
-                survey -> MemberChecks.ofRemoval(slot, survey),
+                survey -> MemberChecks.ofRemoval(slot, survey).map(Problem::verbatim),
                 leader -> !leader.members().containsKey(slot),
                 (client, before) ->
                         setMembers(client, before, before.stream().filter(peer -> Peers.slotOf(peer.getId()) != slot)));
@@ -117,7 +114,7 @@ public final class ClusterAdmin implements AutoCloseable {
     public MembershipOutcome add(int slot, HostPort raft) {
         RaftPeer added = Peers.peer(slot, raft);
         return change(
-                survey -> MemberChecks.ofAddition(slot, raft, whoIsAt(added), survey),
+                survey -> MemberChecks.ofAddition(slot, raft, whoIsAt(added), survey).map(Problem::verbatim),
                 leader -> leader.members().containsKey(slot),
                 (client, before) -> setMembers(client, before, Stream.concat(before.stream(), Stream.of(added))));
     }
@@ -147,7 +144,7 @@ public final class ClusterAdmin implements AutoCloseable {
 
     /** A reply may be lost with the leader; then the next one shows whether it was done, or is asked again. */
     private MembershipOutcome change(
-            Function<Survey, Optional<String>> refusal, Predicate<SurveyedNode> isDone, Request request) {
+            Function<Survey, Optional<Problem>> refusal, Predicate<SurveyedNode> isDone, Request request) {
         long endNanos = System.nanoTime() + TIMEOUT_NANOS;
         boolean wasAsked = false;
         do {
@@ -172,8 +169,7 @@ public final class ClusterAdmin implements AutoCloseable {
         } while (System.nanoTime() - endNanos < 0 && !Thread.currentThread().isInterrupted());
         return new MembershipOutcome.Failed(
                 wasAsked
-                        ? "The cluster did not do it in time; it may still come. See what is so with \"members list\"."
-                        : NO_LEADER);
+                        ? Problem.of("members.late") : Problem.of("members.leaderless"));
     }
 
     /** Empty if it is not known what became of it. */
@@ -186,8 +182,8 @@ public final class ClusterAdmin implements AutoCloseable {
             // Nodes tell failures by their names, not as objects.
             return OpeningFailure.rootOf(failure).contains(ReconfigurationTimeoutException.class.getName())
                     ? Optional.of(new MembershipOutcome.Failed(
-                            "The leader and the new node do not reach each other, so nothing was changed. Check the"
-                                    + " network between the nodes' logs, and the new node's --peers and certificate."))
+                            Problem.verbatim("The leader and the new node do not reach each other, so nothing was changed. Check the"
+                                    + " network between the nodes' logs, and the new node's --peers and certificate.")))
                     : Optional.empty();
         }
     }

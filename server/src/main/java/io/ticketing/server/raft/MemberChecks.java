@@ -1,5 +1,6 @@
 package io.ticketing.server.raft;
 
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.util.Optional;
 import java.util.Set;
@@ -11,20 +12,19 @@ final class MemberChecks {
 
     private MemberChecks() {}
 
-    static Optional<String> ofTransfer(int slot, Survey cluster) {
+    static Optional<Problem> ofTransfer(int slot, Survey cluster) {
         if (!cluster.members().containsKey(slot)) {
             return noSuchMember(slot, cluster);
         }
         return cluster.votersAmong(Set.of(slot)) == 0
-                ? Optional.of("The node at slot " + slot
-                        + " cannot lead: it does not answer, or has not caught up. See \"members list\".")
+                ? Optional.of(Problem.of("members.unfit", slot))
                 : Optional.empty();
     }
 
     static Optional<String> ofRemoval(int slot, Survey cluster) {
         Set<Integer> left = new TreeSet<>(cluster.members().keySet());
         if (!left.remove(slot)) {
-            return noSuchMember(slot, cluster);
+            return noSuchMember(slot, cluster).map(Problem::toString);
         }
         if (left.isEmpty()) {
             return Optional.of("The node at slot " + slot + " is the last member; stop it instead.");
@@ -36,9 +36,8 @@ final class MemberChecks {
                 : Optional.empty();
     }
 
-    private static Optional<String> noSuchMember(int slot, Survey cluster) {
-        return Optional.of("There is no node at slot " + slot + "; the members are "
-                + cluster.members().keySet() + ".");
+    private static Optional<Problem> noSuchMember(int slot, Survey cluster) {
+return Optional.of(Problem.of("members.unknown", slot, cluster.members().keySet()));
     }
 
     /** @param there who answers at the address */

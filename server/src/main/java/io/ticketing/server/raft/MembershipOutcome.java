@@ -1,5 +1,6 @@
 package io.ticketing.server.raft;
 
+import io.ticketing.problem.Problem;
 /** What became of a change. */
 public sealed interface MembershipOutcome {
     /** It is done: a majority has it. */
@@ -8,7 +9,7 @@ public sealed interface MembershipOutcome {
     /**
      * It is not done, or nobody knows.
      *
-     * @param sentence what happened, and the next move
+     * @param problem what happened, and the next move
      */
-    record Failed(String sentence) implements MembershipOutcome {}
+    record Failed(Problem problem) implements MembershipOutcome {}
 }

@@ -79,7 +79,7 @@ final class MembershipTest {
     @Test
     void aSlotThatIsTakenIsNotGivenAway() {
         assertThat(admin.add(1, cluster.raftAddress(1)))
-                .isInstanceOfSatisfying(MembershipOutcome.Failed.class, failed -> assertThat(failed.sentence())
+                .isInstanceOfSatisfying(MembershipOutcome.Failed.class, failed -> assertThat(failed.problem().toString())
                         .contains("members remove"));
     }
 
@@ -152,7 +152,7 @@ final class MembershipTest {
 
     private static void assertRefused(MembershipOutcome outcome, String words) {
         assertThat(outcome)
-                .isInstanceOfSatisfying(MembershipOutcome.Failed.class, failed -> assertThat(failed.sentence())
+                .isInstanceOfSatisfying(MembershipOutcome.Failed.class, failed -> assertThat(failed.problem().toString())
                         .contains(words));
     }
 }

@@ -75,13 +75,13 @@ final class PeerTlsTest {
             try (ClusterAdmin members =
                     ClusterAdmin.of(ClusterConfigs.withPeerTls(cluster.placeOf(0), Optional.empty()))) {
                 assertThat(members.list()).isEmpty();
-                assertThat(members.whyNobodyAnswers()).contains("--raft-tls-ca");
+                assertThat(members.whyNobodyAnswers().toString()).contains("--raft-tls-ca");
             }
             assertThat(refusals("comes without TLS")).hasSize(TestCluster.SIZE);
             try (ClusterAdmin members = ClusterAdmin.of(
                     ClusterConfigs.withPeerTls(cluster.placeOf(0), Optional.of(ofAnotherAuthority())))) {
                 assertThat(members.list()).isEmpty();
-                assertThat(members.whyNobodyAnswers())
+                assertThat(members.whyNobodyAnswers().toString())
                         .startsWith("The node at 127.0.0.1:")
                         .contains("an authority that is not trusted here");
             }

@@ -1,5 +1,6 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.AddressText;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.server.config.ClusterConfig;
@@ -56,7 +57,7 @@ final class MembersCommand extends BaseCommand {
             List<Member> members = admin.list();
             members.forEach(
                     member -> words().line("slot " + member.slot() + "  " + member.raft() + "  " + roleOf(member)));
-            return members.isEmpty() ? fail(ExitCode.NO_CONNECTION, admin.whyNobodyAnswers()) : ExitCode.OK;
+            return members.isEmpty() ? fail(ExitCode.NO_CONNECTION, admin.whyNobodyAnswers().toString()) : ExitCode.OK;
         });
     }
 
@@ -127,7 +128,7 @@ final class MembersCommand extends BaseCommand {
 
     private ExitCode tell(MembershipOutcome outcome, String done) {
         return switch (outcome) {
-            case MembershipOutcome.Failed(String sentence) -> fail(ExitCode.UNKNOWN, sentence);
+            case MembershipOutcome.Failed(Problem problem) -> fail(ExitCode.UNKNOWN, problem.toString());
             case MembershipOutcome.Done _ -> {
                 words().line(done);
                 yield ExitCode.OK;

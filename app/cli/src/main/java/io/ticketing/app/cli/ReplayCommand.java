@@ -119,7 +119,7 @@ final class ReplayCommand extends BaseCommand {
             }
             throw wrong("Cannot read on: "
                     + Objects.requireNonNull(changed.getCause()).getMessage()
-                    + ". Do not write to a recording that is read.");
+                    + ". Take a copy that is whole, and that nothing writes to.");
         } catch (IOException unreadable) {
             throw wrong(String.valueOf(unreadable.getMessage()));
         }

@@ -71,12 +71,12 @@ public final class Transfers {
             int successor = successor(members, leaderSlot)
                     .orElseThrow(() -> new ProblemException(
                             members.isEmpty()
-                                    ? Problem.verbatim(admin.whyNobodyAnswers())
+                                    ? admin.whyNobodyAnswers()
                                     : AppProblem.of("cluster.noheir")));
             List<Long> askedNanos = new ArrayList<>();
             if (admin.transferTo(successor, () -> askedNanos.add(System.nanoTime()))
-                    instanceof MembershipOutcome.Failed(String sentence)) {
-                throw new IOException(sentence);
+                    instanceof MembershipOutcome.Failed(Problem problem)) {
+                throw new ProblemException(problem);
             }
             return askedNanos.getFirst();
         }
