@@ -1,8 +1,7 @@
 package io.ticketing.recording;
 
-import java.io.InputStream;
-import io.ticketing.problem.ProblemException;
 import io.ticketing.problem.Problem;
+import io.ticketing.problem.ProblemException;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
@@ -10,6 +9,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,12 +36,12 @@ public record Block(boolean isWhole, long firstNanos, long lastNanos, long wallM
     public static final int MAX_BODY_BYTES = 256 * 1024 * 1024;
 
     /** No block inflates to more. A million keys take some 120 MB, and 2.4 GB if all are of the longest and in the largest sets. */
-private static final long MAX_INFLATED_MIB = 4_096;
+    private static final long MAX_INFLATED_MIB = 4_096;
 
-/** Deflate cannot pack more bytes into one. */
-private static final long MAX_INFLATION = 1_032;
+    /** Deflate cannot pack more bytes into one. */
+    private static final long MAX_INFLATION = 1_032;
 
-/** Of these entries, at least one. */
+    /** Of these entries, at least one. */
     public static Block of(boolean isWhole, long wallMillis, List<RecordedSignal> entries) {
         return new Block(
                 isWhole,
@@ -85,8 +85,8 @@ private static final long MAX_INFLATION = 1_032;
      *
      * @throws ProblemException if its entries inflate to more than 4,096 MiB
      */
-public static Block read(byte[] body, long shiftNanos) throws IOException {
-requireInflatedAtMost(body, MAX_INFLATED_MIB);
+    public static Block read(byte[] body, long shiftNanos) throws IOException {
+        requireInflatedAtMost(body, MAX_INFLATED_MIB);
         DataInputStream head = new DataInputStream(new ByteArrayInputStream(body));
         boolean isWhole = head.readBoolean();
         long first = head.readLong() + shiftNanos;
@@ -107,23 +107,24 @@ requireInflatedAtMost(body, MAX_INFLATED_MIB);
     }
 
     /** In a pass of its own that keeps nothing: entries would fill the heap before they reached the limit. */
-static void requireInflatedAtMost(byte[] body, long mebibytes) throws IOException {
-long left = mebibytes * 1024 * 1024;
-if (body.length * MAX_INFLATION <= left) {
-return;
-}
-byte[] buffer = new byte[BUFFER_BYTES];
-try (InputStream inflated = new InflaterInputStream(new ByteArrayInputStream(body, BODY_HEAD_BYTES, body.length - BODY_HEAD_BYTES))) {
-for (int read = inflated.read(buffer); read >= 0; read = inflated.read(buffer)) {
-left -= read;
-if (left < 0) {
-throw new ProblemException(Problem.of("block.large", mebibytes));
-}
-}
-}
-}
+    static void requireInflatedAtMost(byte[] body, long mebibytes) throws IOException {
+        long left = mebibytes * 1024 * 1024;
+        if (body.length * MAX_INFLATION <= left) {
+            return;
+        }
+        byte[] buffer = new byte[BUFFER_BYTES];
+        try (InputStream inflated = new InflaterInputStream(
+                new ByteArrayInputStream(body, BODY_HEAD_BYTES, body.length - BODY_HEAD_BYTES))) {
+            for (int read = inflated.read(buffer); read >= 0; read = inflated.read(buffer)) {
+                left -= read;
+                if (left < 0) {
+                    throw new ProblemException(Problem.of("block.large", mebibytes));
+                }
+            }
+        }
+    }
 
-/** CRC32C of what remains in the buffer. */
+    /** CRC32C of what remains in the buffer. */
     public static int checksum(ByteBuffer body) {
         CRC32C sum = new CRC32C();
         sum.update(body);

@@ -38,8 +38,6 @@ public final class ClusterAdmin implements AutoCloseable {
     /** Long enough for an election, or for another change to end. */
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    
-
     private final ClusterConfig cluster;
     private final PeerSecurity security;
     private final Refusals refusals;
@@ -85,7 +83,7 @@ public final class ClusterAdmin implements AutoCloseable {
 
     /** What to say when {@link #list} is empty. */
     public Problem whyNobodyAnswers() {
-return refusals.latest().map(Problem::verbatim).orElse(Problem.of("members.silent"));
+        return refusals.latest().map(Problem::verbatim).orElse(Problem.of("members.silent"));
     }
 
     /** Hands leadership to the node at this slot. */
@@ -114,7 +112,8 @@ return refusals.latest().map(Problem::verbatim).orElse(Problem.of("members.silen
     public MembershipOutcome add(int slot, HostPort raft) {
         RaftPeer added = Peers.peer(slot, raft);
         return change(
-                survey -> MemberChecks.ofAddition(slot, raft, whoIsAt(added), survey).map(Problem::verbatim),
+                survey -> MemberChecks.ofAddition(slot, raft, whoIsAt(added), survey)
+                        .map(Problem::verbatim),
                 leader -> leader.members().containsKey(slot),
                 (client, before) -> setMembers(client, before, Stream.concat(before.stream(), Stream.of(added))));
     }
@@ -167,9 +166,7 @@ return refusals.latest().map(Problem::verbatim).orElse(Problem.of("members.silen
             }
             LockSupport.parkNanos(PAUSE_NANOS);
         } while (System.nanoTime() - endNanos < 0 && !Thread.currentThread().isInterrupted());
-        return new MembershipOutcome.Failed(
-                wasAsked
-                        ? Problem.of("members.late") : Problem.of("members.leaderless"));
+        return new MembershipOutcome.Failed(wasAsked ? Problem.of("members.late") : Problem.of("members.leaderless"));
     }
 
     /** Empty if it is not known what became of it. */
@@ -181,8 +178,8 @@ return refusals.latest().map(Problem::verbatim).orElse(Problem.of("members.silen
         } catch (IOException failure) {
             // Nodes tell failures by their names, not as objects.
             return OpeningFailure.rootOf(failure).contains(ReconfigurationTimeoutException.class.getName())
-                    ? Optional.of(new MembershipOutcome.Failed(
-                            Problem.verbatim("The leader and the new node do not reach each other, so nothing was changed. Check the"
+                    ? Optional.of(new MembershipOutcome.Failed(Problem.verbatim(
+                            "The leader and the new node do not reach each other, so nothing was changed. Check the"
                                     + " network between the nodes' logs, and the new node's --peers and certificate.")))
                     : Optional.empty();
         }

@@ -37,7 +37,7 @@ final class MemberChecks {
     }
 
     private static Optional<Problem> noSuchMember(int slot, Survey cluster) {
-return Optional.of(Problem.of("members.unknown", slot, cluster.members().keySet()));
+        return Optional.of(Problem.of("members.unknown", slot, cluster.members().keySet()));
     }
 
     /** @param there who answers at the address */

@@ -1,6 +1,7 @@
 package io.ticketing.server.raft;
 
 import io.ticketing.problem.Problem;
+
 /** What became of a change. */
 public sealed interface MembershipOutcome {
     /** It is done: a majority has it. */

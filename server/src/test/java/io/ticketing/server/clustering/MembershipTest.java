@@ -79,8 +79,9 @@ final class MembershipTest {
     @Test
     void aSlotThatIsTakenIsNotGivenAway() {
         assertThat(admin.add(1, cluster.raftAddress(1)))
-                .isInstanceOfSatisfying(MembershipOutcome.Failed.class, failed -> assertThat(failed.problem().toString())
-                        .contains("members remove"));
+                .isInstanceOfSatisfying(
+                        MembershipOutcome.Failed.class,
+                        failed -> assertThat(failed.problem().toString()).contains("members remove"));
     }
 
     @Test
@@ -151,8 +152,8 @@ final class MembershipTest {
     }
 
     private static void assertRefused(MembershipOutcome outcome, String words) {
-        assertThat(outcome)
-                .isInstanceOfSatisfying(MembershipOutcome.Failed.class, failed -> assertThat(failed.problem().toString())
-                        .contains(words));
+        assertThat(outcome).isInstanceOfSatisfying(MembershipOutcome.Failed.class, failed -> assertThat(
+                        failed.problem().toString())
+                .contains(words));
     }
 }

@@ -57,7 +57,9 @@ final class MembersCommand extends BaseCommand {
             List<Member> members = admin.list();
             members.forEach(
                     member -> words().line("slot " + member.slot() + "  " + member.raft() + "  " + roleOf(member)));
-            return members.isEmpty() ? fail(ExitCode.NO_CONNECTION, admin.whyNobodyAnswers().toString()) : ExitCode.OK;
+            return members.isEmpty()
+                    ? fail(ExitCode.NO_CONNECTION, admin.whyNobodyAnswers().toString())
+                    : ExitCode.OK;
         });
     }
 

@@ -54,7 +54,7 @@ final class RecordCommand extends BaseCommand {
     private SecondsOption endAfter = new SecondsOption();
 
     private volatile boolean isStopped;
-private boolean hasConnected;
+    private boolean hasConnected;
 
     /** What a session reported. */
     private record Reported(HostPort node, ObserverSignal signal) {}
@@ -147,7 +147,12 @@ private boolean hasConnected;
             }
         }
         takeRest(reports, recorder);
-        return hasConnected || isStopped ? ExitCode.OK : fail(ExitCode.NO_CONNECTION, "No server was reached, so " + file + " has no keys or events. Find out why with ticketing doctor.");
+        return hasConnected || isStopped
+                ? ExitCode.OK
+                : fail(
+                        ExitCode.NO_CONNECTION,
+                        "No server was reached, so " + file
+                                + " has no keys or events. Find out why with ticketing doctor.");
     }
 
     private ExitCode endFor(long neededBytes) {
@@ -169,7 +174,7 @@ private boolean hasConnected;
 
     private void take(Reported report, Recorder recorder) throws IOException {
         recorder.accept(report.node(), report.signal());
-hasConnected |= report.signal() instanceof ObserverSignal.Connected;
+        hasConnected |= report.signal() instanceof ObserverSignal.Connected;
         tell(report.signal());
     }
 

@@ -112,14 +112,16 @@ class CommandLinesTest {
 
     @Test
     void aTimedRecordingThatNeverReachedItsServerIsNoConnection(@TempDir Path empty) {
-server.close();
+        server.close();
 
-assertThat(onServer("record", "--seconds", "1", empty.resolve("none.rec").toString())).isEqualTo(ExitCode.NO_CONNECTION.number());
-assertThat(err.toString()).contains("No server was reached");
-}
+        assertThat(onServer(
+                        "record", "--seconds", "1", empty.resolve("none.rec").toString()))
+                .isEqualTo(ExitCode.NO_CONNECTION.number());
+        assertThat(err.toString()).contains("No server was reached");
+    }
 
-@Test
-void aServerThatIsNotThereIsNoConnection() {
+    @Test
+    void aServerThatIsNotThereIsNoConnection() {
         server.close();
 
         assertThat(onServer("acquire", "order:42")).isEqualTo(ExitCode.NO_CONNECTION.number());

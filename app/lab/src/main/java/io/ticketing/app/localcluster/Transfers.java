@@ -70,9 +70,7 @@ public final class Transfers {
             List<Member> members = admin.list();
             int successor = successor(members, leaderSlot)
                     .orElseThrow(() -> new ProblemException(
-                            members.isEmpty()
-                                    ? admin.whyNobodyAnswers()
-                                    : AppProblem.of("cluster.noheir")));
+                            members.isEmpty() ? admin.whyNobodyAnswers() : AppProblem.of("cluster.noheir")));
             List<Long> askedNanos = new ArrayList<>();
             if (admin.transferTo(successor, () -> askedNanos.add(System.nanoTime()))
                     instanceof MembershipOutcome.Failed(Problem problem)) {

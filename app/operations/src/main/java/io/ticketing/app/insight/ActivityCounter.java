@@ -4,6 +4,7 @@ import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.ToLongFunction;
@@ -21,10 +22,13 @@ final class ActivityCounter {
     private final SlidingWindow<Sums> window = new SlidingWindow<>(SLOTS * SLOT_NANOS, SLOTS, Sums::new);
     private final ArrayDeque<Marker> markers = new ArrayDeque<>();
     private final Coverage coverage;
+    private long partialUntilNanos = Long.MIN_VALUE;
 
     private static final class Sums {
         long waitedNanos;
         long heldNanos;
+        long reportedHeldNanos;
+        long reportedNanos;
         long grants;
         long refusals;
     }
@@ -55,6 +59,19 @@ final class ActivityCounter {
                 (sums, nanos) -> sums.heldNanos += keys * nanos);
     }
 
+    /** The server's own count over a span. */
+    void reportedHeld(long keys, long fromNanos, long toNanos) {
+        window.spread(fromNanos, toNanos, (sums, nanos) -> {
+            sums.reportedHeldNanos += keys * nanos;
+            sums.reportedNanos += nanos;
+        });
+    }
+
+    /** Keys are left out now, and with them holds that began at any time before: up to here only the server's count is right. */
+    void partialAt(long nowNanos) {
+        partialUntilNanos = nowNanos;
+    }
+
     void mark(Marker marker) {
         markers.addLast(marker);
         if (markers.size() > MAX_MARKERS) {
@@ -75,12 +92,24 @@ final class ActivityCounter {
         }
         return new Activity(
                 waiting.with(sums -> sums.waitedNanos, 0),
-                held.with(sums -> sums.heldNanos, 0),
+                withReported(held.with(sums -> sums.heldNanos, 0), nowNanos),
                 new Reading(nowNanos).with(sums -> sums.grants * SECOND, SECOND),
                 new Reading(nowNanos).with(sums -> sums.refusals * SECOND, SECOND),
                 markers.stream()
                         .filter(marker -> marker.atNanos() >= window.beginNanos(nowNanos))
                         .toList());
+    }
+
+    private Series withReported(Series held, long nowNanos) {
+        List<Sums> slots = window.upTo(nowNanos);
+        List<Double> values = new ArrayList<>(held.values());
+        for (int slot = 0; slot < values.size() && held.fromNanos() + slot * SLOT_NANOS <= partialUntilNanos; slot++) {
+            Sums sums = slots.get(slot);
+            if (sums.reportedNanos > 0) {
+                values.set(slot, sums.reportedHeldNanos / (double) sums.reportedNanos);
+            }
+        }
+        return new Series(held.fromNanos(), SLOT_NANOS, List.copyOf(values));
     }
 
     /** One series in the making. What goes on is noted only in the slot where it began, since there may be 100,000 of them. */

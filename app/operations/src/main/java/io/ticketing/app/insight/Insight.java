@@ -5,6 +5,7 @@ import io.ticketing.app.state.Changes;
 import io.ticketing.app.state.KeyMirror;
 import io.ticketing.app.state.RequestEntry;
 import io.ticketing.app.state.RequestStatus;
+import io.ticketing.app.state.ServerFacts;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
@@ -27,6 +28,9 @@ public final class Insight {
     private static final long NANOS_PER_MILLI = 1_000_000L;
     /** State and events come by streams of their own; after this time they have met. */
     private static final long SETTLED_NANOS = 2 * SECOND;
+
+    /** The smallest history keeps more keys than this; below it, a total that differs is only ahead of the keys. */
+    private static final int ALWAYS_KEPT_KEYS = 1_000;
 
     private final Limits limits;
     private final TimeLine timeLine;
@@ -60,6 +64,11 @@ public final class Insight {
     private long missed;
 
     private long lastNanos;
+    private int keysLeftOut;
+    private @Nullable Reported reported;
+
+    /** How many keys had a holder, by the server's figures. */
+    private record Reported(long held, long atNanos) {}
 
     /** What is counted once a second. */
     private record Counted(
@@ -91,6 +100,7 @@ public final class Insight {
             otherSource(changes.newSource(), nowNanos);
         }
         keys.apply(changes);
+        keysLeftOut = 0;
         if (changes.replaceAll() || !changes.keys().isEmpty() || !changes.gone().isEmpty()) {
             stateNanos = nowNanos;
         }
@@ -106,6 +116,22 @@ public final class Insight {
             lag.came(lastNanos, nowNanos);
         } else if (changes.replaceAll() && events > 0) {
             lag.stateRead(nowNanos);
+        }
+    }
+
+    /** Takes the server's totals after each step of a past, which of a large table has only the contended keys. */
+    public void acceptTotals(ServerFacts facts, boolean isHeard, long nowNanos) {
+        if (reported != null) {
+            activity.reportedHeld(reported.held(), reported.atNanos(), nowNanos);
+        }
+        reported = isHeard
+                ? new Reported(
+                        (long) facts.figures().getHeld() + facts.figures().getExpired(), nowNanos)
+                : null;
+        int known = keys.all().size();
+        if (isHeard && known == keys.contended().size() && facts.keysInAll() > Math.max(known, ALWAYS_KEPT_KEYS)) {
+            keysLeftOut = facts.keysInAll() - known;
+            activity.partialAt(nowNanos);
         }
     }
 
@@ -150,6 +176,7 @@ public final class Insight {
         timeLine.clear();
         lag.clear();
         counted = null;
+        reported = null;
         hasSource = false;
         leaderSinceNanos = Long.MIN_VALUE;
         events = 0;
@@ -322,7 +349,8 @@ public final class Insight {
                 figures.rows(),
                 events,
                 missed,
-                new InsightSnapshot.LeftOut(contention.leftOut(query.grouping()), queues.leftOut(), holds.dropped()),
+                new InsightSnapshot.LeftOut(
+                        contention.leftOut(query.grouping()), queues.leftOut(), holds.dropped(), keysLeftOut),
                 graph.build(queues, keys, !lag.isApart(nowNanos), nowNanos),
                 fairness.report(),
                 timeLine.snapshot(focus -> lasting(focus, nowNanos), open, nowNanos, clock),
@@ -381,11 +409,20 @@ public final class Insight {
         waits.forEach(wait -> endUnseen(wait, coverage.latestEnd(wait.sinceNanos(), nowNanos)));
         for (ObservedEvent grant : List.copyOf(holds.values())) {
             boolean settled = isSettled(grant.atNanos(), nowNanos);
-            if (settled && keys.token(grant.keys().getFirst()) != grant.fencingToken()) {
+            if (settled
+                    && !isLeftOut(grant, nowNanos)
+                    && keys.token(grant.keys().getFirst()) != grant.fencingToken()) {
                 holds.remove(grant.fencingToken());
                 addHold(Bar.from(grant, coverage.latestEnd(grant.atNanos(), nowNanos), Bar.Ending.NOT_SEEN, 0));
             }
         }
+    }
+
+    /** A key that a past does not keep is still held, unless the end may be among missed events. */
+    private boolean isLeftOut(ObservedEvent grant, long nowNanos) {
+        return keysLeftOut > 0
+                && !keys.all().containsKey(grant.keys().getFirst())
+                && grant.atNanos() >= coverage.unbrokenSinceNanos(nowNanos);
     }
 
     private void endUnseen(Wait wait, long atNanos) {

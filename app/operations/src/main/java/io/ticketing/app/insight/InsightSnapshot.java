@@ -38,7 +38,7 @@ public record InsightSnapshot(
             List.of(),
             0,
             0,
-            new LeftOut(0, 0, 0),
+            new LeftOut(0, 0, 0, 0),
             WaitGraph.NONE,
             FairnessReport.NONE,
             TimeLineSnapshot.NONE,
@@ -53,6 +53,7 @@ public record InsightSnapshot(
      * @param figures subjects whose figures were, of the grouping that is looked at
      * @param waits that were not followed
      * @param holds that were not followed to their end
+     * @param keys that the server had at this moment of its past and did not keep
      */
-    public record LeftOut(long figures, long waits, long holds) {}
+    public record LeftOut(long figures, long waits, long holds, int keys) {}
 }

@@ -247,8 +247,8 @@ public final class Recording implements AutoCloseable {
     private List<RecordedSignal> entries(byte[] body, Scan.Place place, long shiftNanos) throws ProblemException {
         try {
             return Block.read(body, shiftNanos).entries();
-} catch (ProblemException tooLarge) {
-throw tooLarge;
+        } catch (ProblemException tooLarge) {
+            throw tooLarge;
         } catch (IOException unreadable) {
             throw new ProblemException(AppProblem.of("recording.block", place.begin()), unreadable);
         }

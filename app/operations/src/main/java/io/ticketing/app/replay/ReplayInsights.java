@@ -72,6 +72,7 @@ public final class ReplayInsights {
                 && state.link() instanceof Link.Lost lost
                 && lost.reason().equals(Link.NO_PAST);
         insight.accept(changes, nowNanos);
+        insight.acceptTotals(state.facts(), state.link().isLive(), nowNanos);
         insight.pass(nowNanos);
         // What a recording begins with comes at one instant, and the server was heard before: no new connection.
         if (nowNanos != begunNanos || state.link().isLive()) {

@@ -4,6 +4,7 @@ import static io.ticketing.app.Observed.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.EventScript;
+import io.ticketing.app.Observed;
 import io.ticketing.app.insight.Bar;
 import io.ticketing.app.insight.Series;
 import io.ticketing.app.insight.Subject;
@@ -12,6 +13,7 @@ import io.ticketing.app.state.Link;
 import io.ticketing.app.state.Store;
 import io.ticketing.app.state.Target;
 import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import java.util.List;
@@ -63,6 +65,40 @@ class ReplayInsightsTest {
         assertThat(held.values().get((int) ((stopped + 45 * SECOND - held.fromNanos()) / held.slotNanos())))
                 .isNaN();
         assertThat(outcomes()).containsExactly(Bar.Ending.NOT_SEEN);
+    }
+
+    @Test
+    void aPastOfOnlyContendedKeysChartsTheServersCountAlsoForTheTimeBefore() {
+        hear(new ObserverSignal.Snapshot(List.of(Observed.held("k", 5, now + 60 * SECOND)), 1, now));
+        reportHeld(1, 5);
+        assertThat(insights.insight().leftOut().keys()).isZero();
+
+        hear(new ObserverSignal.Delta(List.of(), List.of(Key.of("k")), 200_000, 1, now));
+        reportHeld(200_000, 5);
+        reportHeld(150_000, 5);
+        assertThat(insights.insight().leftOut().keys()).isEqualTo(200_000);
+
+        hear(new ObserverSignal.Delta(List.of(), List.of(), 0, 2, now));
+        reportHeld(0, 5);
+        assertThat(insights.insight().leftOut().keys()).isZero();
+        assertThat(insights.insight().activity().held().values()).endsWith(Double.NaN, 1.0, 200_000.0, 150_000.0, 0.0);
+    }
+
+    @Test
+    void aHoldDoesNotEndBecauseThePastLeavesItsKeyOut() {
+        hear(new ObserverSignal.Events(new EventScript(now).granted(1, 5, "k").take(), 0));
+        hear(new ObserverSignal.Snapshot(List.of(), 200_000, now));
+        pass(20);
+
+        assertThat(outcomes()).containsExactly(Bar.Ending.LASTS);
+    }
+
+    private void reportHeld(int keys, int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            hear(new ObserverSignal.Figures(
+                    NodeFigures.newBuilder().setHeld(keys).build(), now));
+            pass(1);
+        }
     }
 
     private void hear(ObserverSignal signal) {

@@ -1,7 +1,5 @@
 package io.ticketing.app.ui.keys;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.names.Names;
 import io.ticketing.app.table.KeyColumns;
@@ -13,6 +11,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyIntegerProperty;
 import javafx.beans.property.ReadOnlyIntegerWrapper;
@@ -45,7 +45,7 @@ public final class KeysViewModel {
     private final ObjectProperty<KeyFilter> filter = new SimpleObjectProperty<>(KeyFilter.NONE);
     private final ReadOnlyIntegerWrapper passing = new ReadOnlyIntegerWrapper();
     private final AtomicInteger searches = new AtomicInteger();
-private final SteadyRows steady;
+    private final SteadyRows steady;
     private final Names names;
     private final WindowClocks clocks;
     private final Executor worker;
@@ -117,23 +117,25 @@ private final SteadyRows steady;
     }
 
     /** Has the worker look for the first keys that pass the filter and contain a text. Only the newest search is answered. */
-public void search(String part, int most, Consumer<List<Key>> answer) {
-int mine = searches.incrementAndGet();
-KeyFilter wanted = filter.get();
-long now = clocks.shownNanos();
-worker.execute(() -> {
-if (mine == searches.get()) {
-List<Key> found = rowOrder.first(most, wanted.at(now, names).and(row -> row.key().toString().contains(part)));
-fx.execute(() -> {
-if (mine == searches.get()) {
-answer.accept(found);
-}
-});
-}
-});
-}
+    public void search(String part, int most, Consumer<List<Key>> answer) {
+        int mine = searches.incrementAndGet();
+        KeyFilter wanted = filter.get();
+        long now = clocks.shownNanos();
+        worker.execute(() -> {
+            if (mine == searches.get()) {
+                List<Key> found = rowOrder.first(
+                        most,
+                        wanted.at(now, names).and(row -> row.key().toString().contains(part)));
+                fx.execute(() -> {
+                    if (mine == searches.get()) {
+                        answer.accept(found);
+                    }
+                });
+            }
+        });
+    }
 
-/** The key with the most waiters, whatever the filter. */
+    /** The key with the most waiters, whatever the filter. */
     public Optional<Key> busiest() {
         return rows.all().stream()
                 .max(Comparator.comparingLong(row -> row.state().waiters()))

@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.keys;
 
-import io.ticketing.protocol.Key;
 import io.ticketing.observer.ObservedKey;
+import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -60,11 +60,11 @@ final class RowOrder {
     }
 
     /** The keys of the first rows that pass. */
-List<Key> first(int most, Predicate<KeyRow> filter) {
-return sorted.stream().filter(filter).limit(most).map(KeyRow::key).toList();
-}
+    List<Key> first(int most, Predicate<KeyRow> filter) {
+        return sorted.stream().filter(filter).limit(most).map(KeyRow::key).toList();
+    }
 
-/** In their order. Valid until the next call. */
+    /** In their order. Valid until the next call. */
     List<KeyRow> passing(Predicate<KeyRow> filter) {
         passing.clear();
         sorted.stream().filter(filter).forEachOrdered(passing::add);

@@ -1,11 +1,11 @@
 package io.ticketing.app.ui.palette;
 
-import java.util.function.Consumer;
-import java.util.function.BiConsumer;
 import io.ticketing.app.ui.kit.Dialogs;
 import io.ticketing.app.ui.kit.Ems;
 import io.ticketing.app.words.Texts;
 import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import javafx.event.EventTarget;
 import javafx.scene.control.ButtonType;
@@ -29,15 +29,17 @@ public final class Palette {
     private final Texts texts = Texts.beside(Palette.class);
     private final Function<String, List<PaletteCommand>> commands;
     private final BiConsumer<String, Consumer<List<PaletteCommand>>> slowCommands;
-private final Dialog<ButtonType> dialog = new Dialog<>();
+    private final Dialog<ButtonType> dialog = new Dialog<>();
     private final TextField typed = new TextField();
     private final ListView<PaletteCommand> found = new ListView<>();
-private final Label none = new Label();
-private boolean runsWhenFound;
+    private final Label none = new Label();
+    private boolean runsWhenFound;
 
-    private Palette(Function<String, List<PaletteCommand>> commands, BiConsumer<String, Consumer<List<PaletteCommand>>> slowCommands) {
-this.commands = commands;
-this.slowCommands = slowCommands;
+    private Palette(
+            Function<String, List<PaletteCommand>> commands,
+            BiConsumer<String, Consumer<List<PaletteCommand>>> slowCommands) {
+        this.commands = commands;
+        this.slowCommands = slowCommands;
     }
 
     /**
@@ -46,8 +48,11 @@ this.slowCommands = slowCommands;
      * @param commands what there is for a typed text; called again with each change of it
      * @param slowCommands answers a text that is not blank with more of them, later and on the JavaFX thread
      */
-    public static void show(@Nullable Window owner, Function<String, List<PaletteCommand>> commands, BiConsumer<String, Consumer<List<PaletteCommand>>> slowCommands) {
-Palette palette = new Palette(commands, slowCommands);
+    public static void show(
+            @Nullable Window owner,
+            Function<String, List<PaletteCommand>> commands,
+            BiConsumer<String, Consumer<List<PaletteCommand>>> slowCommands) {
+        Palette palette = new Palette(commands, slowCommands);
         palette.build(owner);
         palette.search();
         palette.dialog.show();
@@ -80,31 +85,31 @@ Palette palette = new Palette(commands, slowCommands);
     }
 
     private void search() {
-String text = typed.getText();
-runsWhenFound = false;
-none.setText("");
-found.getItems().setAll(PaletteSearch.find(commands.apply(text), text));
-found.getSelectionModel().selectFirst();
-found.scrollTo(0);
-if (!text.isBlank()) {
-slowCommands.accept(text, more -> {
-if (dialog.isShowing() && text.equals(typed.getText())) {
-append(PaletteSearch.find(more, text));
-}
-});
-}
-}
+        String text = typed.getText();
+        runsWhenFound = false;
+        none.setText("");
+        found.getItems().setAll(PaletteSearch.find(commands.apply(text), text));
+        found.getSelectionModel().selectFirst();
+        found.scrollTo(0);
+        if (!text.isBlank()) {
+            slowCommands.accept(text, more -> {
+                if (dialog.isShowing() && text.equals(typed.getText())) {
+                    append(PaletteSearch.find(more, text));
+                }
+            });
+        }
+    }
 
-/** At the end, so that what is chosen does not change just before Enter. */
-private void append(List<PaletteCommand> more) {
-none.setText(texts.text("none"));
-found.getItems().addAll(more);
-if (found.getSelectionModel().isEmpty()) {
-found.getSelectionModel().selectFirst();
-}
-if (runsWhenFound) {
-run();
-}
+    /** At the end, so that what is chosen does not change just before Enter. */
+    private void append(List<PaletteCommand> more) {
+        none.setText(texts.text("none"));
+        found.getItems().addAll(more);
+        if (found.getSelectionModel().isEmpty()) {
+            found.getSelectionModel().selectFirst();
+        }
+        if (runsWhenFound) {
+            run();
+        }
     }
 
     private void pressed(KeyEvent event) {
@@ -112,9 +117,9 @@ run();
             case DOWN -> found.getSelectionModel().selectNext();
             case UP -> found.getSelectionModel().selectPrevious();
             case ENTER -> {
-runsWhenFound = found.getItems().isEmpty();
-run();
-}
+                runsWhenFound = found.getItems().isEmpty();
+                run();
+            }
             case ESCAPE -> dialog.close();
             default -> {
                 return;

@@ -1,5 +1,6 @@
 package io.ticketing.app.ui.recordings;
 
+import io.ticketing.app.insight.Insights;
 import io.ticketing.app.replay.RecordingFacts;
 import io.ticketing.app.replay.ReplayStatus;
 import io.ticketing.app.ui.kit.Buttons;
@@ -38,6 +39,8 @@ public final class ReplayBar extends VBox {
     private final ReplayViewModel model;
     private final Label banner = new Label("", Icons.of(MaterialDesignH.HISTORY));
     private final Label problem = Labels.note("replay-problem", "replay-problem");
+    private final Label partial = Labels.note("replay-partial", "replay-problem");
+    private final Insights insights;
     private final Label place = new Label();
     /** Not seen: it keeps the room that the place needs in the end. */
     private final Label longest = new Label();
@@ -49,7 +52,8 @@ public final class ReplayBar extends VBox {
     private int ticksPartly;
 
     /** A bar that moves this; with a way back to now where the window went back from there. */
-    public ReplayBar(ReplayViewModel model, Optional<PastViewModel> past) {
+    public ReplayBar(ReplayViewModel model, Optional<PastViewModel> past, Insights insights) {
+        this.insights = insights;
         this.isHistory = past.isPresent();
         this.model = model;
         this.slider = slider();
@@ -62,7 +66,7 @@ public final class ReplayBar extends VBox {
             now.getStyleClass().add("accent");
             head.getChildren().add(now);
         });
-        getChildren().addAll(head, problem, controls());
+        getChildren().addAll(head, problem, controls(), partial);
         tick();
     }
 
@@ -145,6 +149,8 @@ public final class ReplayBar extends VBox {
                 now.problem().isEmpty()
                         ? words.flaws(recorded.flaws())
                         : texts.text("unreadable", now.problem().get()));
+        int leftOut = insights.newest().leftOut().keys();
+        partial.setText(leftOut == 0 ? "" : texts.text("past.partial", Formats.count(leftOut)));
         showPlaying(now.isPlaying());
     }
 

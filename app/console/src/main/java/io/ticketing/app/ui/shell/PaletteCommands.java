@@ -1,12 +1,12 @@
 package io.ticketing.app.ui.shell;
 
-import java.util.function.Consumer;
 import io.ticketing.app.ui.keys.KeysViewModel;
 import io.ticketing.app.ui.palette.PaletteCommand;
 import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -48,8 +48,11 @@ final class PaletteCommands {
     }
 
     /** Answers later, since there may be a million keys. */
-void offerKeys(String typed, Consumer<List<PaletteCommand>> answer) {
-keys.search(typed.strip(), MOST_KEYS, found -> answer.accept(found.stream().map(this::goTo).toList()));
+    void offerKeys(String typed, Consumer<List<PaletteCommand>> answer) {
+        keys.search(
+                typed.strip(),
+                MOST_KEYS,
+                found -> answer.accept(found.stream().map(this::goTo).toList()));
     }
 
     private PaletteCommand goTo(Key key) {

@@ -35,7 +35,7 @@ final class TopBar extends VBox {
     /** @param bell the way to the alarms */
     TopBar(ConsoleServices services, Views views, Node bell, Supplier<Optional<Key>> selected) {
         this.replay = services.recordings() instanceof RecordingsPart.OfPast past
-                ? Optional.of(new ReplayBar(past.model(), past.past()))
+                ? Optional.of(new ReplayBar(past.model(), past.past(), services.insights()))
                 : Optional.empty();
         this.waits = new WaitBadge(services.insights(), () -> views.open("waitgraph"));
 

@@ -145,7 +145,7 @@ class ContentionViewModelTest {
                         List.of(),
                         9,
                         17,
-                        new InsightSnapshot.LeftOut(1_200, 30, 4),
+                        new InsightSnapshot.LeftOut(1_200, 30, 4, 0),
                         of.graph(),
                         of.fairness(),
                         of.timeLine(),

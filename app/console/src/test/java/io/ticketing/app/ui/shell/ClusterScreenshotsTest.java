@@ -48,7 +48,14 @@ class ClusterScreenshotsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"LIGHT, 1280, 800", "DARK, 1280, 800", "LIGHT, 1024, 700", "DARK, 1024, 700", "LIGHT, 1000, 640", "DARK, 1000, 640"})
+    @CsvSource({
+        "LIGHT, 1280, 800",
+        "DARK, 1280, 800",
+        "LIGHT, 1024, 700",
+        "DARK, 1024, 700",
+        "LIGHT, 1000, 640",
+        "DARK, 1000, 640"
+    })
     void everyStateOfAClusterDraws(Theme theme, double width, double height, FxRobot robot) throws Exception {
         ConsoleFixture console = onFx(() -> new ConsoleFixture(stage, folder.resolve("s.json"), theme, width, height));
         String suffix = theme.name().toLowerCase(Locale.ROOT) + "-" + (int) width;

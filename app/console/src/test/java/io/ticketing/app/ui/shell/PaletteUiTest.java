@@ -1,9 +1,5 @@
 package io.ticketing.app.ui.shell;
 
-import java.util.List;
-import java.util.ArrayList;
-import javafx.scene.input.KeyEvent;
-import javafx.scene.control.TextField;
 import static io.ticketing.app.Observed.SECOND;
 import static io.ticketing.app.Observed.held;
 import static io.ticketing.app.ui.shell.UiRobot.onFx;
@@ -14,8 +10,12 @@ import io.ticketing.app.settings.Settings;
 import io.ticketing.app.ui.palette.PaletteCommand;
 import io.ticketing.protocol.Key;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import javafx.scene.control.ListView;
+import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -72,23 +72,24 @@ class PaletteUiTest {
 
     @Test
     void enterBeforeTheKeysAreSearchedGoesToTheFirstThatIsFound(FxRobot robot) {
-open(robot);
-TextField typed = robot.lookup("#palette-typed").query();
-List<PaletteCommand> atOnce = new ArrayList<>();
+        open(robot);
+        TextField typed = robot.lookup("#palette-typed").query();
+        List<PaletteCommand> atOnce = new ArrayList<>();
 
-robot.interact(() -> {
-typed.setText("der:1");
-typed.setText("ock:A");
-atOnce.addAll(found(robot).getItems());
-typed.fireEvent(new KeyEvent(KeyEvent.KEY_PRESSED, "", "", KeyCode.ENTER, false, false, false, false));
-});
+        robot.interact(() -> {
+            typed.setText("der:1");
+            typed.setText("ock:A");
+            atOnce.addAll(found(robot).getItems());
+            typed.fireEvent(new KeyEvent(KeyEvent.KEY_PRESSED, "", "", KeyCode.ENTER, false, false, false, false));
+        });
 
-assertThat(atOnce).isEmpty();
-await().until(() -> Key.of("stock:A").equals(onFx(() -> console.window.keys().selectedKeyProperty().get())));
-}
+        assertThat(atOnce).isEmpty();
+        await().until(() -> Key.of("stock:A")
+                .equals(onFx(() -> console.window.keys().selectedKeyProperty().get())));
+    }
 
-@Test
-void whatIsOffSaysWhyAndDoesNothing(FxRobot robot) {
+    @Test
+    void whatIsOffSaysWhyAndDoesNothing(FxRobot robot) {
         open(robot);
         robot.write("force release").type(KeyCode.ENTER);
         UiRobot.settle();

@@ -19,8 +19,11 @@ import java.util.stream.Stream;
 /** Where a server of a test keeps its history, which so can be waited for. */
 record PastFolder(Path path) {
     TicketingServer serve(Clocks clocks) {
-        ServerFlags flags = ServerFlags.NONE
-                .with(ServerSettings.LISTEN, "0.3=127.0.0.1:0")
+        return serve(clocks, ServerFlags.NONE);
+    }
+
+    TicketingServer serve(Clocks clocks, ServerFlags further) {
+        ServerFlags flags = further.with(ServerSettings.LISTEN, "0.3=127.0.0.1:0")
                 .with(ServerSettings.OBSERVER, "127.0.0.1:0")
                 .with(ServerSettings.HISTORY, path.toString());
         ServerConfig config =
