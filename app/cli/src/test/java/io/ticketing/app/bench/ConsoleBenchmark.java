@@ -3,6 +3,7 @@ package io.ticketing.app.bench;
 import static io.ticketing.app.bench.BenchedConsole.onFx;
 import static io.ticketing.app.bench.BenchedConsole.option;
 import static io.ticketing.app.bench.BenchedConsole.press;
+import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.archive.EventLine;
 import io.ticketing.app.fx.FxBridge;
@@ -11,6 +12,8 @@ import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executors;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javafx.event.ActionEvent;
 import javafx.scene.Node;
@@ -27,6 +30,7 @@ import javafx.scene.control.ToggleButton;
 final class ConsoleBenchmark {
 
     private static final double MEGABYTE = 1 << 20;
+    private static final Pattern ADDRESS = Pattern.compile("127\\.0\\.0\\.1:[0-9]+");
 
     private final ScreenThread screen = new ScreenThread();
     private final long endNanos;
@@ -74,6 +78,26 @@ final class ConsoleBenchmark {
             press("#overview-wall");
         });
         FxBridge.later(() -> press("#wall-close"));
+        measureAClass(window);
+    }
+
+    private void measureAClass(ConsoleWindow window) throws Exception {
+        for (String button : List.of("#rail-learn", "#learn-class", "#class-start")) {
+            onFx(Executors.callable(() -> {
+                press(button);
+                window.applyCss();
+            }));
+        }
+        Matcher address = await().until(
+                        () -> ADDRESS.matcher(onFx(() -> ((Labeled) window.lookup("#class-status")).getText())),
+                        Matcher::find);
+        try (Learners _ = new Learners(address.group())) {
+            await().until(
+                            () -> onFx(() -> window.lookup("#stage").getAccessibleText()),
+                            words -> words != null && words.endsWith("29 waiting"));
+            measure("class of 30", window, () -> {});
+        }
+        FxBridge.later(() -> press("#class-stop"));
     }
 
     private void measure(String view, ConsoleWindow window, Runnable open) throws Exception {
