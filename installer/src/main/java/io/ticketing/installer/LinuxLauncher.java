@@ -20,7 +20,9 @@ final class LinuxLauncher {
      * @param options of Java for every command, with {@code $APPDIR} for the folder of the jars
      */
     static void install(Path checkout, Path program, List<String> options) throws IOException {
-        String quoted = options.stream().map(option -> '"' + option + '"').collect(Collectors.joining(" \\\n  "));
+        String quoted = options.stream()
+                .map(option -> '"' + option.replace("$APPDIR", "$_ticketing_app") + '"')
+                .collect(Collectors.joining(" \\\n  "));
         String script = Files.readString(checkout.resolve("installer/linux/launcher"));
         Files.writeString(program.resolve("bin/ticketing"), script.replace("@OPTIONS@", quoted));
         // The name that ps and top show.
