@@ -4,17 +4,24 @@ import io.ticketing.protocol.Key;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A map of keys in {@value #SHARDS} shards, so that nothing has to go over a million keys at once: it grows shard by shard, and can
- * be read shard by shard while it changes in between. A key is in the same shard of every such map. Not thread-safe.
+ * be read shard by shard while it changes in between. A key is in the same shard of every such map of a process. Not thread-safe.
  */
 public final class KeyMap<V> {
     /** Numbered from 0. */
     public static final int SHARDS = 509;
+
+    /** Clients choose the keys, and with a hash that they know could put all into one shard. No outcome depends on it. */
+    private static final long MULTIPLIER = ThreadLocalRandom.current().nextLong() | 1;
+
+    /** Keys that are numbered in a row stay together, which spares the processor's cache. */
+    private static final int IGNORED_LAST_BYTES = 2;
 
     private final List<Map<Key, V>> shards =
             Stream.<Map<Key, V>>generate(HashMap::new).limit(SHARDS).toList();
@@ -59,8 +66,11 @@ public final class KeyMap<V> {
         shards.forEach(shard -> shard.forEach(visitor));
     }
 
-    /** Keys that are numbered in a row stay together, which spares the processor's cache; the prime spreads the rest. */
     private Map<Key, V> shardOf(Key key) {
-        return shards.get((key.hashCode() >>> Byte.SIZE) % SHARDS);
+        long hash = key.length();
+        for (int i = 0; i < key.length() - IGNORED_LAST_BYTES; i++) {
+            hash = (Long.rotateLeft(hash, 29) ^ key.byteAt(i)) * MULTIPLIER;
+        }
+        return shards.get((int) Math.unsignedMultiplyHigh(hash, SHARDS));
     }
 }

@@ -6,6 +6,7 @@ import io.ticketing.protocol.Key;
 import io.ticketing.testing.Seeds;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class KeyMapTest {
@@ -27,5 +28,17 @@ class KeyMapTest {
             assertThat(visited).isEqualTo(model).hasSize(map.size());
             assertThat(map.values()).containsExactlyInAnyOrderElementsOf(model.values());
         });
+    }
+
+    @Test
+    void keysOfOneHashCodeAreSpreadOverTheShards() {
+        KeyMap<Integer> map = new KeyMap<>();
+        for (int bits = 1 << 14; bits < 1 << 15; bits++) {
+            map.put(Key.of(Integer.toBinaryString(bits).replace("0", "Aa").replace("1", "BB")), bits);
+        }
+
+        assertThat(IntStream.range(0, KeyMap.SHARDS)
+                        .map(shard -> map.keys(shard).size()))
+                .allMatch(size -> size < 1_000);
     }
 }
