@@ -1,7 +1,5 @@
 package io.ticketing.app.bench;
 
-import static org.awaitility.Awaitility.await;
-
 import io.ticketing.app.console.ConsoleLauncher;
 import io.ticketing.app.console.ConsoleSecrets;
 import io.ticketing.app.fx.FxBridge;

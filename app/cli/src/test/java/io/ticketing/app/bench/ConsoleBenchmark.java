@@ -1,9 +1,9 @@
 package io.ticketing.app.bench;
 
+import static io.ticketing.app.bench.BenchedConsole.await;
 import static io.ticketing.app.bench.BenchedConsole.onFx;
 import static io.ticketing.app.bench.BenchedConsole.option;
 import static io.ticketing.app.bench.BenchedConsole.press;
-import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.archive.EventLine;
 import io.ticketing.app.fx.FxBridge;
@@ -88,13 +88,12 @@ final class ConsoleBenchmark {
                 window.applyCss();
             }));
         }
-        Matcher address = await().until(
-                        () -> ADDRESS.matcher(onFx(() -> ((Labeled) window.lookup("#class-status")).getText())),
-                        Matcher::find);
+        Matcher address = ADDRESS.matcher("");
+        await(() -> address.reset(onFx(() -> ((Labeled) window.lookup("#class-status")).getText()))
+                .find());
         try (Learners _ = new Learners(address.group())) {
-            await().until(
-                            () -> onFx(() -> window.lookup("#stage").getAccessibleText()),
-                            words -> words != null && words.endsWith("29 waiting"));
+            await(() -> onFx(() -> String.valueOf(window.lookup("#stage").getAccessibleText()))
+                    .endsWith("29 waiting"));
             measure("class of 30", window, () -> {});
         }
         FxBridge.later(() -> press("#class-stop"));

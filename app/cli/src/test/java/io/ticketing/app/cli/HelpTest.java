@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -25,11 +26,10 @@ class HelpTest {
 
     /** Of other programs that the manual names. */
     private static final Set<String> FOREIGN_FLAGS =
-            Set.of("--no-install-recommends", "--cask", "--minutes", "--now", "--secret", "--health-cmd");
+            Set.of("--no-install-recommends", "--cask", "--now", "--secret", "--health-cmd");
 
-    /** Of ./package and ./test. */
-    private static final Set<String> SCRIPT_FLAGS = Set.of(
-            "--check-reproducible", "--for", "--runtime", "--all", "--pictures", "--clusters", "--clients", "--slow");
+    /** Scripts that tell their flags in their first comment. */
+    private static final List<String> SCRIPTS = List.of("package", "test", "bench");
 
     static Stream<String> commands() {
         return Example.commands().map(command -> command.getCommandSpec().qualifiedName());
@@ -51,7 +51,6 @@ class HelpTest {
                 .results()
                 .map(MatchResult::group)
                 .filter(flag -> !FOREIGN_FLAGS.contains(flag)
-                        && !SCRIPT_FLAGS.contains(flag)
                         && Example.commands()
                                 .allMatch(command -> command.getCommandSpec().findOption(flag) == null))
                 .toList();
@@ -69,7 +68,18 @@ class HelpTest {
     @ParameterizedTest
     @MethodSource("io.ticketing.app.cli.Example#pages")
     void theManualNamesOnlyFlagsThatExist(Path page) throws IOException {
-        assertThat(unknownFlags(Files.readString(page))).isEmpty();
+        assertThat(unknownFlags(Files.readString(page))).isSubsetOf(flagsOfScripts());
+    }
+
+    private static List<String> flagsOfScripts() throws IOException {
+        List<String> flags = new ArrayList<>();
+        for (String script : SCRIPTS) {
+            Files.readAllLines(Path.of("../..", script)).stream()
+                    .takeWhile(line -> line.startsWith("#"))
+                    .flatMap(line -> FLAG.matcher(line).results())
+                    .forEach(flag -> flags.add(flag.group()));
+        }
+        return flags;
     }
 
     @ParameterizedTest
