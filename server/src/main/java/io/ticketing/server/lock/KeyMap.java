@@ -1,10 +1,10 @@
 package io.ticketing.server.lock;
 
 import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeyHash;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -16,9 +16,6 @@ import org.jspecify.annotations.Nullable;
 public final class KeyMap<V> {
     /** Numbered from 0. */
     public static final int SHARDS = 509;
-
-    /** Clients choose the keys, and with a hash that they know could put all into one shard. No outcome depends on it. */
-    private static final long MULTIPLIER = ThreadLocalRandom.current().nextLong() | 1;
 
     /** Keys that are numbered in a row stay together, which spares the processor's cache. */
     private static final int IGNORED_LAST_BYTES = 2;
@@ -67,10 +64,6 @@ public final class KeyMap<V> {
     }
 
     private Map<Key, V> shardOf(Key key) {
-        long hash = key.length();
-        for (int i = 0; i < key.length() - IGNORED_LAST_BYTES; i++) {
-            hash = (Long.rotateLeft(hash, 29) ^ key.byteAt(i)) * MULTIPLIER;
-        }
-        return shards.get((int) Math.unsignedMultiplyHigh(hash, SHARDS));
+        return shards.get(KeyHash.bucketOf(key, IGNORED_LAST_BYTES, SHARDS));
     }
 }

@@ -2,6 +2,7 @@ package io.ticketing.app.state;
 
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeyHash;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.ArrayList;
@@ -12,7 +13,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,9 +22,6 @@ import org.jspecify.annotations.Nullable;
 final class StatesByKey extends AbstractMap<Key, ObservedKey> {
     private static final int NONE = -1;
     private static final int LEAST_BUCKETS = 16;
-
-    /** Clients choose the keys, and could choose many of one {@link Key#hashCode}. */
-    private static final long MULTIPLIER = ThreadLocalRandom.current().nextLong() | 1;
 
     private final List<ObservedKey> states;
 
@@ -106,11 +103,7 @@ final class StatesByKey extends AbstractMap<Key, ObservedKey> {
     }
 
     private int bucketOf(Key key) {
-        long hash = key.length();
-        for (int i = 0; i < key.length(); i++) {
-            hash = (Long.rotateLeft(hash, 29) ^ key.byteAt(i)) * MULTIPLIER;
-        }
-        return (int) Math.unsignedMultiplyHigh(hash, first.length);
+        return KeyHash.bucketOf(key, 0, first.length);
     }
 
     @Override
