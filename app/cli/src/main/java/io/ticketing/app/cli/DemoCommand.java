@@ -35,7 +35,7 @@ final class DemoCommand extends BaseCommand {
             names = "--port",
             paramLabel = "PORT",
             description =
-                    "For clients, on loopback, with observers 100 above; free ones for 0, or where either is taken"
+                    "For clients, on loopback, with wire 0.4 next to it and observers 100 above; free ones for 0, or where they are taken"
                             + " (default: ${DEFAULT-VALUE}).")
     private int port = HostPort.DEFAULT_CLIENT_PORT;
 

@@ -39,12 +39,25 @@ class DemoCommandTest {
 
     @Test
     void listensOnThePortWhereItIsFreeAndSaysSo() throws IOException {
-        int port = FreePorts.offsetFor(List.of(0, 100));
+        int port = FreePorts.offsetFor(List.of(0, 1, 100));
 
         assertThat(run("demo --terminal --seconds 1 --port " + port)).isZero();
         assertThat(out.toString())
                 .contains("ticketing: the demo's server is on 127.0.0.1:" + port + ", its observer port on 127.0.0.1:"
-                        + (port + 100));
+                        + (port + 100) + ", wire 0.4 on 127.0.0.1:" + (port + 1));
+    }
+
+    @Test
+    void wire04MovesAloneWhereItsPortIsTakenAndHasTheSameKeys() throws IOException {
+        int port = FreePorts.offsetFor(List.of(0, 1, 100));
+        try (ServerSocket _ = new ServerSocket(port + 1, 5, InetAddress.getLoopbackAddress());
+                Sandbox sandbox = new EmbeddedSandbox(_ -> () -> {}, port, announced::add)) {
+            assertThat(sandbox.start(false)).isInstanceOf(Sandbox.Start.Running.class);
+            String wire04 = announced.getFirst().replaceFirst(".*wire 0.4 on (\\S+)\\. .*", "$1");
+
+            assertThat(run("acquire mine --lease 200 --server " + wire04)).isZero();
+            assertThat(run("acquire mine --server 127.0.0.1:" + port)).isEqualTo(3);
+        }
     }
 
     @ParameterizedTest

@@ -49,7 +49,7 @@ public final class EmbeddedSandbox implements Sandbox {
     /**
      * One that other programs are to find.
      *
-     * @param port for clients, 0..65435, with observers 100 above; free ones for 0, or where either is taken
+     * @param port for clients, 0..65435, with wire 0.4 next to it and observers 100 above; free ones for 0, or where they are taken
      * @param announce told where it listens once it does, as a line for the terminal
      */
     public EmbeddedSandbox(Function<HostPort, AutoCloseable> load, int port, Consumer<String> announce) {
@@ -67,7 +67,8 @@ public final class EmbeddedSandbox implements Sandbox {
             case StartOutcome.Started(TicketingServer started) -> {
                 server = started;
                 Start.Running there = runningAt(started, withLoad);
-                announce.accept(announcement(there.target()));
+                announce.accept(announcement(
+                        there.target(), started.addresses().getLast().address()));
                 yield there;
             }
             case StartOutcome.Failed(String problem) -> new Start.Failed(StartFailure.on(FREE.host(), problem));
@@ -76,14 +77,18 @@ public final class EmbeddedSandbox implements Sandbox {
 
     private StartOutcome listen() {
         HostPort observer = wanted.observerByConvention();
-        boolean mayBeFree = !wanted.equals(FREE) && !answers(wanted) && !answers(observer);
-        return mayBeFree && listen(wanted, observer) instanceof StartOutcome.Started started
-                ? started
-                : listen(FREE, FREE);
+        if (!wanted.equals(FREE) && !answers(wanted) && !answers(observer)) {
+            HostPort next = wanted.withPort(wanted.port() + 1);
+            if (listen(wanted, answers(next) ? FREE : next, observer) instanceof StartOutcome.Started started) {
+                return started;
+            }
+        }
+        return listen(FREE, FREE, FREE);
     }
 
-    private static StartOutcome listen(HostPort client, HostPort observer) {
-        List<Listener> listeners = List.of(new Listener(WireVersion.V0_3, client));
+    private static StartOutcome listen(HostPort wire03, HostPort wire04, HostPort observer) {
+        List<Listener> listeners =
+                List.of(new Listener(WireVersion.V0_3, wire03), new Listener(WireVersion.V0_4, wire04));
         return TicketingServer.start(new ServerConfig(listeners, Optional.of(observer), LIMITS, ClientToken.NONE));
     }
 
@@ -97,7 +102,7 @@ public final class EmbeddedSandbox implements Sandbox {
         }
     }
 
-    private String announcement(Target at) {
+    private String announcement(Target at, HostPort wire04) {
         String taken = wanted.equals(FREE) || wanted.equals(at.client())
                 ? ""
                 : "port " + wanted.port() + " or "
@@ -105,7 +110,7 @@ public final class EmbeddedSandbox implements Sandbox {
         String options =
                 at.client().equals(HostPort.DEFAULT) ? "" : " --server " + at.client() + " --observer " + at.observer();
         return "ticketing: " + taken + "the demo's server is on " + at.client() + ", its observer port on "
-                + at.observer() + ". Try: ticketing keys" + options;
+                + at.observer() + ", wire 0.4 on " + wire04 + ". Try: ticketing keys" + options;
     }
 
     private Start.Running runningAt(TicketingServer started, boolean withLoad) {
