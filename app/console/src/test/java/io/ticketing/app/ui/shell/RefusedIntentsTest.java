@@ -32,6 +32,7 @@ class RefusedIntentsTest {
     private final List<AuditLine> written = new CopyOnWriteArrayList<>();
     private Optional<String> disk = Optional.empty();
     private IntentRunner runner = runner(false);
+    private long requestsMade;
 
     private IntentRunner runner(boolean readOnly) {
         AuditTrail trail = new AuditTrail(
@@ -58,9 +59,13 @@ class RefusedIntentsTest {
     private RequestEntry ended(Safeguards safeguards, Intent intent) {
         runner.run(new Intent.Connect(ConsoleFixture.TARGET.with(safeguards)));
         runner.run(intent);
-        await().until(() -> !store.state().requests().isEmpty()
-                && !store.state().requests().getFirst().isRunning());
-        return store.state().requests().getFirst();
+        long id = ++requestsMade;
+        return await().until(
+                        () -> store.state().requests().stream()
+                                .filter(entry -> entry.id() == id && !entry.isRunning())
+                                .findAny(),
+                        Optional::isPresent)
+                .orElseThrow();
     }
 
     private void isRefused(RequestEntry entry, String because) {
