@@ -5,7 +5,8 @@ package io.ticketing.server.raft;
  * snapshot takes long to write, and is worth it only for a longer log. Used on the thread that applies entries.
  */
 final class SnapshotSchedule {
-    static final long LOG_BYTES = 16L << 20;
+    /** After a power cut nobody is served until a cold JVM has applied this much, which on a busy machine takes two seconds. */
+    static final long LOG_BYTES = 4L << 20;
     /** A snapshot may cost so much of what the log itself does. */
     static final int LOG_PER_SNAPSHOT = 4;
 

@@ -42,4 +42,14 @@ class SnapshotScheduleTest {
                 .isFalse();
         assertThat(schedule.applied(1)).isTrue();
     }
+
+    @Test
+    void aSmallTableLeavesFewerThanFifteenThousandUsualEntriesToApplyAtAStart() {
+        schedule.taken(300);
+        int entries = 1;
+        while (!schedule.applied(300)) {
+            entries++;
+        }
+        assertThat(entries).isLessThan(15_000);
+    }
 }
