@@ -14,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.CRC32C;
+import java.util.zip.Deflater;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 
@@ -70,12 +71,17 @@ public record Block(boolean isWhole, long firstNanos, long lastNanos, long wallM
         head.writeLong(lastNanos);
         head.writeLong(wallMillis);
         head.writeInt(entries.size());
+        // A server writes these beside its work, and the usual level costs it several times as much for a little less
+        // room.
+        Deflater fastest = new Deflater(Deflater.BEST_SPEED);
         try (DataOutputStream deflated =
-                new DataOutputStream(new BufferedOutputStream(new DeflaterOutputStream(body), BUFFER_BYTES))) {
+                new DataOutputStream(new BufferedOutputStream(new DeflaterOutputStream(body, fastest), BUFFER_BYTES))) {
             SignalOut out = new SignalOut(deflated);
             for (RecordedSignal entry : entries) {
                 out.entry(entry);
             }
+        } finally {
+            fastest.end();
         }
         return body.toByteArray();
     }
