@@ -47,7 +47,12 @@ record SnapshotFile(Path path, long index) {
 
     /** Reads it for its own checksum. The digest beside it is for others, and is made anew where it is missing or wrong. */
     void check() throws IOException {
-        var _ = read(0);
+        try (InputStream in = Files.newInputStream(path)) {
+            if (!SnapshotCodec.isSound(in, Files.size(path))) {
+                // For the words: damaged, and how, or of a newer release.
+                var _ = read(0);
+            }
+        }
         MD5Hash digest = MD5FileUtil.computeMd5ForFile(path.toFile());
         if (!digest.equals(storedDigest())) {
             MD5FileUtil.saveMD5File(path.toFile(), digest);

@@ -1,5 +1,6 @@
 package io.ticketing.server.replica;
 
+import io.ticketing.protocol.Key;
 import io.ticketing.server.lock.Held;
 import java.util.zip.CRC32C;
 
@@ -13,7 +14,11 @@ final class Checksums {
     /** Of one holder: token, owner, lease and keys; not the instant, which is each node's own. */
     static long of(Held held) {
         CRC32C keys = new CRC32C();
-        keys.update(Bytes.written(out -> Bytes.writeKeys(held.keys(), out)));
+        keys.update(held.keys().size());
+        for (Key key : held.keys().keys()) {
+            keys.update(key.length());
+            key.writeTo(keys::update);
+        }
         long mixed = mixed(held.fencingToken());
         mixed = mixed(mixed ^ held.owner());
         mixed = mixed(mixed ^ held.leaseNanos());

@@ -20,14 +20,15 @@ import java.util.zip.CheckedOutputStream;
 public final class SnapshotCodec {
     private static final long MAGIC = 0x5443_4B53_4E41_5031L; // TCKSNAP1
     private static final int VERSION = 1;
+    private static final int BUFFER_BYTES = 1 << 16;
     private static final int MAX_HOLDERS_PLANNED = 1 << 16;
 
     private SnapshotCodec() {}
 
     /** Writes a snapshot; the caller closes the stream. */
     public static void write(Replica.Copy copy, OutputStream target) throws IOException {
-        CheckedOutputStream checked = new CheckedOutputStream(new BufferedOutputStream(target), new CRC32C());
-        DataOutputStream out = new DataOutputStream(checked);
+        CheckedOutputStream checked = new CheckedOutputStream(target, new CRC32C());
+        DataOutputStream out = new DataOutputStream(new BufferedOutputStream(checked, BUFFER_BYTES));
         out.writeLong(MAGIC);
         write(copy.progress(), out);
         out.writeLong(copy.checksum());
@@ -35,6 +36,7 @@ public final class SnapshotCodec {
         for (Held held : copy.holders()) {
             write(held, out);
         }
+        out.flush();
         out.writeLong(checked.getChecksum().getValue());
         out.flush();
     }
@@ -62,7 +64,8 @@ public final class SnapshotCodec {
      * @throws IOException if it is cut, damaged, or no snapshot at all
      */
     public static Replica.Copy read(InputStream source, long nowNanos) throws IOException {
-        CheckedInputStream checked = new CheckedInputStream(new BufferedInputStream(source), new CRC32C());
+        CheckedInputStream checked =
+                new CheckedInputStream(new BufferedInputStream(source, BUFFER_BYTES), new CRC32C());
         DataInputStream in = new DataInputStream(checked);
         long magic = in.readLong();
         if (magic > MAGIC && magic >>> Byte.SIZE == MAGIC >>> Byte.SIZE && isWhole(magic, in.readAllBytes())) {
@@ -84,6 +87,20 @@ public final class SnapshotCodec {
             throw new IOException("The snapshot is damaged: its checksum is wrong.");
         }
         return new Replica.Copy(progress, checksum, holders);
+    }
+
+    /** Whether so many bytes are a snapshot of this release with the right checksum: told much sooner than it is read. */
+    public static boolean isSound(InputStream source, long length) throws IOException {
+        CheckedInputStream checked = new CheckedInputStream(source, new CRC32C());
+        DataInputStream in = new DataInputStream(checked);
+        if (length < 2 * Long.BYTES || in.readLong() != MAGIC) {
+            return false;
+        }
+        byte[] buffer = new byte[BUFFER_BYTES];
+        for (long left = length - 2 * Long.BYTES; left > 0; left -= buffer.length) {
+            in.readFully(buffer, 0, (int) Math.min(left, buffer.length));
+        }
+        return checked.getChecksum().getValue() == in.readLong();
     }
 
     /** Every format ends in the checksum of all before it. That tells a newer one from a damaged byte of the version. */

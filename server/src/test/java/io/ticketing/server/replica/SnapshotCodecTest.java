@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.LongStream;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 
@@ -56,6 +57,34 @@ class SnapshotCodecTest {
                 .containsExactlyInAnyOrder(
                         new Held(KeySet.of(Key.of("a"), Key.of("b")), -1, -2, NOW, 50),
                         new Held(KeySet.of(Key.of("c")), 0, -1, NOW, 60));
+    }
+
+    @Test
+    void onlyAWholeSnapshotWithoutADamagedByteIsSound() throws IOException {
+        byte[] whole = written(some());
+        assertThat(isSound(whole)).isTrue();
+        for (int at = 0; at < whole.length; at++) {
+            byte[] damaged = whole.clone();
+            damaged[at] ^= 1;
+            assertThat(isSound(damaged)).isFalse();
+            assertThat(isSound(Arrays.copyOf(whole, at))).isFalse();
+        }
+    }
+
+    @Test
+    void aSnapshotOfManyBuffersIsSoundAndComesBack() throws IOException {
+        List<Held> holders = LongStream.rangeClosed(1, 5_000)
+                .mapToObj(token -> new Held(KeySet.of(Key.of("key-" + token)), 1, token, NOW, 60))
+                .toList();
+        Replica replica = new Replica();
+        replica.load(Replica.Copy.of(1, 5_000, holders));
+
+        assertThat(isSound(written(replica))).isTrue();
+        assertThat(read(written(replica))).isEqualTo(replica.copy());
+    }
+
+    private static boolean isSound(byte[] bytes) throws IOException {
+        return SnapshotCodec.isSound(new ByteArrayInputStream(bytes), bytes.length);
     }
 
     @Test
