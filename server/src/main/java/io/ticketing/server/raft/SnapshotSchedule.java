@@ -5,8 +5,10 @@ package io.ticketing.server.raft;
  * snapshot takes long to write, and is worth it only for a longer log. Used on the thread that applies entries.
  */
 final class SnapshotSchedule {
-    /** After a power cut nobody is served until a cold JVM has applied this much, which on a busy machine takes two seconds. */
+    /** After a power cut nobody is served until a cold JVM has applied this much. */
     static final long LOG_BYTES = 4L << 20;
+    /** However small an entry is, Ratis takes as long to hand it over as the replica takes for so many bytes. */
+    private static final long LEAST_ENTRY_BYTES = 1_024;
     /** A snapshot may cost so much of what the log itself does. */
     static final int LOG_PER_SNAPSHOT = 4;
 
@@ -20,7 +22,7 @@ final class SnapshotSchedule {
      * @return whether to ask for a snapshot now: once until one is taken, and again if none is for as long once more
      */
     boolean applied(long bytes) {
-        logBytes += bytes;
+        logBytes += Math.max(bytes, LEAST_ENTRY_BYTES);
         long due = Math.max(LOG_BYTES, LOG_PER_SNAPSHOT * snapshotBytes);
         if (logBytes < (isAsked ? 2 * due : due)) {
             return false;

@@ -44,12 +44,12 @@ class SnapshotScheduleTest {
     }
 
     @Test
-    void aSmallTableLeavesFewerThanFifteenThousandUsualEntriesToApplyAtAStart() {
+    void aSmallTableLeavesFewerThanFiveThousandEntriesToApplyAtAStartHoweverSmallTheyAre() {
         schedule.taken(300);
         int entries = 1;
-        while (!schedule.applied(300)) {
+        while (!schedule.applied(60)) {
             entries++;
         }
-        assertThat(entries).isLessThan(15_000);
+        assertThat(entries).isLessThan(5_000);
     }
 }
