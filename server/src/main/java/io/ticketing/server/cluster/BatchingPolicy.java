@@ -7,7 +7,10 @@ package io.ticketing.server.cluster;
  * clients that hold what they got, it soon waits hardly ever.
  */
 final class BatchingPolicy {
+    /** The moment is as long as the last entry took, since that is what a further one would cost; but no shorter than this, */
     static final long MOMENT_NANOS = 1_000_000L;
+    /** and no longer than this. */
+    static final long LONGEST_MOMENT_NANOS = 3_000_000L;
     /** Fewer are not worth a wait. */
     static final int WORTHWHILE_ANSWERS = 4;
 
@@ -20,11 +23,11 @@ final class BatchingPolicy {
     private int passOver;
     private int passed;
 
-    /** So many answers went out. */
-    void answered(int count, long nowNanos) {
+    /** So many answers went out, of an entry that had been on its way for so long. */
+    void answered(int count, long entryNanos, long nowNanos) {
         answers = count;
         requests = 0;
-        untilNanos = nowNanos + MOMENT_NANOS;
+        untilNanos = nowNanos + Math.clamp(entryNanos, MOMENT_NANOS, LONGEST_MOMENT_NANOS);
         isWaiting = count >= WORTHWHILE_ANSWERS && isItsTurn();
     }
 

@@ -261,7 +261,7 @@ public final class ClusterLoop extends LockService {
         watchers.onStateReplaced(begun.table(), nowNanos());
         leaderIs(slot);
         early.close().forEach(this::apply);
-        begun.spreadTakeover();
+        begun.spreadTakeover(nowNanos());
     }
 
     private void applied(LogEntry.Decisions decisions) {

@@ -30,6 +30,7 @@ final class LeaderTerm {
     private final BatchingPolicy batching = new BatchingPolicy();
     private final UnproposedBatches unproposed = new UnproposedBatches();
     private long proposedSequence;
+    private long proposedNanos;
     private long appliedSequence;
     private long nowNanos;
 
@@ -60,8 +61,8 @@ final class LeaderTerm {
      * committed, and without one only with the next heartbeat. The leader of before is a follower now, where clients wait for
      * answers in doubt and go on once they have them.
      */
-    void spreadTakeover() {
-        propose();
+    void spreadTakeover(long atNanos) {
+        propose(atNanos);
     }
 
     /** The log index of its take-over. */
@@ -111,7 +112,7 @@ final class LeaderTerm {
         if (inFlight.isEmpty() && !unproposed.needsLog()) {
             publishBatch();
         } else if (mayPropose() && (unproposed.isNextFull() || batching.isDone(atNanos))) {
-            propose();
+            propose(atNanos);
         }
     }
 
@@ -130,7 +131,8 @@ final class LeaderTerm {
         }
     }
 
-    private void propose() {
+    private void propose(long atNanos) {
+        proposedNanos = atNanos;
         Batch batch = unproposed.take();
         inFlight.add(batch);
         log.propose(new LogEntry.Decisions(takeoverIndex, ++proposedSequence, batch.decisions()), failed);
@@ -144,7 +146,7 @@ final class LeaderTerm {
         }
         appliedSequence = sequence;
         Batch batch = inFlight.remove();
-        batching.answered(batch.answers(), atNanos);
+        batching.answered(batch.answers(), atNanos - proposedNanos, atNanos);
         batch.decisions().forEach(decision -> expiry.committed(decision, atNanos));
         committed.accept(batch);
     }

@@ -50,7 +50,7 @@ class LeaderTermTest {
 
     @Test
     void theEntryThatSpreadsTheTakeOverIsTheFirstAndDecidesNothing() {
-        term.spreadTakeover();
+        term.spreadTakeover(0);
         acquire("a", 0);
         assertThat(proposed).containsExactly(new LogEntry.Decisions(6, 1, List.of()));
         term.applied(1, 0);

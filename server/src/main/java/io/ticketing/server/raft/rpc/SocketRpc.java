@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -17,6 +18,7 @@ import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerReplyProto;
 import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerRequestProto;
+import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.rpc.RpcType;
@@ -36,6 +38,13 @@ final class SocketRpc implements RaftServerRpc {
     /** Peers speak several times a second. One that is silent for so long is gone, and comes again if it is not. */
     private static final int LONGEST_SILENCE_MILLIS = (int) TimeUnit.MINUTES.toMillis(1);
 
+    /**
+     * A follower that answers when the majority has already done so gets what comes in this time all at once, for one flush of its
+     * disk. When one of that majority stalls, it is needed again and gets each entry at once, after this time at most.
+     */
+    private static final long SPARE_FOLLOWER_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+    private final RaftServer server;
     private final PeerMap peers;
     private final InetSocketAddress address;
     private final PeerListener listener;
@@ -43,6 +52,7 @@ final class SocketRpc implements RaftServerRpc {
     private final Map<ByteString, FollowerInfo> followers = new ConcurrentHashMap<>();
 
     SocketRpc(RaftServer server, SocketSettings.OfNode settings) throws IOException {
+        this.server = server;
         this.peers = settings.peers();
         this.rules = settings.rules();
         this.address = settings.address();
@@ -94,8 +104,17 @@ final class SocketRpc implements RaftServerRpc {
                 .getAppendEntriesReply();
         if (reply.getResult() == AppendResult.INCONSISTENCY) {
             forgetLostEntries(peer, reply.getNextIndex());
+        } else if (entries.getEntriesCount() > 0 && isCommitted(entries)) {
+            LockSupport.parkNanos(SPARE_FOLLOWER_NANOS);
         }
         return reply;
+    }
+
+    private boolean isCommitted(AppendEntriesRequestProto entries) throws IOException {
+        RaftGroupId group =
+                RaftGroupId.valueOf(entries.getServerRequest().getRaftGroupId().getId());
+        return server.getDivision(group).getRaftLog().getLastCommittedIndex()
+                >= entries.getEntriesList().getLast().getIndex();
     }
 
     /** Ratis never sends again what a follower once had, so in a quiet cluster one that lost its data would stay empty. */
