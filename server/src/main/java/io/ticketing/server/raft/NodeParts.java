@@ -8,6 +8,7 @@ record NodeParts(
         Replica replica,
         Leadership leadership,
         Participation participation,
+        Surveyor surveyor,
         PeerWatch peers,
         Disk disk,
         GrantAgesFile grantAges,

@@ -9,16 +9,18 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
  *
  * @param votes see {@link Admission}
  * @param flushNanos how long its disk takes; {@link Long#MAX_VALUE} of a release that does not tell
+ * @param leaderHasEnded see {@link EarlyElection}
  */
-record NodeReport(long term, boolean votes, long flushNanos, GrantTimes grantTimes) {
+record NodeReport(long term, boolean votes, long flushNanos, GrantTimes grantTimes, boolean leaderHasEnded) {
     ByteString toBytes(long nowNanos) {
         byte[] ages = grantTimes.toAges(nowNanos);
-        return ByteString.copyFrom(ByteBuffer.allocate(2 * Long.BYTES + 1 + Integer.BYTES + ages.length)
+        return ByteString.copyFrom(ByteBuffer.allocate(2 * Long.BYTES + 1 + Integer.BYTES + ages.length + 1)
                 .putLong(term)
                 .put((byte) (votes ? 1 : 0))
                 .putLong(flushNanos)
                 .putInt(ages.length)
                 .put(ages)
+                .put((byte) (leaderHasEnded ? 1 : 0))
                 .flip());
     }
 
@@ -28,6 +30,8 @@ record NodeReport(long term, boolean votes, long flushNanos, GrantTimes grantTim
         boolean votes = in.get() != 0;
         long flushNanos = in.getLong();
         int length = in.getInt();
-        return new NodeReport(term, votes, flushNanos, GrantTimes.ofAges(in.slice(in.position(), length), nowNanos));
+        GrantTimes grantTimes = GrantTimes.ofAges(in.slice(in.position(), length), nowNanos);
+        in.position(in.position() + length);
+        return new NodeReport(term, votes, flushNanos, grantTimes, in.hasRemaining() && in.get() != 0);
     }
 }

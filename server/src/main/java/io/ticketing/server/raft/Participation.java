@@ -21,6 +21,8 @@ final class Participation implements PeerRules {
     private final LongSupplier nanoTime;
     private final AtomicLong messages = new AtomicLong();
     private volatile @Nullable StatusReader status;
+    private volatile Runnable doubtLeader = () -> {};
+    private volatile boolean leaderHasEnded;
     private volatile boolean votes;
     private volatile long lowestTermToFollow;
     private volatile boolean toldToLeave;
@@ -37,8 +39,9 @@ final class Participation implements PeerRules {
     }
 
     /** The log is open; until then the node takes no part. */
-    void begin(StatusReader opened) throws IOException {
+    void begin(StatusReader opened, Runnable onDoubtOfLeader) throws IOException {
         ceiling.cover(opened.term());
+        doubtLeader = onDoubtOfLeader;
         status = opened;
     }
 
@@ -92,6 +95,21 @@ final class Participation implements PeerRules {
             disk.checkRoom();
         }
         enter(term);
+        leaderHasEnded = false;
+    }
+
+    @Override
+    public void leaderDisconnected() {
+        doubtLeader.run();
+    }
+
+    /** Told to the other nodes from now on, until a leader is heard. */
+    void leaderHasEnded() {
+        leaderHasEnded = true;
+    }
+
+    boolean hasLeaderEnded() {
+        return leaderHasEnded;
     }
 
     private void enter(long term) throws IOException {
@@ -148,7 +166,8 @@ final class Participation implements PeerRules {
                         opened == null ? 0 : opened.term(),
                         opened != null && votes,
                         disk.state().flushNanos(),
-                        replica.grantTimes())
+                        replica.grantTimes(),
+                        leaderHasEnded)
                 .toBytes(nanoTime.getAsLong());
     }
 }

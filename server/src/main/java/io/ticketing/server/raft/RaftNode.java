@@ -55,7 +55,8 @@ public final class RaftNode implements DecisionLog, AutoCloseable {
         this.supervision = new Supervision(cluster, status, parts, slot -> {
             var _ = handOverTo(slot);
         });
-        parts.participation().begin(status);
+        EarlyElection early = new EarlyElection(division, parts.surveyor(), parts.participation());
+        parts.participation().begin(status, early::consider);
         supervision.start();
     }
 

@@ -84,7 +84,7 @@ public final class RaftStart {
                 cluster,
                 group,
                 server,
-                new NodeParts(replica, leadership, participation, peers, disk, grantAges, end, nanoTime));
+                new NodeParts(replica, leadership, participation, surveyor, peers, disk, grantAges, end, nanoTime));
     }
 
     /** A first start is marked before Ratis writes anything, so that no restart makes a voter of a node that knows nothing. */

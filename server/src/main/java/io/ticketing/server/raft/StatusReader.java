@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
@@ -67,6 +68,11 @@ final class StatusReader {
 
     boolean hasData() {
         return division.getRaftLog().getNextIndex() > 0;
+    }
+
+    /** Of the log, written or not; index -1 while that has none. */
+    TermIndex lastEntry() {
+        return Objects.requireNonNullElse(division.getRaftLog().getLastEntryTermIndex(), TermIndex.INITIAL_VALUE);
     }
 
     /** The log is on the disk up to here. */

@@ -2,10 +2,11 @@ package io.ticketing.server.raft;
 
 import io.ticketing.server.raft.RaftStatus.Follower;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** To whom a leader hands over. Pure. */
+/** Who is to lead next. Pure. */
 final class Successor {
     /** Where all disks are slow alike, leadership stays. */
     private static final int FASTER_BY = 4;
@@ -30,6 +31,21 @@ final class Successor {
                                 .map(SurveyedNode::report)
                                 .filter(report -> report.votes() && report.flushNanos() < disk.flushNanos() / FASTER_BY)
                                 .isPresent());
+    }
+
+    /**
+     * Whether a follower that has found its leader's process ended is the one to stand for election: a majority have found the same,
+     * and none of them has a longer log, or the same one and a lower slot.
+     */
+    static boolean isNextAfterEnd(int slot, long term, long lastIndex, int members, Survey others) {
+        List<SurveyedNode> agreeing = others.nodes().stream()
+                .filter(node -> node.term() == term && node.report().leaderHasEnded())
+                .toList();
+        return others.highestTerm() <= term
+                && 1 + agreeing.size() >= Peers.majorityOf(members)
+                && agreeing.stream()
+                        .allMatch(node ->
+                                node.lastIndex() < lastIndex || (node.lastIndex() == lastIndex && node.slot() > slot));
     }
 
     private static Optional<Integer> furthest(RaftStatus leader, long recentMillis, Predicate<Integer> isFit) {

@@ -58,7 +58,7 @@ record SurveyedNode(
                         .map(follower -> slotOf(follower.getId()))
                         .collect(Collectors.toUnmodifiableSet()),
                 info.report().isEmpty()
-                        ? new NodeReport(last.getTerm(), true, Long.MAX_VALUE, GrantTimes.NONE)
+                        ? new NodeReport(last.getTerm(), true, Long.MAX_VALUE, GrantTimes.NONE, false)
                         : NodeReport.of(info.report(), nowNanos));
     }
 

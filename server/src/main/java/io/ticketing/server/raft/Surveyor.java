@@ -3,7 +3,10 @@ package io.ticketing.server.raft;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.server.raft.rpc.NodeInfo;
 import io.ticketing.server.raft.rpc.PeerMap;
+import io.ticketing.tls.Causes;
+import java.io.EOFException;
 import java.io.IOException;
+import java.net.SocketException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -87,6 +90,18 @@ final class Surveyor {
             address.ifPresent(wrong -> peers.tryOtherThan(Peers.idOf(slot), wrong));
         }
         return answer;
+    }
+
+    /** Whether the node's machine says that nothing listens at its address. A node that is silent may be there all the same. */
+    boolean isPortClosed(int slot) {
+        try {
+            var _ = peers.info(Peers.idOf(slot), group, TIMEOUT_MILLIS);
+            return false;
+        } catch (IOException failure) {
+            // A proxy before the port takes the connection, and ends it.
+            return Causes.find(SocketException.class, failure).isPresent()
+                    || Causes.find(EOFException.class, failure).isPresent();
+        }
     }
 
     /** Whichever node of this cluster is there. */

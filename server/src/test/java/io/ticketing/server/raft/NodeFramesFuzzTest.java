@@ -32,7 +32,7 @@ class NodeFramesFuzzTest extends FuzzTarget {
                 .addFollowerInfoBuilder()
                 .setId(peer);
         group.getLogInfoBuilder().getLastEntryBuilder().setTerm(2).setIndex(7);
-        NodeReport report = new NodeReport(2, true, 5, GrantTimes.upTo(3, -9).with(GrantTimes.upTo(4, -1), 0));
+        NodeReport report = new NodeReport(2, true, 5, GrantTimes.upTo(3, -9).with(GrantTimes.upTo(4, -1), 0), true);
         return List.of(NodeFrames.write(new NodeInfo(group.build(), report.toBytes(0))));
     }
 

@@ -2,6 +2,7 @@ package io.ticketing.server.raft;
 
 import static io.ticketing.server.raft.Surveys.empty;
 import static io.ticketing.server.raft.Surveys.follower;
+import static io.ticketing.server.raft.Surveys.leaderless;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.server.raft.RaftStatus.Follower;
@@ -33,6 +34,47 @@ class SuccessorTest {
     void leadershipStaysWhereNoVoterIsFaster() {
         assertThat(after(FlushTimes.NONE.begun(0), 3 * SECOND, follower(1, 1, 2 * SECOND), empty(2)))
                 .isEmpty();
+    }
+
+    @Test
+    void ofFollowersWhoseLeaderHasEndedTheOneWithTheLongestLogStands() {
+        assertThat(Successor.isNextAfterEnd(2, 7, 41, 3, Surveys.of(leaderless(1, 7, 40))))
+                .isTrue();
+        assertThat(Successor.isNextAfterEnd(1, 7, 40, 3, Surveys.of(leaderless(2, 7, 41))))
+                .isFalse();
+    }
+
+    @Test
+    void withEqualLogsOnlyTheLowestSlotStands() {
+        assertThat(Successor.isNextAfterEnd(1, 7, 40, 3, Surveys.of(leaderless(2, 7, 40))))
+                .isTrue();
+        assertThat(Successor.isNextAfterEnd(2, 7, 40, 3, Surveys.of(leaderless(1, 7, 40))))
+                .isFalse();
+    }
+
+    @Test
+    void nobodyStandsBeforeAMajorityHaveFoundTheLeaderEnded() {
+        Survey oneOfThree = Surveys.of(leaderless(2, 7, 40), follower(3, 7), follower(4, 7));
+        Survey twoOfThree = Surveys.of(leaderless(2, 7, 40), leaderless(3, 7, 40), follower(4, 7));
+
+        assertThat(Successor.isNextAfterEnd(1, 7, 40, 3, Surveys.of(follower(2, 7))))
+                .isFalse();
+        assertThat(Successor.isNextAfterEnd(1, 7, 40, 3, Survey.NOBODY)).isFalse();
+        assertThat(Successor.isNextAfterEnd(1, 7, 40, 5, oneOfThree)).isFalse();
+        assertThat(Successor.isNextAfterEnd(1, 7, 40, 5, twoOfThree)).isTrue();
+    }
+
+    @Test
+    void whatANodeFoundOfAnEarlierLeaderDoesNotCount() {
+        assertThat(Successor.isNextAfterEnd(1, 7, 40, 3, Surveys.of(leaderless(2, 6, 39))))
+                .isFalse();
+    }
+
+    @Test
+    void nobodyStandsOnceAnotherNodeIsInALaterTerm() {
+        Survey others = Surveys.of(leaderless(2, 7, 40), leaderless(3, 7, 40), follower(4, 8));
+
+        assertThat(Successor.isNextAfterEnd(1, 7, 40, 5, others)).isFalse();
     }
 
     @Test

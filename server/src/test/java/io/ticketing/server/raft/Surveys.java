@@ -19,11 +19,11 @@ final class Surveys {
     }
 
     static SurveyedNode empty(int slot) {
-        return node(slot, Role.FOLLOWER, -1, 3, new NodeReport(0, false, 0, GrantTimes.NONE));
+        return node(slot, Role.FOLLOWER, -1, 3, new NodeReport(0, false, 0, GrantTimes.NONE, false));
     }
 
     static SurveyedNode leader(int slot, long term, int members) {
-        return node(slot, Role.LEADER, LAST_INDEX, members, new NodeReport(term, true, 0, GrantTimes.NONE));
+        return node(slot, Role.LEADER, LAST_INDEX, members, new NodeReport(term, true, 0, GrantTimes.NONE, false));
     }
 
     static SurveyedNode follower(int slot, long term) {
@@ -31,7 +31,12 @@ final class Surveys {
     }
 
     static SurveyedNode follower(int slot, long term, long flushNanos) {
-        return node(slot, Role.FOLLOWER, LAST_INDEX, 3, new NodeReport(term, true, flushNanos, GrantTimes.NONE));
+        return node(slot, Role.FOLLOWER, LAST_INDEX, 3, new NodeReport(term, true, flushNanos, GrantTimes.NONE, false));
+    }
+
+    /** A follower that has found its leader's process ended. */
+    static SurveyedNode leaderless(int slot, long term, long lastIndex) {
+        return node(slot, Role.FOLLOWER, lastIndex, 3, new NodeReport(term, true, 0, GrantTimes.NONE, true));
     }
 
     private static SurveyedNode node(int slot, Role role, long lastIndex, int members, NodeReport report) {

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -77,6 +78,38 @@ final class LocalClusterTest {
         }
         await().atMost(PATIENCE).until(() -> exitCodes.size() == 3);
         assertThat(exitCodes.values()).containsOnly(0);
+    }
+
+    @Test
+    @Tag("clusters")
+    void aKilledLeaderIsSucceededWithoutItsElectionTimeOutAndAPausedOneIsWaitedFor() throws Exception {
+        ClusterPlan plan = FreePorts.planOn(WireVersion.V0_4, directory);
+        ClusterPlan patient = plan.withTls(plan.tls(), List.of("--election-timeout-ms", "300000..600000"));
+        try (LocalCluster cluster = new LocalCluster(plan, new Notes());
+                LocalCluster patientNodes = new LocalCluster(patient, new Notes());
+                LeaderWatch _ = watchLeaders(plan)) {
+            cluster.start();
+            cluster.awaitWhole(ObserverToken.NONE, PATIENCE);
+            await().atMost(PATIENCE).until(() -> leader.get() >= 0);
+            // With such time-outs from the start there would be no first leader.
+            List<Integer> usual = new ArrayList<>(List.of(0, 1, 2));
+            while (usual.size() > 1) {
+                int follower = usual.remove(usual.getFirst() == leader.get() ? 1 : 0);
+                cluster.node(follower).stop();
+                assertThat(cluster.node(follower).awaitEnd(PATIENCE.toSeconds()))
+                        .isTrue();
+                patientNodes.node(follower).start();
+                cluster.awaitWhole(ObserverToken.NONE, PATIENCE);
+            }
+            long token = acquire(plan, "stock");
+            int first = usual.getFirst();
+
+            cluster.node(first).pause();
+            await().during(Duration.ofSeconds(1)).atMost(PATIENCE).until(() -> leader.get() == first);
+            cluster.node(first).kill();
+            await().atMost(PATIENCE).until(() -> leader.get() != first);
+            assertThat(acquire(plan, "other")).isGreaterThan(token);
+        }
     }
 
     @Test

@@ -106,9 +106,17 @@ final class PeerListener implements Closeable {
 
     private void answerAll(Socket socket) throws IOException {
         InputStream in = new BufferedInputStream(socket.getInputStream());
-        while (true) {
-            RaftNettyServerRequestProto request = RaftNettyServerRequestProto.parseFrom(Envelopes.read(in));
-            var _ = answers.to(request).thenAccept(reply -> send(reply, socket));
+        boolean isOfLeader = false;
+        try {
+            while (true) {
+                RaftNettyServerRequestProto request = RaftNettyServerRequestProto.parseFrom(Envelopes.read(in));
+                isOfLeader |= request.hasAppendEntriesRequest();
+                var _ = answers.to(request).thenAccept(reply -> send(reply, socket));
+            }
+        } finally {
+            if (isOfLeader && !port.isClosed()) {
+                answers.leaderDisconnected();
+            }
         }
     }
 

@@ -21,6 +21,9 @@ public interface PeerRules {
     /** This node is about to tell the leader that it has what was sent. */
     void beforeAcknowledging(AppendEntriesRequestProto request) throws IOException;
 
+    /** A connection on which a leader had sent entries or heartbeats has ended. Called on its thread, which may be kept. */
+    void leaderDisconnected();
+
     /** The leader has answered that this node is no member. */
     void toldToLeave();
 

@@ -42,6 +42,11 @@ final class RpcHandler {
         }
     }
 
+    /** See {@link PeerRules#leaderDisconnected}. */
+    void leaderDisconnected() {
+        rules.leaderDisconnected();
+    }
+
     /**
      * A request that names no entry before its own says nothing of any others. Ratis takes one more for committed: the first of a
      * node that was elected as well, and lost to another, would stay for ever, and nothing could follow it.
