@@ -1,11 +1,13 @@
 package io.ticketing.comparison;
 
+import io.ticketing.comparison.Side.Round;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -22,8 +24,8 @@ final class ClusterComparison {
         int rounds = Integer.parseInt(arguments.length > 2 ? arguments[2] : ROUNDS);
         Path directory = Files.createTempDirectory(Files.createDirectories(Path.of(arguments[0])), "nodes-");
         System.out.println("Data and logs of the nodes are in " + directory + ".");
-        try (ComparedLocks ours = TicketingLocks.open(directory);
-                ComparedLocks theirs = theirs(arguments.length > 1 ? arguments[1] : "hazelcast", directory)) {
+        try (Side ours = Side.of(() -> TicketingLocks.open(directory));
+                Side theirs = Side.of(() -> theirs(arguments.length > 1 ? arguments[1] : "hazelcast", directory))) {
             warmUp(ours);
             warmUp(theirs);
             compare(ours, theirs, rounds);
@@ -41,37 +43,42 @@ final class ClusterComparison {
     }
 
     /** For as long on either side, however many rounds that are. */
-    private static void warmUp(ComparedLocks locks) throws InterruptedException {
+    private static void warmUp(Side side) throws InterruptedException {
         long endNanos = System.nanoTime() + WARM_UP_NANOS;
         while (System.nanoTime() - endNanos < 0) {
-            System.out.println("warming up: " + locks.name() + ": " + ContendedLoad.run(locks));
+            System.out.println("warming up: " + side.locks().name() + ": " + side.run());
         }
     }
 
-    private static void compare(ComparedLocks ours, ComparedLocks theirs, int rounds) throws InterruptedException {
-        List<ContendedLoad.Result> ourResults = new ArrayList<>();
-        List<ContendedLoad.Result> theirResults = new ArrayList<>();
+    private static void compare(Side ours, Side theirs, int rounds) throws InterruptedException {
+        List<Round> our = new ArrayList<>();
+        List<Round> their = new ArrayList<>();
         for (int i = 0; i < rounds; i++) {
-            ourResults.add(ContendedLoad.run(ours));
-            theirResults.add(ContendedLoad.run(theirs));
+            our.add(ours.run());
+            their.add(theirs.run());
         }
-        double[] ratios = IntStream.range(0, rounds)
-                .mapToDouble(i ->
-                        ourResults.get(i).opsPerSecond() / theirResults.get(i).opsPerSecond())
+        print(ours, our);
+        print(theirs, their);
+        printRatio("operations a second, ours to theirs", our, their, round -> round.load()
+                .opsPerSecond());
+        printRatio("processor time for an operation, theirs to ours", their, our, Round::micros);
+    }
+
+    private static void print(Side side, List<Round> rounds) {
+        Round median = rounds.stream()
+                .sorted(Comparator.comparingDouble(round -> round.load().opsPerSecond()))
+                .toList()
+                .get(rounds.size() / 2);
+        System.out.println(side.locks().name() + ", median round: " + median);
+    }
+
+    private static void printRatio(String what, List<Round> one, List<Round> other, ToDoubleFunction<Round> figure) {
+        double[] ratios = IntStream.range(0, one.size())
+                .mapToDouble(i -> figure.applyAsDouble(one.get(i)) / figure.applyAsDouble(other.get(i)))
                 .sorted()
                 .toArray();
-        print(ours, ourResults);
-        print(theirs, theirResults);
         System.out.printf(
-                "ratio, median of %d rounds: %.2f (%.2f to %.2f)%n",
-                rounds, ratios[rounds / 2], ratios[0], ratios[rounds - 1]);
-    }
-
-    private static void print(ComparedLocks locks, List<ContendedLoad.Result> results) {
-        ContendedLoad.Result median = results.stream()
-                .sorted(Comparator.comparingDouble(ContendedLoad.Result::opsPerSecond))
-                .toList()
-                .get(results.size() / 2);
-        System.out.println(locks.name() + ", median round: " + median);
+                "%s, median of %d rounds: %.2f (%.2f to %.2f)%n",
+                what, ratios.length, ratios[ratios.length / 2], ratios[0], ratios[ratios.length - 1]);
     }
 }

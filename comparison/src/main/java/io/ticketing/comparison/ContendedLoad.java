@@ -21,7 +21,7 @@ import org.HdrHistogram.Histogram;
 final class ContendedLoad {
     static final int KEYS = 32;
     static final int TASKS = 64;
-    private static final int OPERATIONS = 40_000;
+    static final int OPERATIONS = 40_000;
 
     private final ComparedLocks locks;
     private final List<Integer> turns = new ArrayList<>();
