@@ -1,5 +1,6 @@
 //! Lets the published 0.4 client contend for keys, and checks what the specification promises.
 
+mod burst;
 mod once;
 mod speed;
 mod waits;
@@ -29,6 +30,7 @@ async fn main() {
     let result = match words.as_slice() {
         ["contend", address] => contend(connect(address).await).await,
         ["speed", address, keys, server] => speed::speed(connect(address).await, keys, server).await,
+        ["speed-0.3", address, keys, server] => burst::burst(address, keys, server).await,
         ["sets", address] => sets(connect(address).await).await,
         ["rules", address] => rules(connect(address).await).await,
         ["waits", address] => waits::waits(address).await,
@@ -37,7 +39,7 @@ async fn main() {
         ["endure", address, seconds] => endure(connect(address).await, seconds).await,
         ["hold", address, key] => hold(connect(address).await, key).await,
         ["wait", address, key] => wait(connect(address).await, key).await,
-        _ => Err("usage: contend|sets|rules|waits|once|once-0.3 ADDRESS, speed ADDRESS KEYS exclusive|open, endure ADDRESS SECONDS, hold|wait ADDRESS KEY; ADDRESS of a cluster: all nodes, by commas".into()),
+        _ => Err("usage: contend|sets|rules|waits|once|once-0.3 ADDRESS, speed|speed-0.3 ADDRESS KEYS exclusive|open, endure ADDRESS SECONDS, hold|wait ADDRESS KEY; ADDRESS of a cluster: all nodes, by commas".into()),
     };
     match result {
         Ok(summary) => println!("{summary}"),

@@ -4,11 +4,13 @@ import io.ticketing.app.interop.Run;
 import io.ticketing.app.interop.RustClient;
 import io.ticketing.protocol.HostPort;
 
-/** The load of the published crate 0.4.0, in a process of its own. */
-final class CrateLoad {
+/**
+ * The load of a published crate, in a process of its own.
+ *
+ * @param workload the word for it of the program in {@code resources/demo/rust}
+ */
+record CrateLoad(String workload) implements LockLoad {
     private static final int LIMIT_SECONDS = 120;
-
-    private CrateLoad() {}
 
     /** Builds the program; where cargo is missing this fails and says so. */
     static void build() throws Exception {
@@ -26,11 +28,12 @@ final class CrateLoad {
         }
     }
 
-    static Result run(HostPort server, int keyCount, boolean exclusive) throws Exception {
+    @Override
+    public Result run(HostPort server, int keyCount, boolean exclusive) throws Exception {
         Run run = Run.of(
                 LIMIT_SECONDS,
                 RustClient.PROGRAM,
-                "speed",
+                workload,
                 server.toString(),
                 String.valueOf(keyCount),
                 exclusive ? "exclusive" : "open");

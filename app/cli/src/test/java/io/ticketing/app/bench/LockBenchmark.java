@@ -7,16 +7,16 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * 40,000 acquires and releases by 64 tasks of our client, or of the published crate, against our server and against
+ * 40,000 acquires and releases by our client, or by a published crate in its own workload, against our server and against
  * {@link BareResponder} with and without queues in turn. The ratio to the responder with queues is what leases, tokens, limits
  * and rows cost beside network and waiting; that to the one without also what waiting itself costs, which with 32 keys a third
- * of the tasks do at any moment. Not a test: run {@code ./bench locks}, {@code ./bench locks 0.4} or {@code ./bench locks crate}.
+ * of the tasks do at any moment. Not a test: run {@code ./bench locks}.
  */
 final class LockBenchmark {
     private static final int WARM_UP_ROUNDS = 6;
     private static final int ROUNDS = 15;
-    private static final int CONTENDED_KEYS = 32;
-    private static final int FREE_KEYS = 8_000;
+    /** Contended, and hardly so. */
+    private static final List<Integer> KEY_COUNTS = List.of(32, 8_000);
 
     private final HostPort ours;
     private final HostPort queueing;
@@ -32,27 +32,30 @@ final class LockBenchmark {
 
     public static void main(String[] arguments) throws Exception {
         String who = arguments.length == 0 ? "0.3" : arguments[0];
-        if (who.equals("crate")) {
+        if (who.startsWith("crate")) {
             CrateLoad.build();
-            run("0.4", "the published crate 0.4.0", CrateLoad::run);
-        } else {
-            run(who, "our client", Workload::run);
+        }
+        switch (who) {
+            case "crate" -> run("0.4", "64 tasks of the crate 0.4.0", new CrateLoad("speed"), KEY_COUNTS);
+            case "crate-0.3" -> run("0.3", "40,000 tasks of the crate 0.3.0", new CrateLoad("speed-0.3"), List.of(4));
+            default -> run(who, "64 tasks of our client", Workload::run, KEY_COUNTS);
         }
     }
 
-    private static void run(String wire, String client, LockLoad load) throws Exception {
+    private static void run(String wire, String client, LockLoad load, List<Integer> keyCounts) throws Exception {
         System.out.println("wire " + wire + ", " + client);
         try (BenchedServers servers = new BenchedServers()) {
             LockBenchmark benchmark = new LockBenchmark(servers, wire, load);
-            benchmark.warmUp();
-            benchmark.compare("32 contended keys", CONTENDED_KEYS);
-            benchmark.compare("8,000 keys, hardly any contention", FREE_KEYS);
+            benchmark.warmUp(keyCounts);
+            for (int keyCount : keyCounts) {
+                benchmark.compare(keyCount);
+            }
         }
     }
 
-    private void warmUp() throws Exception {
+    private void warmUp(List<Integer> keyCounts) throws Exception {
         for (int i = 0; i < WARM_UP_ROUNDS; i++) {
-            for (int keyCount : new int[] {CONTENDED_KEYS, FREE_KEYS}) {
+            for (int keyCount : keyCounts) {
                 load.run(ours, keyCount, true);
                 load.run(queueing, keyCount, true);
                 load.run(bare, keyCount, false);
@@ -60,7 +63,7 @@ final class LockBenchmark {
         }
     }
 
-    private void compare(String what, int keyCount) throws Exception {
+    private void compare(int keyCount) throws Exception {
         List<LockLoad.Result> results = new ArrayList<>();
         Ratios toQueueing = new Ratios();
         Ratios toBare = new Ratios();
@@ -73,7 +76,7 @@ final class LockBenchmark {
         }
         results.sort(Comparator.comparingDouble(LockLoad.Result::opsPerSecond));
         System.out.printf(
-                "%s, median of %d rounds: ours %s; ratio to the responder with queues %s, without %s%n",
-                what, ROUNDS, results.get(ROUNDS / 2), toQueueing, toBare);
+                "%,d keys, median of %d rounds: ours %s; ratio to the responder with queues %s, without %s%n",
+                keyCount, ROUNDS, results.get(ROUNDS / 2), toQueueing, toBare);
     }
 }

@@ -2,7 +2,7 @@ package io.ticketing.app.bench;
 
 import io.ticketing.protocol.HostPort;
 
-/** One run of 40,000 acquires and releases by 64 tasks. */
+/** One run of 40,000 acquires and releases. */
 @FunctionalInterface
 interface LockLoad {
     /**
