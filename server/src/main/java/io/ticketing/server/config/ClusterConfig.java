@@ -29,24 +29,10 @@ public record ClusterConfig(
         List<HostPort> logsVia,
         boolean joins,
         boolean consecutiveTokens) {
-    /**
-     * Copies the lists.
-     *
-     * @throws IllegalArgumentException if there are not 3 or 5 nodes, or the slot is none of them, or not each node has a detour
-     */
+    /** Copies the lists. */
     public ClusterConfig {
         nodes = List.copyOf(nodes);
         logsVia = List.copyOf(logsVia);
-        if (nodes.size() != 3 && nodes.size() != 5) {
-            throw new IllegalArgumentException("A cluster has 3 or 5 nodes, not " + nodes.size() + ".");
-        }
-        if (slot < 0 || slot >= nodes.size()) {
-            throw new IllegalArgumentException("The slot is 0 to " + (nodes.size() - 1) + ", not " + slot + ".");
-        }
-        if (!logsVia.isEmpty() && logsVia.size() != nodes.size()) {
-            throw new IllegalArgumentException(
-                    "Here are " + logsVia.size() + " detours for " + nodes.size() + " nodes.");
-        }
     }
 
     /** Where this node reaches the log of the node at this slot. */

@@ -28,13 +28,7 @@ import java.util.stream.Collectors;
 
 /** Reads which cluster is meant, and a node's place in it. */
 public final class ClusterConfigReader {
-    private final ConfigCheck check;
-    private final Map<String, String> environment;
-
-    ClusterConfigReader(ConfigCheck check, Map<String, String> environment) {
-        this.check = check;
-        this.environment = environment;
-    }
+    private ClusterConfigReader() {}
 
     /**
      * For whoever looks after a cluster without being a node of it: the cluster as its first node sees it.
@@ -47,17 +41,16 @@ public final class ClusterConfigReader {
         if (!check.isNamed(PEERS)) {
             throw new IOException(PEERS.flag() + ": No cluster is named; name its nodes with " + names(PEERS) + ".");
         }
-        return new ClusterConfigReader(check, environment)
-                .cluster(_ -> Optional.of(0))
+        return cluster(check, _ -> Optional.of(0))
                 .filter(_ -> check.reports() == 0)
                 .orElseThrow(() -> new IOException(
                         check.problems().stream().map(ConfigProblem::toString).collect(Collectors.joining("\n"))));
     }
 
     /** Empty in single mode, and where the place cannot be told. */
-    Optional<ClusterConfig> ofThisNode() {
+    static Optional<ClusterConfig> ofThisNode(ConfigCheck check) {
         if (check.isNamed(SELF) && check.isNamed(PEERS)) {
-            return cluster(this::ownSlot);
+            return cluster(check, lists -> check.find(SELF, own -> slotOf(own, lists)));
         }
         if (check.isNamed(SELF)) {
             check.report(
@@ -75,7 +68,8 @@ public final class ClusterConfigReader {
         return setting.flag() + " or " + setting.variable();
     }
 
-    private Optional<ClusterConfig> cluster(Function<List<PeerList>, Optional<Integer>> slotAmongPeers) {
+    private static Optional<ClusterConfig> cluster(
+            ConfigCheck check, Function<List<PeerList>, Optional<Integer>> slotAmongPeers) {
         ClusterTiming timing = TimingReader.read(check);
         List<ClusterNode> nodes = NodesReader.read(check);
         if (nodes.isEmpty()) {
@@ -84,58 +78,51 @@ public final class ClusterConfigReader {
         List<PeerList> lists = check.all(PEERS).stream().map(Stated::value).toList();
         PeerList first = lists.getFirst();
         return slotAmongPeers.apply(lists).flatMap(slot -> dataDirectory(
-                        first.addresses().get(slot))
+                        check, first.addresses().get(slot))
                 .map(data -> new ClusterConfig(
                         slot,
-                        withOwnObserver(nodes, slot),
+                        withOwnObserver(check, nodes, slot),
                         data,
-                        fingerprint(lists),
+                        fingerprint(check, lists),
                         timing,
-                        new TlsReader(check).betweenPeers(),
-                        NodesReader.logs(check, RAFT_VIA, first),
+                        TlsReader.betweenPeers(check),
+                        check.find(RAFT_VIA, first::logs).orElse(List.of()),
                         check.values().get(JOIN),
                         check.values().get(CONSECUTIVE_TOKENS))));
     }
 
-    private Optional<Integer> ownSlot(List<PeerList> lists) {
-        return check.one(SELF).map(Stated::value).flatMap(own -> {
-            for (PeerList list : lists) {
-                if (list.addresses().contains(own)) {
-                    return Optional.of(list.addresses().indexOf(own));
-                }
-            }
-            String peers = lists.stream()
-                    .flatMap(list -> list.addresses().stream())
-                    .map(HostPort::toString)
-                    .collect(Collectors.joining(", "));
-            check.report(
-                    SELF, "The address " + own + " is none of the peers " + peers + "; write it as it stands there.");
-            return Optional.empty();
-        });
+    private static int slotOf(HostPort own, List<PeerList> lists) {
+        List<HostPort> all =
+                lists.stream().flatMap(list -> list.addresses().stream()).toList();
+        if (!all.contains(own)) {
+            String peers = all.stream().map(HostPort::toString).collect(Collectors.joining(", "));
+            throw new IllegalArgumentException(
+                    "The address " + own + " is none of the peers " + peers + "; write it as it stands there.");
+        }
+        // All lists have the same length.
+        return all.indexOf(own) % lists.getFirst().addresses().size();
     }
 
     /** With this node's observer port where it really is. */
-    private List<ClusterNode> withOwnObserver(List<ClusterNode> byConvention, int slot) {
+    private static List<ClusterNode> withOwnObserver(ConfigCheck check, List<ClusterNode> byConvention, int slot) {
         List<ClusterNode> nodes = new ArrayList<>(byConvention);
         ClusterNode self = nodes.get(slot);
-        check.one(OBSERVER)
-                .flatMap(Stated::value)
+        check.find(OBSERVER)
+                .flatMap(named -> named)
                 .filter(named -> named.port() != 0)
                 .map(named -> self.observer().withPort(named.port()))
                 .ifPresent(observer -> nodes.set(slot, new ClusterNode(self.clients(), self.raft(), observer)));
         return nodes;
     }
 
-    private Optional<Path> dataDirectory(HostPort self) {
+    private static Optional<Path> dataDirectory(ConfigCheck check, HostPort self) {
         String name = self.host().replaceAll("[^A-Za-z0-9._-]", "_") + "-" + self.port();
         if (check.isNamed(DATA_DIRECTORY)) {
             // One script may start several nodes, which then have one environment.
             boolean isShared = check.values().origin(DATA_DIRECTORY) == Stated.Origin.ENVIRONMENT;
-            return check.one(DATA_DIRECTORY)
-                    .map(named -> named.value().toAbsolutePath())
-                    .map(folder -> isShared ? folder.resolve(name) : folder);
+            return check.find(DATA_DIRECTORY, folder -> (isShared ? folder.resolve(name) : folder).toAbsolutePath());
         }
-        Optional<Path> usual = UserFolders.of(environment).nodeData();
+        Optional<Path> usual = UserFolders.of(check.environment()).nodeData();
         if (usual.isEmpty()) {
             check.report(DATA_DIRECTORY, "This user has no home folder to keep the node's data in; name a directory.");
         }
@@ -143,16 +130,14 @@ public final class ClusterConfigReader {
     }
 
     /** Clients of wire 0.4 check it. Where there are none, the nodes' addresses tell their cluster from another. */
-    private IdentityFingerprint fingerprint(List<PeerList> lists) {
+    private static IdentityFingerprint fingerprint(ConfigCheck check, List<PeerList> lists) {
         if (!check.isNamed(IDENTITY) && lists.stream().anyMatch(list -> list.wire() == WireVersion.V0_4)) {
             check.report(
                     IDENTITY,
                     "Clients of wire 0.4 know their cluster by its identity fingerprint, and this node has none; make"
                             + " one with \"openssl rand -hex 32\", and set it for all nodes and clients.");
         }
-        return check.one(IDENTITY)
-                .map(Stated::value)
-                .orElseGet(() -> ofAddresses(lists.getFirst().addresses()));
+        return check.find(IDENTITY).orElseGet(() -> ofAddresses(lists.getFirst().addresses()));
     }
 
     private static IdentityFingerprint ofAddresses(List<HostPort> nodes) {

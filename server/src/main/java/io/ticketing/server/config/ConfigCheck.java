@@ -7,16 +7,26 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** One check of a configuration: hands out the values that can be read, and collects what is wrong, so that all is told at once. */
+/**
+ * One check of a configuration: hands out the values that can be read, and collects what is wrong, so that all is told at once.
+ * Whatever reads or checks a value refuses it by an {@link IllegalArgumentException} with a sentence for people.
+ */
 final class ConfigCheck {
     private final List<ConfigProblem> problems = new ArrayList<>();
+    private final Map<String, String> environment;
     private final SettingValues values;
 
     ConfigCheck(Optional<Path> file, Map<String, String> environment, ServerFlags flags) {
+        this.environment = environment;
         values = new SettingValues(
                 flags,
                 environment,
                 file.map(path -> ConfigFile.read(path, problems)).orElse(Map.of()));
+    }
+
+    /** For what is no setting: tokens, and the user's folders. */
+    Map<String, String> environment() {
+        return environment;
     }
 
     SettingValues values() {
@@ -35,12 +45,20 @@ final class ConfigCheck {
                 .toList();
     }
 
-    <T> Optional<Stated<T>> one(Setting<T> setting) {
-        return all(setting).stream().findFirst();
+    /** Empty if it is not named, or is refused. */
+    <T> Optional<T> find(Setting<T> setting) {
+        return find(setting, value -> value);
     }
 
-    /** Empty, and reported, if the reader throws an {@link IllegalArgumentException} with a sentence for people. */
-    <T, U> Optional<Stated<U>> convert(Stated<T> stated, Function<T, U> reader) {
+    /** The same, read further or checked against other settings; a refusal is reported where the setting is named. */
+    <T, U> Optional<U> find(Setting<T> setting, Function<T, U> reader) {
+        return all(setting).stream()
+                .findFirst()
+                .flatMap(stated -> convert(stated, reader))
+                .map(Stated::value);
+    }
+
+    private <T, U> Optional<Stated<U>> convert(Stated<T> stated, Function<T, U> reader) {
         try {
             return Optional.of(stated.with(reader.apply(stated.value())));
         } catch (IllegalArgumentException unreadable) {

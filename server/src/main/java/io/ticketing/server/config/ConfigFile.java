@@ -5,7 +5,6 @@ import io.ticketing.file.TextFile;
 import io.ticketing.file.UnreadableText;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.AddressText;
-import io.ticketing.protocol.WireVersion;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,6 +12,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
+import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
@@ -33,8 +34,6 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 final class ConfigFile {
     private static final int MAX_BYTES = 1 << 20;
     private static final Pattern BEFORE_VALUE = Pattern.compile("(?m)^[\\p{Zs}-]*+(?:[\\w.-]+\\p{Zs}*:\\p{Zs}*)?");
-    private static final List<String> WIRE_NAMES =
-            Stream.of(WireVersion.values()).map(WireVersion::label).toList();
 
     private final String fileName;
     private final List<ConfigProblem> problems;
@@ -51,7 +50,7 @@ final class ConfigFile {
         try {
             source.readText(TextFile.read(file, MAX_BYTES));
         } catch (UnreadableText unreadable) {
-            source.problem(unreadable.sentence("The file"));
+            problems.add(new ConfigProblem(source.fileName, unreadable.sentence("The file")));
         }
         return source.texts;
     }
@@ -62,12 +61,13 @@ final class ConfigFile {
                     .composeString(withPlainBlanks(text))
                     .ifPresent(root -> readSection(root, ""));
         } catch (MarkedYamlEngineException notYaml) {
-            int line = notYaml.getProblemMark().map(mark -> mark.getLine() + 1).orElse(1);
             problems.add(new ConfigProblem(
-                    fileName + ":" + line, "This is not YAML (" + notYaml.getProblem() + "); correct the line."));
+                    place(notYaml.getProblemMark()),
+                    "This is not YAML (" + notYaml.getProblem() + "); correct the line."));
         } catch (YamlEngineException | NumberFormatException | StackOverflowError notYaml) {
             // The last two are the parser's answers to an escape beyond Unicode, and to thousands of levels.
-            problem("This is not YAML (" + Problem.from(notYaml) + "); correct the file.");
+            problems.add(
+                    new ConfigProblem(fileName, "This is not YAML (" + Problem.from(notYaml) + "); correct the file."));
         }
     }
 
@@ -118,7 +118,7 @@ final class ConfigFile {
     private Stream<Stated<String>> addressesByWire(Node value, SettingType<?> type) {
         if (value instanceof MappingNode) {
             List<Stated<String>> lists = new ArrayList<>();
-            eachOf(value, WIRE_NAMES, (wire, nodes) -> addresses(nodes, type)
+            eachOf(value, Listener.WIRE_LABELS, (wire, nodes) -> addresses(nodes, type)
                     .forEach(list -> lists.add(list.with(wire + "=" + list.value()))));
             return lists.stream();
         }
@@ -174,19 +174,14 @@ final class ConfigFile {
     }
 
     private Stream<Stated<String>> stated(String text, Node node) {
-        return Stream.of(new Stated<>(text, place(node), Stated.Origin.FILE));
+        return Stream.of(new Stated<>(text, place(node.getStartMark()), Stated.Origin.FILE));
     }
 
-    private String place(Node node) {
-        return fileName + ":"
-                + node.getStartMark().map(mark -> mark.getLine() + 1).orElse(1);
+    private String place(Optional<Mark> mark) {
+        return fileName + ":" + (mark.map(Mark::getLine).orElse(0) + 1);
     }
 
     private void problem(Node node, String sentence) {
-        problems.add(new ConfigProblem(place(node), sentence));
-    }
-
-    private void problem(String sentence) {
-        problems.add(new ConfigProblem(fileName, sentence));
+        problems.add(new ConfigProblem(place(node.getStartMark()), sentence));
     }
 }

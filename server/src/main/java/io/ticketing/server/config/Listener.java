@@ -3,6 +3,8 @@ package io.ticketing.server.config;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.TypedText;
 import io.ticketing.protocol.WireVersion;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * One client port. Port 0 takes a free one.
@@ -10,6 +12,9 @@ import io.ticketing.protocol.WireVersion;
  * @param waitZero what an acquire with wait 0 means on it; on wire 0.4 always the specification
  */
 public record Listener(WireVersion wire, HostPort address, WaitZero waitZero) {
+    static final List<String> WIRE_LABELS =
+            Stream.of(WireVersion.values()).map(WireVersion::label).toList();
+
     private static final String WAIT_ZERO = "wait-zero=";
     private static final String EXAMPLE = "write it like 0.3=127.0.0.1:" + HostPort.DEFAULT_CLIENT_PORT + ".";
 
@@ -37,24 +42,29 @@ public record Listener(WireVersion wire, HostPort address, WaitZero waitZero) {
         return wire.label() + "=" + address + (waitZero == WaitZero.FOREVER ? ",wait-zero=forever" : "");
     }
 
-    /**
-     * Reads {@code WIRE=HOST:PORT}, then options, each {@code ,NAME=VALUE}. Wire 0.3 has one: {@code wait-zero=forever}.
-     *
-     * @throws IllegalArgumentException with a sentence for people
-     */
+    /** Reads {@code WIRE=HOST:PORT}, then options, each {@code ,NAME=VALUE}. Wire 0.3 has one: {@code wait-zero=forever}. */
     static Listener parse(String text) {
         String[] parts = TypedText.plain(text).replaceFirst(",$", "").split(",", -1);
         int equals = parts[0].indexOf('=');
         if (equals < 0) {
             throw new IllegalArgumentException("A listener names its wire and its address; " + EXAMPLE);
         }
-        WireVersion wire = WireText.parse(parts[0].substring(0, equals).trim(), EXAMPLE);
+        WireVersion wire = wire(parts[0].substring(0, equals), EXAMPLE);
         HostPort address = HostPort.parse(parts[0].substring(equals + 1), HostPort.DEFAULT_CLIENT_PORT);
         WaitZero waitZero = WaitZero.SPECIFICATION;
         for (int i = 1; i < parts.length; i++) {
             waitZero = readOption(wire, parts[i].trim());
         }
         return new Listener(wire, address, waitZero);
+    }
+
+    /** @param example ends the sentence about a wire that does not exist */
+    static WireVersion wire(String label, String example) {
+        return Stream.of(WireVersion.values())
+                .filter(wire -> wire.label().equals(label.trim()))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("There is no wire \"" + label.trim() + "\", only "
+                        + String.join(" and ", WIRE_LABELS) + "; " + example));
     }
 
     private static WaitZero readOption(WireVersion wire, String option) {

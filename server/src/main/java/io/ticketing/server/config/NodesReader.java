@@ -5,50 +5,49 @@ import static io.ticketing.server.config.ServerSettings.RAFT;
 
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Reads the nodes of a cluster: their client addresses, and the others as named, or by convention above those of the first wire. */
 final class NodesReader {
-    private final ConfigCheck check;
-    private final List<Stated<PeerList>> lists;
-
-    private NodesReader(ConfigCheck check) {
-        this.check = check;
-        this.lists = check.all(PEERS);
-    }
+    private NodesReader() {}
 
     /** In slot order; none after a problem. The peers must be named. */
     static List<ClusterNode> read(ConfigCheck check) {
         int before = check.reports();
-        NodesReader reader = new NodesReader(check);
-        if (check.reports() == before) {
-            reader.checkLists();
+        List<Stated<PeerList>> lists = check.all(PEERS);
+        if (check.reports() > before || !fitTogether(check, lists)) {
+            return List.of();
         }
-        List<ClusterNode> nodes = check.reports() == before ? reader.nodes() : List.of();
-        reader.checkPorts(nodes);
+        Optional<List<HostPort>> observers = check.find(PEERS, PeerList::usualObservers);
+        Optional<List<HostPort>> logs = check.isNamed(RAFT)
+                ? check.find(RAFT, lists.getFirst().value()::logs)
+                : check.find(PEERS, PeerList::usualLogs);
+        if (observers.isEmpty() || logs.isEmpty()) {
+            return List.of();
+        }
+        List<ClusterNode> nodes = IntStream.range(0, logs.get().size())
+                .mapToObj(slot -> new ClusterNode(
+                        clients(lists, slot),
+                        logs.get().get(slot),
+                        observers.get().get(slot)))
+                .toList();
+        checkPorts(check, nodes);
         return check.reports() == before ? nodes : List.of();
     }
 
-    private PeerList first() {
-        return lists.getFirst().value();
-    }
-
-    private void checkLists() {
-        int size = first().addresses().size();
-        if (size != 3 && size != 5) {
-            check.report(
-                    PEERS,
-                    "A cluster has 3 or 5 nodes, not " + size
-                            + "; name each one's address once, this node's too, with commas between.");
-        }
+    private static boolean fitTogether(ConfigCheck check, List<Stated<PeerList>> lists) {
+        int before = check.reports();
+        PeerList first = lists.getFirst().value();
+        int size = first.addresses().size();
         Set<WireVersion> wires = EnumSet.noneOf(WireVersion.class);
         Set<HostPort> seen = new HashSet<>();
         for (Stated<PeerList> stated : lists) {
@@ -63,7 +62,7 @@ final class NodesReader {
                 check.report(
                         stated,
                         "Here are " + list.addresses().size() + " nodes, and " + size + " on wire "
-                                + first().wire().label() + "; name the same nodes on each wire, in the same order.");
+                                + first.wire().label() + "; name the same nodes on each wire, in the same order.");
             }
             for (HostPort address : list.addresses()) {
                 if (!seen.add(address)) {
@@ -73,68 +72,33 @@ final class NodesReader {
                 }
             }
         }
+        return check.reports() == before;
     }
 
-    private List<ClusterNode> nodes() {
-        List<HostPort> observers = above(HostPort.OBSERVER_PORT_OFFSET, "observer port", "");
-        List<HostPort> logs = check.isNamed(RAFT)
-                ? logs(check, RAFT, first())
-                : above(ClusterNode.RAFT_PORT_OFFSET, "log's port", ", or name those with " + RAFT.flag());
-        return IntStream.range(0, Math.min(observers.size(), logs.size()))
-                .mapToObj(slot -> new ClusterNode(clients(slot), logs.get(slot), observers.get(slot)))
-                .toList();
-    }
-
-    /** One address for each of these peers; none if the setting is not named, and after a problem. */
-    static List<HostPort> logs(ConfigCheck check, Setting<String> setting, PeerList peers) {
-        return check.one(setting)
-                .flatMap(stated -> check.convert(stated, peers::logs))
-                .map(Stated::value)
-                .orElse(List.of());
-    }
-
-    private List<HostPort> above(int offset, String what, String orElse) {
-        List<HostPort> moved = new ArrayList<>();
-        for (HostPort client : first().addresses()) {
-            if (client.port() + offset > 65_535) {
-                check.report(
-                        PEERS,
-                        "The " + what + " of the node " + client + " is its client port + " + offset
-                                + ", which is over 65535; take client ports of at most " + (65_535 - offset) + orElse
-                                + ".");
-                return List.of();
-            }
-            moved.add(client.withPort(client.port() + offset));
-        }
-        return moved;
-    }
-
-    private Map<WireVersion, HostPort> clients(int slot) {
+    private static Map<WireVersion, HostPort> clients(List<Stated<PeerList>> lists, int slot) {
         return lists.stream().map(Stated::value).collect(Collectors.toMap(PeerList::wire, list -> list.addresses()
                 .get(slot)));
     }
 
     /** Two nodes of one machine whose ports lie 100 or 200 apart would take each other's. */
-    private void checkPorts(List<ClusterNode> nodes) {
-        Map<HostPort, String> seen = new HashMap<>();
+    private static void checkPorts(ConfigCheck check, List<ClusterNode> nodes) {
+        Map<HostPort, String> uses = new HashMap<>();
+        BiConsumer<HostPort, String> claim = (address, use) -> {
+            String other = uses.putIfAbsent(address, use);
+            if (other != null) {
+                check.report(
+                        check.isNamed(RAFT) ? RAFT : PEERS,
+                        "The address " + address + " is " + other + " and " + use
+                                + "; the observer port is the client port + " + HostPort.OBSERVER_PORT_OFFSET
+                                + " and the log's port the client port + " + ClusterNode.RAFT_PORT_OFFSET + " unless "
+                                + RAFT.flag() + " says otherwise: choose other ports.");
+            }
+        };
         for (int slot = 0; slot < nodes.size(); slot++) {
             String node = " of node " + slot;
-            ClusterNode addresses = nodes.get(slot);
-            addresses.clients().values().forEach(client -> claim(seen, client, "the client port" + node));
-            claim(seen, addresses.observer(), "the observer port" + node);
-            claim(seen, addresses.raft(), "the log's port" + node);
-        }
-    }
-
-    private void claim(Map<HostPort, String> seen, HostPort address, String use) {
-        String other = seen.putIfAbsent(address, use);
-        if (other != null) {
-            check.report(
-                    check.isNamed(RAFT) ? RAFT : PEERS,
-                    "The address " + address + " is " + other + " and " + use
-                            + "; the observer port is the client port + " + HostPort.OBSERVER_PORT_OFFSET
-                            + " and the log's port the client port + " + ClusterNode.RAFT_PORT_OFFSET + " unless "
-                            + RAFT.flag() + " says otherwise: choose other ports.");
+            nodes.get(slot).clients().values().forEach(client -> claim.accept(client, "the client port" + node));
+            claim.accept(nodes.get(slot).observer(), "the observer port" + node);
+            claim.accept(nodes.get(slot).raft(), "the log's port" + node);
         }
     }
 }

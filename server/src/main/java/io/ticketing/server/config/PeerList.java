@@ -15,28 +15,43 @@ import java.util.stream.IntStream;
 record PeerList(WireVersion wire, List<HostPort> addresses) {
     private static final String EXAMPLE = "write it like 0.4=10.0.0.1:5225,10.0.0.2:5225,10.0.0.3:5225.";
 
-    /**
-     * Reads {@code [WIRE=]HOST:PORT,HOST:PORT,...}; without a wire it is 0.3, as deployed clusters are.
-     *
-     * @throws IllegalArgumentException with a sentence for people
-     */
+    /** Reads {@code [WIRE=]HOST:PORT,HOST:PORT,...}; without a wire it is 0.3, as deployed clusters are. */
     static PeerList parse(String typed) {
         String text = TypedText.plain(typed);
         int equals = text.indexOf('=');
-        WireVersion wire = equals < 0
-                ? WireVersion.V0_3
-                : WireText.parse(text.substring(0, equals).trim(), EXAMPLE);
-        List<HostPort> clients = AddressText.splitWithHosts(text.substring(equals + 1)).stream()
+        WireVersion wire = equals < 0 ? WireVersion.V0_3 : Listener.wire(text.substring(0, equals), EXAMPLE);
+        List<HostPort> clients = findable(AddressText.splitWithHosts(text.substring(equals + 1)).stream()
                 .map(part -> AddressText.read(part, HostPort.DEFAULT))
-                .toList();
-        return new PeerList(wire, findable(clients));
+                .toList());
+        if (clients.size() != 3 && clients.size() != 5) {
+            throw new IllegalArgumentException("A cluster has 3 or 5 nodes, not " + clients.size()
+                    + "; name each one's address once, this node's too, with commas between.");
+        }
+        return new PeerList(wire, clients);
     }
 
-    /**
-     * Where the logs of these nodes listen: a port alone is on its node's host, a host alone has the conventional port.
-     *
-     * @throws IllegalArgumentException with a sentence for people
-     */
+    List<HostPort> usualObservers() {
+        return above(HostPort.OBSERVER_PORT_OFFSET, "observer port", "");
+    }
+
+    List<HostPort> usualLogs() {
+        return above(ClusterNode.RAFT_PORT_OFFSET, "log's port", ", or name those with " + ServerSettings.RAFT.flag());
+    }
+
+    private List<HostPort> above(int offset, String what, String orElse) {
+        for (HostPort client : addresses) {
+            if (client.port() + offset > 65_535) {
+                throw new IllegalArgumentException("The " + what + " of the node " + client + " is its client port + "
+                        + offset + ", which is over 65535; take client ports of at most " + (65_535 - offset) + orElse
+                        + ".");
+            }
+        }
+        return addresses.stream()
+                .map(client -> client.withPort(client.port() + offset))
+                .toList();
+    }
+
+    /** Where the logs of these nodes listen: a port alone is on its node's host, a host alone has the conventional port. */
     List<HostPort> logs(String text) {
         List<String> parts = AddressText.splitFor(text, addresses.size());
         if (parts.size() != addresses.size()) {

@@ -49,13 +49,9 @@ final class PortsReader {
         HostPort own =
                 cluster.map(node -> node.self().clients().get(WireVersion.V0_3)).orElse(HostPort.DEFAULT);
         // As a host, 0 is short for 0.0.0.0.
-        HostPort bound = check.one(BIND)
-                .flatMap(
-                        bind -> check.convert(bind, host -> AddressText.read(host.equals("0") ? "0.0.0.0" : host, own)))
-                .map(Stated::value)
+        HostPort bound = check.find(BIND, host -> AddressText.read(host.equals("0") ? "0.0.0.0" : host, own))
                 .orElse(own);
-        HostPort address =
-                check.one(PORT).map(Stated::value).map(bound::withPort).orElse(bound);
+        HostPort address = check.find(PORT, bound::withPort).orElse(bound);
         return Stream.of(BIND, PORT)
                 .filter(check::isNamed)
                 .map(Setting::variable)
@@ -132,7 +128,7 @@ final class PortsReader {
                     .or(() -> clientPorts().findFirst())
                     .map(PortsReader::observerBeside);
         }
-        Optional<HostPort> named = check.one(OBSERVER).flatMap(Stated::value);
+        Optional<HostPort> named = check.values().find(OBSERVER).flatMap(address -> address);
         if (named.isPresent()
                 && !isLoopback(named.get())
                 && token.filter(ObserverToken::isNone).isPresent()) {

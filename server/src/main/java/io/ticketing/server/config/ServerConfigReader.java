@@ -18,12 +18,10 @@ import java.util.Optional;
 /** Reads a server's configuration: flags before the environment, the environment before the file, then the defaults. */
 public final class ServerConfigReader {
     private final ConfigCheck check;
-    private final Map<String, String> environment;
     private final List<ConfigProblem> warnings = new ArrayList<>();
 
-    private ServerConfigReader(ConfigCheck check, Map<String, String> environment) {
+    private ServerConfigReader(ConfigCheck check) {
         this.check = check;
-        this.environment = environment;
     }
 
     /**
@@ -33,7 +31,7 @@ public final class ServerConfigReader {
      * @param environment such as {@link System#getenv()}
      */
     public static ConfigOutcome read(Optional<Path> file, Map<String, String> environment, ServerFlags flags) {
-        return new ServerConfigReader(new ConfigCheck(file, environment, flags), environment).read();
+        return new ServerConfigReader(new ConfigCheck(file, environment, flags)).read();
     }
 
     private ConfigOutcome read() {
@@ -41,7 +39,7 @@ public final class ServerConfigReader {
         ServerSettings.all().stream()
                 .filter(setting -> !setting.equals(ServerSettings.LISTEN))
                 .forEach(this::checkAlone);
-        Optional<ClusterConfig> cluster = new ClusterConfigReader(check, environment).ofThisNode();
+        Optional<ClusterConfig> cluster = ClusterConfigReader.ofThisNode(check);
         Optional<ClientToken> clientToken =
                 token(SecretName.CLIENT_TOKEN, ServerSettings.CLIENT_TOKEN_FILE).map(ClientToken::of);
         Optional<ObserverToken> observerToken = token(SecretName.OBSERVER_TOKEN, ServerSettings.OBSERVER_TOKEN_FILE)
@@ -50,7 +48,7 @@ public final class ServerConfigReader {
         List<Listener> listeners = ports.listeners(clientToken);
         Optional<HostPort> observer = ports.observer(observerToken);
         Optional<HostPort> metrics = ports.metrics(observer);
-        Optional<TlsFiles> tls = new TlsReader(check).own();
+        Optional<TlsFiles> tls = TlsReader.own(check);
         if (check.reports() == 0
                 && check.isNamed(ServerSettings.HISTORY)
                 && (observer.isEmpty() || check.values().get(ServerSettings.HISTORY_MEMORY) == 0)) {
@@ -102,8 +100,9 @@ public final class ServerConfigReader {
 
     /** From the environment or from its file; empty after a problem. */
     private Optional<String> token(SecretName name, Setting<String> fileSetting) {
-        Optional<SecretFile> file = check.one(fileSetting).map(path -> new SecretFile(path.value(), path.source()));
-        return switch (SecretLookup.of(name, environment, file)) {
+        Optional<SecretFile> file =
+                check.all(fileSetting).stream().findFirst().map(path -> new SecretFile(path.value(), path.source()));
+        return switch (SecretLookup.of(name, check.environment(), file)) {
             case SecretLookup.Refused refused -> {
                 check.report(fileSetting, refused.problem().sentence());
                 yield Optional.empty();

@@ -26,11 +26,10 @@ final class TimingReader {
     private TimingReader() {}
 
     static ClusterTiming read(ConfigCheck check) {
-        Optional<Integer> named = check.one(HEARTBEAT).map(Stated::value);
+        Optional<Integer> named = check.find(HEARTBEAT);
         int wanted = named.orElseGet(HEARTBEAT::defaultValue);
         Range usual = ELECTION_TIMEOUT.defaultValue();
-        Range range = check.one(ELECTION_TIMEOUT)
-                .map(Stated::value)
+        Range range = check.find(ELECTION_TIMEOUT)
                 .orElse(USUAL_HEARTBEATS * wanted > usual.min() ? Range.from(USUAL_HEARTBEATS * wanted) : usual);
         int heartbeat = named.orElse(Math.clamp(range.min() / USUAL_HEARTBEATS, 1, wanted));
         if (heartbeat * FEWEST_HEARTBEATS > range.min()) {

@@ -23,69 +23,64 @@ final class TlsReader {
     /** What a handshake of TLS 1.3 says of the key's kind. */
     private static final String ANY_KIND = "UNKNOWN";
 
-    private final ConfigCheck check;
-
-    TlsReader(ConfigCheck check) {
-        this.check = check;
-    }
+    private TlsReader() {}
 
     /** Certificate and key are one setting: a key of one source never goes with another's chain. */
-    Optional<TlsFiles> own() {
+    static Optional<TlsFiles> own(ConfigCheck check) {
         int keyRank = check.values().origin(TLS_KEY).compareTo(check.values().origin(TLS_CERTIFICATE));
         if (keyRank < 0) {
             check.report(TLS_KEY, NEEDS_BOTH);
             return Optional.empty();
         }
-        Setting<Path> keySetting = keyRank == 0 ? TLS_KEY : TLS_CERTIFICATE;
-        return check.one(TLS_CERTIFICATE)
-                .flatMap(chain -> check.one(keySetting).map(key -> new TlsFiles(chain.value(), key.value())))
-                .filter(files -> isUsable(files, keySetting));
+        boolean isKeyApart = keyRank == 0;
+        return check.find(isKeyApart ? TLS_KEY : TLS_CERTIFICATE, TlsReader::readable)
+                .flatMap(key -> check.find(TLS_CERTIFICATE, chain -> usable(new TlsFiles(chain, key), isKeyApart)));
     }
 
-    private boolean isUsable(TlsFiles files, Setting<Path> keySetting) {
-        try {
-            if (!Files.isReadable(files.key())) {
-                check.report(
-                        keySetting, "The file " + files.key() + " cannot be read; check its path and permissions.");
-            } else if (keySetting.equals(TLS_CERTIFICATE)
-                    && !PemFile.read(files.key()).hasPrivateKey()) {
-                check.report(TLS_CERTIFICATE, NEEDS_BOTH);
-            } else {
-                var _ = CertificatePair.read(files);
-                return true;
-            }
-        } catch (IOException unusable) {
-            check.report(TLS_CERTIFICATE, String.valueOf(unusable.getMessage()));
+    private static Path readable(Path file) {
+        if (!Files.isReadable(file)) {
+            throw new IllegalArgumentException("The file " + file + " cannot be read; check its path and permissions.");
         }
-        return false;
+        return file;
+    }
+
+    private static TlsFiles usable(TlsFiles files, boolean isKeyApart) {
+        try {
+            if (!isKeyApart && !PemFile.read(files.key()).hasPrivateKey()) {
+                throw new IllegalArgumentException(NEEDS_BOTH);
+            }
+            var _ = CertificatePair.read(files);
+            return files;
+        } catch (IOException unusable) {
+            throw new IllegalArgumentException(unusable.getMessage(), unusable);
+        }
     }
 
     /** What the nodes' logs speak. */
-    Optional<PeerTls> betweenPeers() {
+    static Optional<PeerTls> betweenPeers(ConfigCheck check) {
         if (check.isNamed(RAFT_TLS_CA) && !check.isNamed(TLS_CERTIFICATE) && !check.isNamed(TLS_KEY)) {
             check.report(
                     RAFT_TLS_CA,
                     "With this the nodes' logs show each other certificates, and no own one is named;"
                             + " name its files with " + BOTH_FLAGS + ", or leave this out on all nodes.");
         }
-        return check.one(RAFT_TLS_CA)
-                .flatMap(authorities -> own().map(files -> new PeerTls(authorities.value(), files)))
-                .filter(this::isTakenByPeers);
+        return check.find(RAFT_TLS_CA)
+                .flatMap(_ -> own(check))
+                .flatMap(files -> check.find(RAFT_TLS_CA, authorities -> takenByPeers(authorities, files)));
     }
 
-    private boolean isTakenByPeers(PeerTls tls) {
+    private static PeerTls takenByPeers(Path authorities, TlsFiles own) {
         try {
-            X509Certificate[] chain = CertificatePair.read(tls.own()).chain().toArray(X509Certificate[]::new);
-            ExplainingTrust peers = new ExplainingTrust(Authorities.in(tls.authorities()));
+            X509Certificate[] chain = CertificatePair.read(own).chain().toArray(X509Certificate[]::new);
+            ExplainingTrust peers = new ExplainingTrust(Authorities.in(authorities));
             peers.checkServerTrusted(chain, ANY_KIND);
             peers.checkClientTrusted(chain, ANY_KIND);
-            return true;
+            return new PeerTls(authorities, own);
         } catch (BadCertificate refused) {
-            Path file = tls.own().certificate();
-            check.report(RAFT_TLS_CA, "The other nodes would refuse this one: " + file + refused.words());
+            throw new IllegalArgumentException(
+                    "The other nodes would refuse this one: " + own.certificate() + refused.words(), refused);
         } catch (IOException | CertificateException unusable) {
-            check.report(RAFT_TLS_CA, String.valueOf(unusable.getMessage()));
+            throw new IllegalArgumentException(unusable.getMessage(), unusable);
         }
-        return false;
     }
 }
