@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -44,6 +45,8 @@ class TokenFilesTest {
 
     @BeforeEach
     void start() throws IOException {
+        // The server's threads go on logging while the test reads.
+        logged.list = new CopyOnWriteArrayList<>();
         logged.start();
         ((Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME)).addAppender(logged);
         clientToken = file("client", CLIENT_SECRET);
@@ -127,7 +130,7 @@ class TokenFilesTest {
 
     private void assertNoSecretShows() {
         assertThat(out.toString() + err).doesNotContain("secret-of");
-        assertThat(List.copyOf(logged.list))
+        assertThat(logged.list)
                 .extracting(ILoggingEvent::getFormattedMessage)
                 .noneMatch(line -> line.contains("secret-of"));
     }

@@ -42,6 +42,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -74,6 +75,8 @@ class NoTokenIsWrittenTest {
 
     @BeforeEach
     void start() {
+        // The server's threads go on logging while the test reads.
+        logged.list = new CopyOnWriteArrayList<>();
         logged.start();
         logger.addAppender(logged);
         logger.setLevel(Level.TRACE);
