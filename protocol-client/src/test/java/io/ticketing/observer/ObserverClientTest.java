@@ -16,7 +16,6 @@ import java.time.InstantSource;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -131,19 +130,23 @@ class ObserverClientTest {
     @Test
     void aSessionMayBeClosedFromItsOwnSignal() throws Exception {
         CompletableFuture<ObserverClient> session = new CompletableFuture<>();
-        CountDownLatch ended = new CountDownLatch(1);
+        CompletableFuture<Duration> closing = new CompletableFuture<>();
         session.complete(ObserverClient.open(
                 ObserverOptions.to(port.address(), "test"), ObserverSubscription.EVERYTHING, signal -> {
                     if (signal instanceof ObserverSignal.Connected) {
-                        session.join().close();
-                        ended.countDown();
+                        ObserverClient own = session.join();
+                        long startNanos = System.nanoTime();
+                        own.close();
+                        closing.complete(Duration.ofNanos(System.nanoTime() - startNanos));
                     }
                 }));
         FakeObserverPort.Guest guest = port.accept();
         guest.next(ObserverRequest.KindCase.HELLO);
         guest.say(Conversation.welcome("life-1"));
 
-        assertThat(ended.await(2, TimeUnit.SECONDS)).isTrue();
+        assertThat(closing.get(1, TimeUnit.MINUTES))
+                .as("it does not wait for itself")
+                .isLessThan(Duration.ofSeconds(2));
     }
 
     private static void refuse(FakeObserverPort.Guest guest, RefusalReason reason, String text) throws IOException {

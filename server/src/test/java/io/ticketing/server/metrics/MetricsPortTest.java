@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.ClientOptions;
+import io.ticketing.client.ConnectionState;
 import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.client.ReleaseRequest;
 import io.ticketing.protocol.HostPort;
@@ -74,12 +75,14 @@ class MetricsPortTest {
     }
 
     private NettyTicketingClient client() {
-        return NettyTicketingClient.open(
+        NettyTicketingClient client = NettyTicketingClient.open(
                 ClientOptions.to(server.addresses().getFirst().address()));
+        await().until(() -> client.connection() instanceof ConnectionState.Connected);
+        return client;
     }
 
     private static AcquireRequest acquire(String key, int waitSeconds, long owner) {
-        return new AcquireRequest(KeySet.of(Key.of(key)), waitSeconds, 30, owner);
+        return new AcquireRequest(KeySet.of(Key.of(key)), waitSeconds, 600, owner);
     }
 
     @Test
@@ -87,7 +90,7 @@ class MetricsPortTest {
         try (NettyTicketingClient client = client()) {
             client.acquire(acquire("secret-key", 0, 1)).join();
             client.acquire(acquire("secret-key", 0, 2)).join();
-            var waiting = client.acquire(acquire("secret-key", 60, 3));
+            var waiting = client.acquire(acquire("secret-key", 600, 3));
             awaitMetric("ticketing_waiters 1.0");
             awaitMetric("ticketing_holders 1.0");
             awaitMetric("ticketing_connections{wire=\"0.3\"} 1.0");

@@ -1,10 +1,12 @@
 package io.ticketing.server.wire03;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.ClientOptions;
+import io.ticketing.client.ConnectionState;
 import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.client.ReleaseRequest;
 import io.ticketing.protocol.ClientToken;
@@ -47,8 +49,10 @@ class WaitZeroTest {
     }
 
     private NettyTicketingClient open(int listener) {
-        return NettyTicketingClient.open(
+        NettyTicketingClient client = NettyTicketingClient.open(
                 ClientOptions.to(server.addresses().get(listener).address()));
+        await().until(() -> client.connection() instanceof ConnectionState.Connected);
+        return client;
     }
 
     @AfterEach
@@ -78,6 +82,6 @@ class WaitZeroTest {
     }
 
     private static CompletableFuture<AcquireOutcome> acquire(NettyTicketingClient client, long owner) {
-        return client.acquire(new AcquireRequest(KEY, 0, 30, owner));
+        return client.acquire(new AcquireRequest(KEY, 0, 600, owner));
     }
 }

@@ -17,6 +17,7 @@ import io.ticketing.server.TicketingServer;
 import io.ticketing.server.config.Listener;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.config.ServerConfig;
+import io.ticketing.testing.TestPorts;
 import io.ticketing.wire.v03.Handshake;
 import io.ticketing.wire.v03.RequestEncoder;
 import io.ticketing.wire.v03.reply.ErrorReply;
@@ -128,6 +129,8 @@ class Wire03ServerTest {
 
     @Test
     void closingSendsWhatIsWrittenAndEndsEveryConnection() throws IOException {
+        Listener staysClosed = new Listener(WireVersion.V0_3, TestPorts.next());
+        restart(new ServerConfig(List.of(staysClosed), Optional.empty(), LockLimits.DEFAULT, ClientToken.NONE));
         try (RawClient holder = connect();
                 RawClient waiter = connect()) {
             holder.acquire("order-1", 1, 0, 30);

@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 import io.ticketing.app.sandbox.Servers;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
-import io.ticketing.client.ClientOptions;
 import io.ticketing.client.NettyTicketingClient;
+import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
@@ -16,6 +16,7 @@ import io.ticketing.server.TicketingServer;
 import io.ticketing.server.config.Listener;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.config.ServerConfig;
+import io.ticketing.testing.TestPorts;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -112,7 +113,7 @@ class CommandLinesTest {
 
     @Test
     void aTimedRecordingThatNeverReachedItsServerIsNoConnection(@TempDir Path empty) {
-        server.close();
+        leaveClosedPorts();
 
         assertThat(onServer(
                         "record", "--seconds", "1", empty.resolve("none.rec").toString()))
@@ -122,7 +123,7 @@ class CommandLinesTest {
 
     @Test
     void aServerThatIsNotThereIsNoConnection() {
-        server.close();
+        leaveClosedPorts();
 
         assertThat(onServer("acquire", "order:42")).isEqualTo(ExitCode.NO_CONNECTION.number());
         assertThat(onServer("keys")).isEqualTo(ExitCode.NO_CONNECTION.number());
@@ -251,8 +252,7 @@ class CommandLinesTest {
         server = bothWires();
         Key a = Key.of("a");
         Key b = Key.of("b");
-        try (NettyTicketingClient client = NettyTicketingClient.open(
-                ClientOptions.to(server.addresses().getFirst().address()))) {
+        try (NettyTicketingClient client = Servers.client(server)) {
             client.acquire(new AcquireRequest(KeySet.of(a, b), 0, 30, 1)).join();
 
             assertThat(onServer("force-release", "a", "--yes", "--token", "1")).isZero();
@@ -260,6 +260,17 @@ class CommandLinesTest {
                             .join())
                     .isEqualTo(new AcquireOutcome.Granted(2));
         }
+    }
+
+    /** Ports that the system chose could be given to another test's server once they are closed. */
+    private void leaveClosedPorts() {
+        server.close();
+        server = Servers.start(new ServerConfig(
+                List.of(new Listener(WireVersion.V0_3, TestPorts.next())),
+                Optional.of(TestPorts.next()),
+                LockLimits.DEFAULT,
+                ClientToken.NONE));
+        server.close();
     }
 
     private static TicketingServer bothWires() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.sandbox.Servers;
 import io.ticketing.server.TicketingServer;
+import io.ticketing.testing.TestPorts;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import org.junit.jupiter.api.AfterEach;
@@ -37,7 +38,8 @@ class DoctorCommandTest {
 
     @Test
     void aSoundServerEndsWithZeroAndALineForEachStep() {
-        assertThat(run("doctor", address(), "--observer", observer())).isZero();
+        assertThat(run("doctor", address(), "--timeout", "60", "--observer", observer()))
+                .isZero();
         assertThat(out.toString())
                 .startsWith(address())
                 .contains("ok   wire            0.3")
@@ -46,8 +48,7 @@ class DoctorCommandTest {
 
     @Test
     void aStepThatFailedEndsWithSixAndSaysWhatToDo() {
-        server.close();
-        assertThat(run("doctor", address())).isEqualTo(ExitCode.NO_CONNECTION.number());
+        assertThat(run("doctor", TestPorts.next().toString())).isEqualTo(ExitCode.NO_CONNECTION.number());
         assertThat(out.toString()).contains("FAIL connection").contains("-> Start the server there");
     }
 
@@ -59,7 +60,8 @@ class DoctorCommandTest {
 
     @Test
     void asJsonEachStepIsAnObject() {
-        assertThat(run("doctor", address(), "--observer", observer(), "--json")).isZero();
+        assertThat(run("doctor", address(), "--timeout", "60", "--observer", observer(), "--json"))
+                .isZero();
         JsonNode report = new ObjectMapper().readTree(out.toString());
         assertThat(report.get("outcome").asString()).isEqualTo("passed");
         JsonNode first = report.get("subjects").get(0).get("steps").get(0);

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.Observed;
 import io.ticketing.app.recording.Recorder;
+import io.ticketing.app.sandbox.Servers;
 import io.ticketing.client.AcquireRequest;
-import io.ticketing.client.ClientOptions;
 import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.protocol.HostPort;
@@ -35,7 +35,7 @@ class NamedCommandsTest extends ShellWithServer {
     echo '{version: 3, names: [{client: "%s", observer: "127.0.0.1:1", file: "%s"}]}' > home/ticketing/console.json
     """
                         .formatted(address, names));
-        try (NettyTicketingClient client = NettyTicketingClient.open(ClientOptions.to(address))) {
+        try (NettyTicketingClient client = Servers.client(address)) {
             client.acquire(new AcquireRequest(KeySet.of(Key.of("pay:1")), 0, 250, 1))
                     .join();
         }

@@ -13,8 +13,6 @@ import io.ticketing.app.localcluster.ClusterPlan;
 import io.ticketing.app.localcluster.FreePorts;
 import io.ticketing.app.sandbox.Servers;
 import io.ticketing.client.AcquireRequest;
-import io.ticketing.client.ClientOptions;
-import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.client.ReleaseRequest;
 import io.ticketing.client.TicketingClient;
 import io.ticketing.observer.ObserverToken;
@@ -173,8 +171,7 @@ final class NewGenerationCommandsTest {
         List<Long> owners;
         long beforeNanos = System.nanoTime();
         try (TicketingServer server = serverWithToken("secret");
-                TicketingClient client = NettyTicketingClient.open(
-                        ClientOptions.to(server.addresses().getFirst().address()))) {
+                TicketingClient client = Servers.client(server)) {
             client.acquire(new AcquireRequest(PAIR, 60, 250, 7)).join();
             jumpedNanos.set(USED_NANOS);
             found = following(server.observerAddress().orElseThrow(), "--observer-token-file=" + token);

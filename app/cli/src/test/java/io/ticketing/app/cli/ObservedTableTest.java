@@ -6,7 +6,6 @@ import io.ticketing.app.sandbox.Servers;
 import io.ticketing.app.state.Target;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
-import io.ticketing.client.ClientOptions;
 import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.client.ReleaseRequest;
 import io.ticketing.observer.ObservedEvent;
@@ -58,8 +57,7 @@ class ObservedTableTest {
 
     private void acquireAndRelease() {
         KeySet key = KeySet.of(Key.of("k"));
-        try (NettyTicketingClient client = NettyTicketingClient.open(
-                ClientOptions.to(server.addresses().getFirst().address()))) {
+        try (NettyTicketingClient client = Servers.client(server)) {
             for (int i = 0; i < ROUNDS; i++) {
                 AcquireOutcome outcome =
                         client.acquire(new AcquireRequest(key, 0, 30, i)).join();

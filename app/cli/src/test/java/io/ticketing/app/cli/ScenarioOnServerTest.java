@@ -11,7 +11,6 @@ import io.ticketing.app.scenario.ServerRun;
 import io.ticketing.app.scenario.StepReport;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
-import io.ticketing.client.ClientOptions;
 import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
@@ -51,7 +50,7 @@ class ScenarioOnServerTest {
     }
 
     private static NettyTicketingClient client() {
-        return NettyTicketingClient.open(ClientOptions.to(ADDRESS));
+        return Servers.client(ADDRESS);
     }
 
     private static AcquireOutcome acquire(String key) {

@@ -2,9 +2,9 @@ package io.ticketing.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.app.sandbox.Servers;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
-import io.ticketing.client.ClientOptions;
 import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
@@ -30,7 +30,7 @@ class ServeProcessTest {
             String ready = lines.readLine();
             assertThat(ready).startsWith("serving 0.3 on 127.0.0.1:");
             HostPort address = HostPort.parse(ready.substring("serving 0.3 on ".length()), 0);
-            try (NettyTicketingClient client = NettyTicketingClient.open(ClientOptions.to(address))) {
+            try (NettyTicketingClient client = Servers.client(address)) {
                 assertThat(client.acquire(new AcquireRequest(KeySet.of(Key.of("k")), 0, 30, 1))
                                 .join())
                         .isEqualTo(new AcquireOutcome.Granted(1));

@@ -3,8 +3,8 @@ package io.ticketing.app.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ticketing.app.sandbox.Servers;
 import io.ticketing.client.AcquireRequest;
-import io.ticketing.client.ClientOptions;
 import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
@@ -66,7 +66,7 @@ class TerminalTest extends ShellWithServer {
     @Tag("clusters")
     void noColorCountsOnlyWithAValue(String value, boolean coloured) throws Exception {
         Process terminal = terminal();
-        try (NettyTicketingClient client = NettyTicketingClient.open(ClientOptions.to(address))) {
+        try (NettyTicketingClient client = Servers.client(address)) {
             KeySet key = KeySet.of(Key.of("order:42"));
             client.acquire(new AcquireRequest(key, 0, 240, 1)).join();
             var _ = client.acquire(new AcquireRequest(key, 240, 240, 2));

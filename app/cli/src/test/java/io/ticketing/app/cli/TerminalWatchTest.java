@@ -4,15 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.names.NameTable;
+import io.ticketing.app.sandbox.Servers;
 import io.ticketing.app.state.Target;
 import io.ticketing.client.AcquireRequest;
-import io.ticketing.client.ClientOptions;
 import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
-import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
-import io.ticketing.server.config.ServerConfig;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -35,10 +33,8 @@ class TerminalWatchTest {
     private static final String LEAVE_SCREEN = "\u001b[?1049l";
 
     private final ByteArrayOutputStream screen = new ByteArrayOutputStream();
-    private final TicketingServer server =
-            ((StartOutcome.Started) TicketingServer.start(ServerConfig.sandbox())).server();
-    private final NettyTicketingClient client = NettyTicketingClient.open(
-            ClientOptions.to(server.addresses().getFirst().address()));
+    private final TicketingServer server = Servers.start();
+    private final NettyTicketingClient client = Servers.client(server);
     private LineDisciplineTerminal terminal;
     private CompletableFuture<ExitCode> running;
 
@@ -106,7 +102,7 @@ class TerminalWatchTest {
     }
 
     private void acquire(String key) {
-        client.acquire(new AcquireRequest(KeySet.of(Key.of(key)), 0, 60, 1)).join();
+        client.acquire(new AcquireRequest(KeySet.of(Key.of(key)), 0, 600, 1)).join();
     }
 
     private void awaitOnScreen(String text) {

@@ -72,12 +72,14 @@ class TlsCommandsTest {
     @Test
     void allThatTalkToAServerTrustTheCaFile() {
         String ca = files.certificate().toString();
-        assertThat(run("acquire", "k", "--tls-ca", ca)).isZero();
+        assertThat(run("acquire", "k", "--wait", "60", "--lease", "600", "--tls-ca", ca))
+                .isZero();
         assertThat(run("keys", "--tls-ca", ca)).isZero();
         assertThat(out.toString()).contains("k");
         assertThat(run("force-release", "k", "--yes", "--token", "1", "--tls-ca", ca))
                 .isZero();
-        assertThat(run("acquire", "k", "--tls-ca", ca)).isZero();
+        assertThat(run("acquire", "k", "--wait", "60", "--lease", "600", "--tls-ca", ca))
+                .isZero();
         assertThat(run("release", "k", "2", "--tls-ca", ca)).isZero();
         try (RunningCommand watch = new RunningCommand(
                 "watch",
@@ -102,14 +104,14 @@ class TlsCommandsTest {
         assertThat(settings.save(Settings.FIRST.with(new Profiles(List.of(profile)))))
                 .isEmpty();
 
-        assertThat(run("acquire", "k")).isZero();
+        assertThat(run("acquire", "k", "--wait", "60", "--lease", "600")).isZero();
         assertThat(run("keys")).isZero();
         assertThat(out.toString()).contains("k");
         assertThat(run("acquire", "k", "--tls")).isEqualTo(ExitCode.NO_CONNECTION.number());
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"acquire k", "keys", "force-release k --yes --token 1"})
+    @ValueSource(strings = {"acquire k --wait 60", "keys", "force-release k --yes --token 1"})
     void trustingAnybodyIsWarnedOfOnce(String line) {
         run((line + " --tls-insecure").split(" "));
         assertThat(err.toString().lines().filter(one -> one.contains("warning")))
@@ -119,7 +121,7 @@ class TlsCommandsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"acquire k", "keys", "force-release k --yes --token 1"})
+    @ValueSource(strings = {"acquire k --wait 60", "keys", "force-release k --yes --token 1"})
     void aCertificateThatTheSystemDoesNotTrustIsToldAtOnce(String line) {
         assertThat(run((line + " --tls").split(" "))).isEqualTo(ExitCode.NO_CONNECTION.number());
         assertThat(err.toString().lines())

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.sandbox.Servers;
 import io.ticketing.client.AcquireRequest;
-import io.ticketing.client.ClientOptions;
 import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
@@ -42,8 +41,7 @@ class WatchCommandTest {
 
     @Test
     void waitersOfAKeyAreFoundAndTheKeyNamed() {
-        try (NettyTicketingClient client = NettyTicketingClient.open(
-                ClientOptions.to(SERVER.addresses().getFirst().address()))) {
+        try (NettyTicketingClient client = Servers.client(SERVER)) {
             queueTwo(client, "order:42");
 
             assertThat(watch("--fail-if", "waiters>1", "--json")).isEqualTo(12);

@@ -48,7 +48,7 @@ class WithoutJavaFxTest {
                     "watch --seconds 1" + observer,
                     "record a.rec --seconds 1" + observer,
                     "replay a.rec",
-                    "doctor " + target.client() + " --observer " + target.observer(),
+                    "doctor --timeout 60 " + target.client() + " --observer " + target.observer(),
                     "demo --port 0 --seconds 1",
                     "console");
 

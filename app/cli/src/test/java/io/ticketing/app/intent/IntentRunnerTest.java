@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.sandbox.EmbeddedSandbox;
+import io.ticketing.app.sandbox.Servers;
 import io.ticketing.app.state.Link;
 import io.ticketing.app.state.RequestEntry;
 import io.ticketing.app.state.RequestStatus;
@@ -12,8 +13,7 @@ import io.ticketing.app.state.Store;
 import io.ticketing.app.state.Target;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
-import io.ticketing.client.ClientOptions;
-import io.ticketing.client.NettyTicketingClient;
+import io.ticketing.client.ConnectionState;
 import io.ticketing.client.ReleaseOutcome;
 import io.ticketing.client.ReleaseRequest;
 import io.ticketing.client.TicketingClient;
@@ -60,6 +60,7 @@ class IntentRunnerTest {
         store.listen((_, changes) -> changes.keys().forEach(key -> waiters.set(key.waiters())));
         runner.run(new Intent.StartSandbox(false));
         await().until(() -> store.state().link().isLive());
+        awaitClient();
     }
 
     @AfterEach
@@ -71,7 +72,7 @@ class IntentRunnerTest {
 
     private TicketingClient other() {
         Target target = store.state().target().orElseThrow();
-        TicketingClient client = NettyTicketingClient.open(ClientOptions.to(target.client()));
+        TicketingClient client = Servers.client(target.client());
         others.add(client);
         return client;
     }
@@ -82,6 +83,10 @@ class IntentRunnerTest {
 
     private static long tokenOf(CompletableFuture<AcquireOutcome> acquire) throws Exception {
         return ((AcquireOutcome.Granted) acquire.get(1, TimeUnit.MINUTES)).fencingToken();
+    }
+
+    private void awaitClient() {
+        await().until(() -> store.state().client() instanceof ConnectionState.Connected);
     }
 
     private void awaitWaiter() {
@@ -184,6 +189,7 @@ class IntentRunnerTest {
         Target blind = new Target("blind", client, TestPorts.next());
         runner.run(new Intent.Connect(blind));
         eventually(() -> assertThat(store.state().link()).isInstanceOf(Link.Lost.class));
+        awaitClient();
 
         runner.run(new Intent.Acquire(KEY, 0, 60, 42));
         eventually(() -> assertThat(newest().status()).isInstanceOf(RequestStatus.Granted.class));

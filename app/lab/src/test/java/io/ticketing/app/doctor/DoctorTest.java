@@ -21,6 +21,8 @@ import io.ticketing.tls.ClientTls;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -180,6 +182,12 @@ class DoctorTest {
         HttpServer web = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         web.start();
         open.add(() -> web.stop(0));
+        // Its first answer loads its classes, which on a busy machine takes longer than the doctor waits.
+        try (Socket first =
+                new Socket(InetAddress.getLoopbackAddress(), web.getAddress().getPort())) {
+            first.getOutputStream().write("GET / HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+            assertThat(first.getInputStream().read()).isEqualTo('H');
+        }
         assertThat(step(examine("127.0.0.1:" + web.getAddress().getPort(), Optional.empty()), "wire")
                         .advice())
                 .isEqualTo("It is a web server. Name the server's client port.");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ticketing.protocol.HostPort;
+import io.ticketing.testing.TestPorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -133,7 +134,7 @@ final class ProxyNetworkTest {
 
     @Test
     void nobodyAtTheEndIsToldByAnEndOfTheConnection() throws IOException {
-        target.close();
+        port = network.forward(ANY, new ProxiedLink(TestPorts.next()));
         try (Socket near = dial()) {
             assertEnded(near);
         }

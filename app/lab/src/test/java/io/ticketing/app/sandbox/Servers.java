@@ -1,5 +1,11 @@
 package io.ticketing.app.sandbox;
 
+import static org.awaitility.Awaitility.await;
+
+import io.ticketing.client.ClientOptions;
+import io.ticketing.client.ConnectionState;
+import io.ticketing.client.NettyTicketingClient;
+import io.ticketing.protocol.HostPort;
 import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.server.config.ServerConfig;
@@ -24,5 +30,17 @@ public final class Servers {
             case StartOutcome.Started(TicketingServer server) -> server;
             case StartOutcome.Failed(String problem) -> throw new AssertionError(problem);
         };
+    }
+
+    /** A connected client of its first port. */
+    public static NettyTicketingClient client(TicketingServer server) {
+        return client(server.addresses().getFirst().address());
+    }
+
+    /** Connected, since a request without a wait gives a connection only two seconds to come about. */
+    public static NettyTicketingClient client(HostPort address) {
+        NettyTicketingClient client = NettyTicketingClient.open(ClientOptions.to(address));
+        await().until(() -> client.connection() instanceof ConnectionState.Connected);
+        return client;
     }
 }

@@ -8,11 +8,11 @@ import io.ticketing.app.past.PastRecordings;
 import io.ticketing.app.past.PastReplay;
 import io.ticketing.app.recording.Recording;
 import io.ticketing.app.replay.StoreSeeker;
+import io.ticketing.app.sandbox.Servers;
 import io.ticketing.app.settings.ProfileLink;
 import io.ticketing.app.settings.Settings;
 import io.ticketing.app.state.Target;
 import io.ticketing.client.AcquireRequest;
-import io.ticketing.client.ClientOptions;
 import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
@@ -68,7 +68,7 @@ class GoingBackUiTest {
                 () -> real.nanoTime().getAsLong() + skipped.get(),
                 () -> Instant.now().minusSeconds(100).plusNanos(skipped.get()));
         try (TicketingServer first = history.serve(earlier);
-                NettyTicketingClient client = clientOf(first)) {
+                NettyTicketingClient client = Servers.client(first)) {
             client.acquire(new AcquireRequest(KeySet.of(KEY), 0, 200, 1)).join();
             for (int sample = 0; sample < 12; sample++) {
                 history.awaitWrittenAfter(() -> skipped.addAndGet(1_000_000_000L));
@@ -76,7 +76,7 @@ class GoingBackUiTest {
             whileHeld = earlier.wall().instant().minusSeconds(2);
         }
         server = history.serve(Clocks.system());
-        try (NettyTicketingClient client = clientOf(server)) {
+        try (NettyTicketingClient client = Servers.client(server)) {
             client.acquire(new AcquireRequest(KeySet.of(Key.of("today")), 0, 200, 2))
                     .join();
         }
@@ -84,11 +84,6 @@ class GoingBackUiTest {
                 "prod-eu",
                 server.addresses().getFirst().address(),
                 server.observerAddress().orElseThrow());
-    }
-
-    private static NettyTicketingClient clientOf(TicketingServer running) {
-        return NettyTicketingClient.open(
-                ClientOptions.to(running.addresses().getFirst().address()));
     }
 
     @AfterEach

@@ -4,10 +4,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.past.PastRecordings;
 import io.ticketing.app.recording.Recording;
+import io.ticketing.app.sandbox.Servers;
 import io.ticketing.app.settings.Settings;
 import io.ticketing.app.state.Target;
 import io.ticketing.client.AcquireRequest;
-import io.ticketing.client.ClientOptions;
 import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.protocol.Key;
@@ -59,8 +59,7 @@ class PartialPastUiTest {
         PastFolder history = new PastFolder(folder.resolve("history"));
         try (TicketingServer server =
                         history.serve(Clocks.system(), ServerFlags.NONE.with(ServerSettings.HISTORY_MEMORY, "1"));
-                NettyTicketingClient client = NettyTicketingClient.open(
-                        ClientOptions.to(server.addresses().getFirst().address()))) {
+                NettyTicketingClient client = Servers.client(server)) {
             for (int i = 0; i < KEYS; i++) {
                 client.acquire(new AcquireRequest(KeySet.of(Key.of("k" + i)), 0, 200, i + 1))
                         .join();
