@@ -23,10 +23,10 @@
 
 #limits:
   # Places in one key's wait queue.
-  #waiters-per-key: 1024
+  #waiters-per-key: 16384
 
   # Places in all wait queues.
-  #waiters: 65536
+  #waiters: 262144
 
   # Registered keys.
   #keys: 1000000
@@ -35,7 +35,7 @@
   #connections: 10000
 
   # Requests of one connection that wait for their reply.
-  #pipelined-per-connection: 4096
+  #pipelined-per-connection: 32768
 
 #history:
   # Keep the history for consoles in this directory too, where it outlasts a restart; one for each node.

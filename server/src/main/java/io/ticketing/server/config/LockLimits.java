@@ -10,6 +10,9 @@ package io.ticketing.server.config;
  * @param pipelinedPerConnection requests of one connection that wait for their reply
  */
 public record LockLimits(int waitersPerKey, int waiters, int keys, int connections, int pipelinedPerConnection) {
-    /** What a server has when nothing else is said. */
-    public static final LockLimits DEFAULT = new LockLimits(1_024, 65_536, 1_000_000, 10_000, 4_096);
+    /**
+     * What a server has when nothing else is said. Published clients of wire 0.3 send any number of requests at once, and pause
+     * after each B: their own benchmark has 40,000 on four keys and two connections.
+     */
+    public static final LockLimits DEFAULT = new LockLimits(16_384, 262_144, 1_000_000, 10_000, 32_768);
 }
