@@ -9,6 +9,7 @@ import io.ticketing.observer.proto.SnapshotPart;
 import io.ticketing.observer.proto.StateFilter;
 import io.ticketing.protocol.Key;
 import java.util.ArrayDeque;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
@@ -30,7 +31,7 @@ final class StateStream {
     private final StateTranslator translator;
     private final Supplier<Clock> clock;
     private final LinkedHashSet<Key> pending = new LinkedHashSet<>();
-    private final Set<Key> shown = new LinkedHashSet<>();
+    private final Set<Key> shown = new HashSet<>();
     private final ArrayDeque<Key> snapshot = new ArrayDeque<>();
     private Selection selection = new Selection(StateFilter.getDefaultInstance());
     private Map<Key, Integer> watchedQueues = Map.of();
@@ -80,8 +81,11 @@ final class StateStream {
         watchedQueues = limits;
     }
 
-    /** A key that came and went unseen is not worth a word, and not an entry. */
+    /** A key that came and went unseen is not worth a word, and not an entry; nor is one that the snapshot will have. */
     void changed(Key key) {
+        if (snapshotDue) {
+            return;
+        }
         windowDue |= selection.isWindow();
         if (mirror.find(key) == null && !shown.contains(key)) {
             pending.remove(key);

@@ -159,6 +159,20 @@ class StateStreamTest {
     }
 
     @Test
+    void keysThatAreReadForTheSnapshotAreNotAlsoNotedAsChanged() {
+        for (int i = 0; i < 2 * StateFeed.SLICE_KEYS; i++) {
+            bench.hold(i, 30, "key-" + i);
+        }
+        observer.subscribe(StateFilter.newBuilder());
+        bench.holdAnswers();
+        bench.tick();
+
+        bench.letAnswersArrive();
+
+        assertThat(pendingOfTheOnlySubscriber()).isZero();
+    }
+
+    @Test
     void filtersArePrefixContendedAndExpired() {
         bench.hold(1, 30, "job/1");
         bench.hold(2, 30, "job/2");
