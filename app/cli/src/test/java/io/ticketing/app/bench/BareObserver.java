@@ -2,6 +2,7 @@ package io.ticketing.app.bench;
 
 import io.ticketing.observer.proto.EventFilter;
 import io.ticketing.observer.proto.Hello;
+import io.ticketing.observer.proto.ObserverReply;
 import io.ticketing.observer.proto.ObserverRequest;
 import io.ticketing.observer.proto.StateFilter;
 import io.ticketing.observer.proto.Subscribe;
@@ -26,6 +27,14 @@ final class BareObserver implements AutoCloseable {
                         .setEvents(EventFilter.newBuilder())
                         .setFiguresEveryMillis(1_000)));
         reading = new FutureTask<>(() -> socket.getInputStream().transferTo(OutputStream.nullOutputStream()));
+    }
+
+    /** Returns when it has its first table: a real observer reads that once, and not for each half second of load. */
+    void follow() throws IOException {
+        ObserverReply reply;
+        do {
+            reply = ObserverReply.parseDelimitedFrom(socket.getInputStream());
+        } while (!reply.getSnapshot().getLast());
         Thread.ofPlatform().daemon().start(reading);
     }
 

@@ -91,6 +91,9 @@ final class OverheadBenchmark {
             while (observers.size() < setup.observers()) {
                 observers.add(new BareObserver(server.observers()));
             }
+            for (BareObserver observer : observers) {
+                observer.follow();
+            }
             Turn turn = isPaced
                     ? process.measure(PACED_TURN, () -> paced(client))
                     : process.measure(FULL_TURN, () -> full(server.clients()));
