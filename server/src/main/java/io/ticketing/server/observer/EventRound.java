@@ -32,7 +32,7 @@ final class EventRound {
      */
     record Slice(long first, long next, ByteString encoded) {}
 
-    /** @param newestBefore the {@link #newest} of the round before */
+    /** @param newestBefore the number of the newest event a tick before */
     EventRound(EventRing ring, EventTranslator translator, int subscribers, long newestBefore) {
         this.ring = ring;
         this.translator = translator;
@@ -47,9 +47,19 @@ final class EventRound {
         return newest;
     }
 
-    /** How many batches a subscriber gets who stands here. One who misses events and cannot catch up gains little from more than one. */
+    /** Whether more has happened in this tick than a subscriber gets in one. */
+    boolean isOverloaded() {
+        return isOverloaded;
+    }
+
+    /** Whether a subscriber who stands here misses events and cannot catch up. */
+    boolean overruns(long sequence) {
+        return isOverloaded && sequence < oldest;
+    }
+
+    /** How many batches a subscriber gets who stands here. One who is overrun gains little from more than one. */
     int batchesFrom(long sequence) {
-        return isOverloaded && sequence < oldest ? 1 : batchesForEach;
+        return overruns(sequence) ? 1 : batchesForEach;
     }
 
     /** From this event on, or from the oldest that is left. */

@@ -52,6 +52,11 @@ final class EventStream {
         return subscribed;
     }
 
+    /** Whether it follows events, and may still get all of them. */
+    boolean keepsUp(EventRound round) {
+        return subscribed && !round.overruns(next);
+    }
+
     /** Sends what is new, as far as the subscriber reads. True if something was sent. */
     boolean send(EventRound round) {
         boolean sent = false;

@@ -36,6 +36,9 @@ final class ObserverHub {
     /** How many events can be read again. */
     static final int RING_EVENTS = 1 << 16;
 
+    /** So many ticks are left out after one in which the server was too busy for its observers to follow. */
+    static final int RESTING_TICKS = 3;
+
     private static final long HEARTBEAT_NANOS = TimeUnit.MILLISECONDS.toNanos(HEARTBEAT_MILLIS);
 
     private final Executor observersLoop;
@@ -54,6 +57,7 @@ final class ObserverHub {
     private boolean areEventsDue;
     private boolean queuesChanged;
     private boolean stopped;
+    private int restingTicks;
     private long epoch;
     private long newestEvent;
     private long servedNanos;
@@ -196,9 +200,14 @@ final class ObserverHub {
         if (past != null) {
             past.mirror().seriesChanged(series);
         }
-        areEventsDue = true;
         askForHistory();
-        askForSubscribers();
+        if (restingTicks > 0) {
+            restingTicks--;
+            newestEvent = ring.published();
+        } else {
+            areEventsDue = true;
+            askForSubscribers();
+        }
     }
 
     private void askForHistory() {
@@ -279,6 +288,9 @@ final class ObserverHub {
                 .count();
         EventRound round = new EventRound(ring, new EventTranslator(names), (int) readers, newestEvent);
         newestEvent = round.newest();
+        if (round.isOverloaded() && subscribers.values().stream().noneMatch(each -> each.needsEveryTick(round))) {
+            restingTicks = RESTING_TICKS;
+        }
         return round;
     }
 

@@ -104,6 +104,11 @@ final class StateStream {
         return subscribed;
     }
 
+    /** Whether some of its snapshot is still to be sent. */
+    boolean lacksSnapshot() {
+        return snapshotDue || snapshotRunning;
+    }
+
     /** Keys that wait to be sent. */
     int pendingCount() {
         return pending.size();
@@ -111,7 +116,7 @@ final class StateStream {
 
     /** Whether the subscriber has been sent all there is, so that an empty delta tells the truth. */
     boolean isUpToDate() {
-        return subscribed && !snapshotDue && !snapshotRunning && !isDeltaDue();
+        return subscribed && !lacksSnapshot() && !isDeltaDue();
     }
 
     private boolean isDeltaDue() {

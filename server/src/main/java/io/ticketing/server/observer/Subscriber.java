@@ -109,6 +109,11 @@ final class Subscriber {
                 .build());
     }
 
+    /** Whether a pause would cost it more than a later look at the keys: events, or its first table. */
+    boolean needsEveryTick(EventRound round) {
+        return state.lacksSnapshot() || events.keepsUp(round);
+    }
+
     /** Sends all that is due, events only with a round, and a heartbeat when nothing was for a while. */
     void tick(@Nullable EventRound round, long nowNanos, long heartbeatNanos) {
         boolean spoke = state.send(nowNanos);

@@ -1,0 +1,77 @@
+package io.ticketing.server.observer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.observer.ObserverToken;
+import io.ticketing.observer.proto.EventFilter;
+import io.ticketing.observer.proto.StateFilter;
+import io.ticketing.observer.proto.Subscribe;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** How often observers are served while more happens than they can be told. */
+class BusyServerTest {
+    private static final int RING = 1 << 15;
+    /** More than one observer gets in a tick. */
+    private static final int BURST = 20_000;
+
+    private static final int FLOOD = RING + 2;
+
+    @AutoClose
+    private final Bench bench = new Bench(RING, ObserverToken.NONE);
+
+    private final Observer observer = bench.observer();
+
+    @BeforeEach
+    void followAll() {
+        observer.subscribe(
+                Subscribe.newBuilder().setState(StateFilter.newBuilder()).setEvents(EventFilter.newBuilder()));
+        assertThat(isServedAfter(0)).isTrue();
+    }
+
+    @Test
+    void oneWhoMissesEventsAnywayIsServedAtEveryFourthTick() {
+        assertThat(IntStream.range(0, 6).mapToObj(_ -> isServedAfter(FLOOD)))
+                .containsExactly(true, false, false, false, true, false);
+    }
+
+    @Test
+    void afterTheFloodItIsServedAtEveryTickAndKnowsAllKeysAndWhatItMissed() {
+        assertThat(IntStream.of(FLOOD, FLOOD, 0, 0, 0, 0, 0).mapToObj(this::isServedAfter))
+                .containsExactly(true, false, false, false, true, true, true);
+
+        assertThat(observer.keys).hasSize(8);
+        assertThat(observer.missed + observer.events.size()).isEqualTo(2L * FLOOD + 2 * 8);
+    }
+
+    @Test
+    void burstsThatTheRingHoldsCostNoTickAndNoEvent() {
+        assertThat(IntStream.of(BURST, BURST, BURST, 0).mapToObj(this::isServedAfter))
+                .containsOnly(true);
+
+        assertThat(observer.missed).isZero();
+    }
+
+    @Test
+    void noTickIsLeftOutWhileSomebodyWaitsForTheFirstTable() {
+        Observer slow = bench.observer();
+        slow.reads(false);
+        slow.subscribe(StateFilter.newBuilder());
+
+        assertThat(IntStream.of(FLOOD, FLOOD).mapToObj(this::isServedAfter)).containsOnly(true);
+    }
+
+    /** So many events and a new key, and then one tick. */
+    private boolean isServedAfter(int events) {
+        for (int i = 0; i < events / 2; i++) {
+            bench.release(999, "nobody-has-it");
+        }
+        String key = "key-" + bench.loop.state().keyCount();
+        bench.hold(1, 30, key);
+        bench.pass(ObserverHub.TICK_MILLIS / 1_000.0);
+        observer.read();
+        return observer.keyTexts().contains(key);
+    }
+}
