@@ -3,7 +3,7 @@ package io.ticketing.server.raft;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
@@ -20,17 +20,17 @@ import org.slf4j.LoggerFactory;
 final class EarlyElection {
     private static final Logger LOG = LoggerFactory.getLogger(EarlyElection.class);
 
-    /** For the others to find the same. After that the time-out is near. */
-    private static final int ROUNDS = 40;
+    /** Between two looks at whether the others have found the same; it doubles each time. */
+    private static final long FIRST_PAUSE_MILLIS = 5;
 
-    private static final long PAUSE_MILLIS = 5;
+    private static final long LONGEST_PAUSE_MILLIS = 80;
 
     private final int slot;
     private final RaftServer.Division division;
     private final StatusReader status;
     private final Surveyor surveyor;
     private final Participation participation;
-    private final Semaphore oneAtATime = new Semaphore(1);
+    private final AtomicInteger doubts = new AtomicInteger();
 
     EarlyElection(RaftServer.Division division, Surveyor surveyor, Participation participation) {
         this.slot = Peers.slotOf(division.getId());
@@ -40,37 +40,45 @@ final class EarlyElection {
         this.participation = participation;
     }
 
-    /** There is reason to doubt the leader. Waits for other nodes, some seconds at most. */
+    /** There is reason to doubt the leader. The first caller is kept until no doubt is left; the others return at once. */
     void consider() {
-        if (!oneAtATime.tryAcquire()) {
+        if (doubts.getAndIncrement() > 0) {
             return;
         }
-        try {
-            succeedIfEnded(status.leaderSlot(), status.term());
-        } catch (IOException | IllegalStateException failed) {
-            LOG.debug("No early election: {}", failed.toString());
-        } catch (InterruptedException ending) {
-            Thread.currentThread().interrupt();
-        } finally {
-            oneAtATime.release();
+        for (int open = 1; open > 0; open = doubts.addAndGet(-open)) {
+            try {
+                succeedIfEnded(status.leaderSlot(), status.term());
+            } catch (IOException | RuntimeException failed) {
+                LOG.debug("No early election: {}", failed.toString());
+            } catch (InterruptedException ending) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 
+    /** Until this node stands, another one does, the leader is heard after all, or the election time-out has passed. */
     private void succeedIfEnded(int leader, long term) throws IOException, InterruptedException {
-        for (int round = 0; round < ROUNDS && follows(leader, term) && surveyor.isPortClosed(leader); round++) {
+        long heard = participation.messages();
+        long pauseMillis = FIRST_PAUSE_MILLIS;
+        while (follows(leader, term) && surveyor.isPortClosed(leader) && participation.messages() == heard) {
             participation.leaderHasEnded();
             Set<Integer> members = status.members().keySet();
             List<Integer> others = members.stream()
                     .filter(member -> member != slot && member != leader)
                     .toList();
-            Survey survey = surveyor.ask(others);
+            Survey survey = surveyor.askWithin(others, LONGEST_PAUSE_MILLIS);
             TermIndex last = status.lastEntry();
-            if (participation.hasLeaderEnded()
+            // One that has not found it yet may be about to, and stand as well.
+            boolean hasWaitedEnough = pauseMillis == LONGEST_PAUSE_MILLIS
+                    || survey.nodes().stream().allMatch(node -> node.report().leaderHasEnded());
+            if (hasWaitedEnough
+                    && participation.messages() == heard
                     && Successor.isNextAfterEnd(slot, term, last.getIndex(), members.size(), survey)) {
                 stand(leader, term, last);
                 return;
             }
-            Thread.sleep(PAUSE_MILLIS);
+            Thread.sleep(pauseMillis);
+            pauseMillis = Math.min(2 * pauseMillis, LONGEST_PAUSE_MILLIS);
         }
     }
 
@@ -78,6 +86,7 @@ final class EarlyElection {
         return leader >= 0
                 && leader != slot
                 && participation.votes()
+                && !status.isLeftOut()
                 && status.leaderSlot() == leader
                 && status.term() == term;
     }

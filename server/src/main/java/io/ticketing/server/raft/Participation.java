@@ -108,10 +108,6 @@ final class Participation implements PeerRules {
         leaderHasEnded = true;
     }
 
-    boolean hasLeaderEnded() {
-        return leaderHasEnded;
-    }
-
     private void enter(long term) throws IOException {
         StatusReader own = status();
         if (Generations.of(term) != Generations.of(own.term()) && (own.hasData() || term < own.term())) {

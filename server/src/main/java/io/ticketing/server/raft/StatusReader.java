@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
@@ -70,9 +70,12 @@ final class StatusReader {
         return division.getRaftLog().getNextIndex() > 0;
     }
 
-    /** Of the log, written or not; index -1 while that has none. */
+    /** Of the log, written or not, or else of the snapshot; index -1 without either. */
     TermIndex lastEntry() {
-        return Objects.requireNonNullElse(division.getRaftLog().getLastEntryTermIndex(), TermIndex.INITIAL_VALUE);
+        return Optional.ofNullable(division.getRaftLog().getLastEntryTermIndex())
+                .or(() -> Optional.ofNullable(division.getStateMachine().getLatestSnapshot())
+                        .map(SnapshotInfo::getTermIndex))
+                .orElse(TermIndex.INITIAL_VALUE);
     }
 
     /** The log is on the disk up to here. */

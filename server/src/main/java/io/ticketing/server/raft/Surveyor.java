@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -36,14 +37,26 @@ final class Surveyor {
 
     /** Waits for the slowest, some seconds at most. */
     Survey ask(Collection<Integer> slots) {
-        List<CompletableFuture<Optional<SurveyedNode>>> answers = slots.stream()
-                .map(slot -> CompletableFuture.supplyAsync(() -> ask(slot), Thread::startVirtualThread))
-                .toList();
+        return of(slots.stream().map(this::askAside).toList());
+    }
+
+    /** Of those that answer within this time. */
+    Survey askWithin(Collection<Integer> slots, long millis) {
+        return of(slots.stream()
+                .map(slot -> askAside(slot).completeOnTimeout(Optional.empty(), millis, TimeUnit.MILLISECONDS))
+                .toList());
+    }
+
+    private CompletableFuture<Optional<SurveyedNode>> askAside(int slot) {
+        return CompletableFuture.supplyAsync(() -> ask(slot), Thread::startVirtualThread);
+    }
+
+    private static Survey of(List<CompletableFuture<Optional<SurveyedNode>>> answers) {
         return new Survey(
                 answers.stream().flatMap(answer -> answer.join().stream()).toList());
     }
 
-    /** The same, and then the members that those tell of and that are somewhere else. */
+    /** Like {@link #ask}, and then the members that those tell of and that are somewhere else. */
     Survey discover(Collection<Integer> slots, Predicate<Integer> isWanted) {
         Map<Integer, Optional<HostPort>> tried = new HashMap<>();
         slots.stream().filter(isWanted).forEach(slot -> tried.put(slot, peers.addressOf(Peers.idOf(slot))));

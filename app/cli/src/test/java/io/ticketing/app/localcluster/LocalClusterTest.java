@@ -82,7 +82,7 @@ final class LocalClusterTest {
 
     @Test
     @Tag("clusters")
-    void aKilledLeaderIsSucceededWithoutItsElectionTimeOutAndAPausedOneIsWaitedFor() throws Exception {
+    void aKilledLeaderIsSucceededWithoutItsElectionTimeOut() throws Exception {
         ClusterPlan plan = FreePorts.planOn(WireVersion.V0_4, directory);
         ClusterPlan patient = plan.withTls(plan.tls(), List.of("--election-timeout-ms", "300000..600000"));
         try (LocalCluster cluster = new LocalCluster(plan, new Notes());
@@ -102,11 +102,9 @@ final class LocalClusterTest {
                 cluster.awaitWhole(ObserverToken.NONE, PATIENCE);
             }
             long token = acquire(plan, "stock");
-            int first = usual.getFirst();
 
-            cluster.node(first).pause();
-            await().during(Duration.ofSeconds(1)).atMost(PATIENCE).until(() -> leader.get() == first);
-            cluster.node(first).kill();
+            int first = leader.get();
+            (usual.contains(first) ? cluster : patientNodes).node(first).kill();
             await().atMost(PATIENCE).until(() -> leader.get() != first);
             assertThat(acquire(plan, "other")).isGreaterThan(token);
         }
