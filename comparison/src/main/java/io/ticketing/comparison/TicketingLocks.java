@@ -5,7 +5,6 @@ import io.ticketing.app.localcluster.LocalCluster;
 import io.ticketing.app.localcluster.NodeEvents;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
-import io.ticketing.client.ClientOptions;
 import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.client.OwnerSource;
 import io.ticketing.client.ReleaseOutcome;
@@ -19,7 +18,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 
@@ -49,9 +47,7 @@ final class TicketingLocks implements ComparedLocks {
         LocalCluster cluster = new LocalCluster(plan, new NodeEvents() {});
         cluster.start();
         cluster.awaitWhole(ObserverToken.NONE, PATIENCE);
-        ClientOptions options =
-                ClientOptions.to(plan.client(0)).withAddresses(plan.clients()).withIdentity(Optional.of(fingerprint));
-        return new TicketingLocks(cluster, NettyTicketingClient.open(options));
+        return new TicketingLocks(cluster, NettyTicketingClient.open(plan.clientOptions()));
     }
 
     @Override

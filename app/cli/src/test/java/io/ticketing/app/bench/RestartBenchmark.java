@@ -19,7 +19,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.LongStream;
 
 /**
@@ -42,11 +41,10 @@ final class RestartBenchmark {
         IdentityFingerprint fingerprint = IdentityFingerprint.parse("5".repeat(64));
         ClusterPlan plan = new ClusterPlan(3, List.of(WireVersion.V0_4), FIRST_PORT, directory, fingerprint);
         cluster = new LocalCluster(plan, new NodeEvents() {});
-        client = ClientOptions.to(plan.client(0)).withAddresses(plan.clients()).withIdentity(Optional.of(fingerprint));
+        client = plan.clientOptions();
     }
 
     public static void main(String[] arguments) throws Exception {
-
         Path directory = Files.createTempDirectory("ticketing-bench-");
         System.out.println("The nodes' data is in " + directory + "; remove it when you have seen it.");
         new RestartBenchmark(directory).run(arguments.length == 0 ? "10" : arguments[0]);
