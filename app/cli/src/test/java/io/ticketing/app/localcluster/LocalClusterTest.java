@@ -94,7 +94,7 @@ final class LocalClusterTest {
             // With such time-outs from the start there would be no first leader.
             List<Integer> usual = new ArrayList<>(List.of(0, 1, 2));
             while (usual.size() > 1) {
-                int follower = usual.remove(usual.getFirst() == leader.get() ? 1 : 0);
+                int follower = usual.getFirst() == leader.get() ? usual.removeLast() : usual.removeFirst();
                 cluster.node(follower).stop();
                 assertThat(cluster.node(follower).awaitEnd(PATIENCE.toSeconds()))
                         .isTrue();
