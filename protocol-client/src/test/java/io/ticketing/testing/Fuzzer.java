@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs Jazzer on one target, in a Java of its own: Jazzer takes over its process, and a small heap makes a finding of each reader that
@@ -24,6 +25,8 @@ import java.util.stream.Stream;
 final class Fuzzer {
     /** After which the reading of one input counts as endless. */
     static final Duration PATIENCE = Duration.ofSeconds(Integer.getInteger("ticketing.await.seconds", 60));
+
+    private static final @Nullable String MINUTES = System.getProperty("ticketing.fuzz.minutes");
 
     private Fuzzer() {}
 
@@ -69,7 +72,8 @@ final class Fuzzer {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx96m",
                 "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
+                // A seeded run is over before the optimizing compiler has paid for itself.
+                "-XX:TieredStopAtLevel=" + (MINUTES == null ? 1 : 4),
                 "-XX:+EnableDynamicAgentLoading",
                 "--enable-native-access=ALL-UNNAMED",
                 "--sun-misc-unsafe-memory-access=allow",
@@ -104,15 +108,14 @@ final class Fuzzer {
 
     /** When it ends, and where it keeps the inputs that reached new code. */
     private static List<String> extent(FuzzTarget target, Path folder) throws IOException {
-        String minutes = System.getProperty("ticketing.fuzz.minutes");
-        if (minutes == null) {
+        if (MINUTES == null) {
             return List.of(
                     "-seed=" + Long.getLong("ticketing.seed", 1),
                     "-runs=" + target.seededInputs(),
                     emptied(folder.resolve("corpus")).toString());
         }
         return List.of(
-                "-max_total_time=" + Math.max(1, Math.round(60 * Double.parseDouble(minutes))),
+                "-max_total_time=" + Math.max(1, Math.round(60 * Double.parseDouble(MINUTES))),
                 Files.createDirectories(Path.of(".fuzz-corpus").resolve(folder.getFileName()))
                         .toString());
     }
