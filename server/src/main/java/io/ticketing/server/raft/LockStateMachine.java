@@ -7,7 +7,9 @@ import io.ticketing.server.replica.Replica;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Collection;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
@@ -19,7 +21,6 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.rpc.CallId;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.SnapshotInfo;
@@ -53,7 +54,8 @@ final class LockStateMachine extends BaseStateMachine {
         this.events = events;
         this.leadership = leadership;
         this.nanoTime = nanoTime;
-        this.snapshots = new Snapshots(nanoTime);
+        this.snapshots =
+                new Snapshots(Thread.ofPlatform().name("ticketing-snapshot").daemon()::start, nanoTime);
     }
 
     @Override
@@ -69,8 +71,10 @@ final class LockStateMachine extends BaseStateMachine {
         setLastAppliedTermIndex(snapshot.at());
     }
 
+    /** Before the leader's snapshot replaces the directory of ours. */
     @Override
     public void pause() {
+        snapshots.awaitWriter();
         getLifeCycle().transition(LifeCycle.State.PAUSING);
         getLifeCycle().transition(LifeCycle.State.PAUSED);
     }
@@ -92,12 +96,16 @@ final class LockStateMachine extends BaseStateMachine {
         updateLastAppliedTermIndex(proto.getTerm(), proto.getIndex());
         events.applied(entry, proto.getIndex(), counted);
         if (schedule.applied(proto.getSerializedSize())) {
-            askForSnapshot();
+            var _ = beginSnapshot().whenComplete((_, _) -> askForSnapshot());
         }
         return DONE;
     }
 
-    /** Ratis asks by the number of entries alone, and takes it between two entries either way. */
+    private CompletionStage<?> beginSnapshot() {
+        return snapshots.begin(getLastAppliedTermIndex(), replica::copy);
+    }
+
+    /** Ratis shortens its log only after a snapshot that it has taken itself: this makes it call {@link #takeSnapshot}. */
     private void askForSnapshot() {
         SnapshotManagementRequest request = SnapshotManagementRequest.newCreate(
                 ClientId.randomId(), getId(), getGroupId(), CallId.getAndIncrement(), SNAPSHOT_TIMEOUT_MILLIS, 1);
@@ -135,14 +143,18 @@ final class LockStateMachine extends BaseStateMachine {
                 .build());
     }
 
+    /** Returns the one that is written by now; only a node that stops waits for one here. */
     @Override
     public long takeSnapshot() {
-        TermIndex at = getLastAppliedTermIndex();
-        if (!snapshots.save(at, replica::copy)) {
-            return RaftLog.INVALID_LOG_INDEX;
-        }
-        schedule.taken(snapshots.latestBytes());
-        return at.getIndex();
+        var _ = beginSnapshot();
+        OptionalLong index = snapshots.finish();
+        index.ifPresent(_ -> schedule.taken(snapshots.latestBytes()));
+        return index.orElse(RaftLog.INVALID_LOG_INDEX);
+    }
+
+    @Override
+    public void close() {
+        snapshots.awaitWriter();
     }
 
     @Override

@@ -14,8 +14,6 @@ import org.apache.ratis.util.TimeDuration;
 
 /** What Ratis is told. Settings that are not here stand at its defaults. */
 final class RaftSettings {
-    /** Of small entries; that of large ones is for {@link SnapshotSchedule} to tell. */
-    private static final long SNAPSHOT_EVERY_ENTRIES = 50_000;
     /** So many entries stay for followers that are a little behind, which is cheaper than a snapshot to them. */
     private static final long KEPT_ENTRIES = 1_000;
 
@@ -78,9 +76,9 @@ final class RaftSettings {
     }
 
     private static void snapshots(RaftProperties properties) {
+        // For the one at a stop alone: the others are for SnapshotSchedule to tell.
         RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, true);
-        RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(properties, SNAPSHOT_EVERY_ENTRIES);
-        RaftServerConfigKeys.Snapshot.setCreationGap(properties, SNAPSHOT_EVERY_ENTRIES);
+        RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(properties, Long.MAX_VALUE);
         RaftServerConfigKeys.Snapshot.setRetentionFileNum(properties, 2);
         RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, true);
         RaftServerConfigKeys.Log.setPurgePreservationLogNum(properties, KEPT_ENTRIES);

@@ -48,7 +48,7 @@ record SnapshotFile(Path path, long index) {
     /** Reads it for its own checksum. The digest beside it is for others, and is made anew where it is missing or wrong. */
     void check() throws IOException {
         try (InputStream in = Files.newInputStream(path)) {
-            if (!SnapshotCodec.isSound(in, Files.size(path))) {
+            if (!SnapshotCodec.isSound(in)) {
                 // For the words: damaged, and how, or of a newer release.
                 var _ = read(0);
             }

@@ -9,8 +9,8 @@ final class SnapshotSchedule {
     static final long LOG_BYTES = 4L << 20;
     /** However small an entry is, Ratis takes as long to hand it over as the replica takes for so many bytes. */
     private static final long LEAST_ENTRY_BYTES = 1_024;
-    /** A snapshot may cost so much of what the log itself does. */
-    static final int LOG_PER_SNAPSHOT = 4;
+    /** A byte of the log costs a node more than two of a snapshot, both when it is written and at a start. */
+    static final int SNAPSHOT_PER_LOG = 2;
 
     private long snapshotBytes;
     private long logBytes;
@@ -23,7 +23,7 @@ final class SnapshotSchedule {
      */
     boolean applied(long bytes) {
         logBytes += Math.max(bytes, LEAST_ENTRY_BYTES);
-        long due = Math.max(LOG_BYTES, LOG_PER_SNAPSHOT * snapshotBytes);
+        long due = Math.max(LOG_BYTES, snapshotBytes / SNAPSHOT_PER_LOG);
         if (logBytes < (isAsked ? 2 * due : due)) {
             return false;
         }

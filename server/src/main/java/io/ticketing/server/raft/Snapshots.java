@@ -7,6 +7,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.ratis.io.MD5Hash;
@@ -22,19 +25,29 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Snapshots of the replica as files, one for each, whole or not there at all. */
+/**
+ * Snapshots of the replica as files, one for each, whole or not there at all. One at a time is written, beside the thread that applies
+ * entries: a million holders take a second, in which nobody would be answered. Used on that thread unless a method says otherwise.
+ */
 final class Snapshots {
     private static final Logger LOG = LoggerFactory.getLogger(Snapshots.class);
-    /** A disk without room for it has none a moment later either, and each attempt keeps entries from being applied. */
+    /** A disk without room for it has none a moment later either, and each attempt takes the room that the log needs. */
     private static final long BACK_OFF_NANOS = 60_000_000_000L;
 
     private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
+    private final Executor writer;
     private final LongSupplier nanoTime;
     private @Nullable Metadata metadata;
     private volatile @Nullable LogEntryProto members;
+    /** The storage's own may be one that it has found on the disk before its digest was there. */
+    private volatile @Nullable SingleFileSnapshotInfo latest;
+    /** The one that was begun and not yet finished; it comes to nothing where it cannot be written. */
+    private volatile @Nullable CompletableFuture<Optional<SingleFileSnapshotInfo>> writing;
+
     private OptionalLong failedNanos = OptionalLong.empty();
 
-    Snapshots(LongSupplier nanoTime) {
+    Snapshots(Executor writer, LongSupplier nanoTime) {
+        this.writer = writer;
         this.nanoTime = nanoTime;
     }
 
@@ -56,60 +69,109 @@ final class Snapshots {
         return storage;
     }
 
+    /** From any thread. */
     @Nullable
     SingleFileSnapshotInfo latest() {
-        return storage.getLatestSnapshot();
+        return latest;
     }
 
     /** The size of the newest, 0 when there is none. */
     long latestBytes() {
-        SingleFileSnapshotInfo latest = latest();
-        return latest == null ? 0 : latest.getFile().getFileSize();
+        SingleFileSnapshotInfo newest = latest;
+        return newest == null ? 0 : newest.getFile().getFileSize();
     }
 
     /**
-     * Writes a snapshot. One that cannot be written is no harm but a longer log; for a minute after it none is tried.
+     * Begins one, unless one was begun and is not finished. One that cannot be written is no harm but a longer log; for a minute
+     * after it none is tried.
      *
-     * @return whether it is there
+     * @return completes, on any thread, when {@link #finish} has nothing to wait for
      */
-    boolean save(TermIndex at, Supplier<Replica.Copy> copy) {
-        if (isBackingOff()) {
-            return false;
+    CompletionStage<?> begin(TermIndex at, Supplier<Replica.Copy> replica) {
+        var begun = writing;
+        if (begun == null) {
+            if (isBackingOff()) {
+                return CompletableFuture.completedStage(Optional.empty());
+            }
+            begun = beginWriting(at, replica.get());
+            writing = begun;
         }
-        Path file = storage.getSnapshotFile(at.getTerm(), at.getIndex()).toPath();
-        try {
-            write(at, copy.get(), file);
-            failedNanos = OptionalLong.empty();
-            return true;
-        } catch (IOException failed) {
-            failedNanos = OptionalLong.of(nanoTime.getAsLong());
-            LOG.warn(
-                    "the snapshot {} cannot be written ({}); the log grows until it can, see that its disk has room",
-                    file,
-                    failed.getMessage());
-            return false;
-        }
+        return begun;
     }
 
     private boolean isBackingOff() {
         return failedNanos.isPresent() && nanoTime.getAsLong() - failedNanos.getAsLong() < BACK_OFF_NANOS;
     }
 
-    private void write(TermIndex at, Replica.Copy copy, Path file) throws IOException {
+    private CompletableFuture<Optional<SingleFileSnapshotInfo>> beginWriting(TermIndex at, Replica.Copy copy) {
+        Path file = storage.getSnapshotFile(at.getTerm(), at.getIndex()).toPath();
         LogEntryProto configuration = members;
-        if (metadata != null && configuration != null) {
-            // Ratis passes over a failure to write this, and after the snapshot the log may not tell it any more.
-            metadata.writeMembers(configuration);
+        try {
+            if (metadata != null && configuration != null) {
+                // Ratis passes over a failure to write this, and after the snapshot the log may not tell it any more.
+                // Not on the writer's thread, where it could replace newer members.
+                metadata.writeMembers(configuration);
+            }
+            return CompletableFuture.supplyAsync(() -> write(at, copy, file), writer);
+        } catch (IOException failed) {
+            warn(file, failed);
+            return CompletableFuture.completedFuture(Optional.empty());
         }
-        WholeFile.write(file, out -> SnapshotCodec.write(copy, out));
-        MD5Hash digest = MD5FileUtil.computeMd5ForFile(file.toFile());
-        MD5FileUtil.saveMD5File(file.toFile(), digest);
-        storage.updateLatestSnapshot(new SingleFileSnapshotInfo(new FileInfo(file, digest), at));
     }
 
-    /** The newest on the disk, or empty when there is none. */
+    private static Optional<SingleFileSnapshotInfo> write(TermIndex at, Replica.Copy copy, Path file) {
+        try {
+            WholeFile.write(file, out -> SnapshotCodec.write(copy, out));
+            MD5Hash digest = MD5FileUtil.computeMd5ForFile(file.toFile());
+            MD5FileUtil.saveMD5File(file.toFile(), digest);
+            return Optional.of(new SingleFileSnapshotInfo(new FileInfo(file, digest), at));
+        } catch (IOException failed) {
+            warn(file, failed);
+            return Optional.empty();
+        }
+    }
+
+    private static void warn(Path file, IOException failed) {
+        LOG.warn(
+                "the snapshot {} cannot be written ({}); the log grows until it can, see that its disk has room",
+                file,
+                failed.getMessage());
+    }
+
+    /**
+     * Waits for the one that was begun, and makes it the newest.
+     *
+     * @return the index of its last entry; empty if none was begun or it is not there
+     */
+    OptionalLong finish() {
+        var begun = writing;
+        if (begun == null) {
+            return OptionalLong.empty();
+        }
+        Optional<SingleFileSnapshotInfo> written = begun.join();
+        writing = null;
+        if (written.isEmpty()) {
+            failedNanos = OptionalLong.of(nanoTime.getAsLong());
+            return OptionalLong.empty();
+        }
+        latest = written.get();
+        return OptionalLong.of(written.get().getIndex());
+    }
+
+    /** Returns when nothing is being written. From any thread. */
+    void awaitWriter() {
+        var begun = writing;
+        if (begun != null) {
+            begun.exceptionally(_ -> Optional.empty()).join();
+        }
+    }
+
+    /** The newest on the disk, or empty when there is none. One that was begun is given up. */
     Optional<Loaded> load() throws IOException {
+        awaitWriter();
+        writing = null;
         SingleFileSnapshotInfo found = storage.loadLatestSnapshot();
+        latest = found;
         return found == null ? Optional.empty() : Optional.of(read(found));
     }
 

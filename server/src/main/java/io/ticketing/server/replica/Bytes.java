@@ -2,16 +2,14 @@ package io.ticketing.server.replica;
 
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
+import java.nio.ByteBuffer;
 import java.util.List;
 
-/** What log entries and snapshots have in common as bytes. */
+/** What log entries and snapshots have in common as bytes. Who reads past the end gets a {@link java.nio.BufferUnderflowException}. */
 final class Bytes {
     private Bytes() {}
 
@@ -31,12 +29,12 @@ final class Bytes {
         return bytes.toByteArray();
     }
 
-    static DataInputStream reader(byte[] bytes) {
-        return new DataInputStream(new ByteArrayInputStream(bytes));
+    static int readUnsignedByte(ByteBuffer in) {
+        return Byte.toUnsignedInt(in.get());
     }
 
-    static int readCount(DataInputStream in) throws IOException {
-        int count = in.readInt();
+    static int readCount(ByteBuffer in) throws IOException {
+        int count = in.getInt();
         if (count < 0) {
             throw new IOException("Damaged count: " + count + ".");
         }
@@ -52,22 +50,21 @@ final class Bytes {
         }
     }
 
-    static KeySet readKeys(DataInputStream in) throws IOException {
-        int count = in.readUnsignedByte();
-        List<Key> keys = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            keys.add(readKey(in));
+    static KeySet readKeys(ByteBuffer in) throws IOException {
+        Key[] keys = new Key[readUnsignedByte(in)];
+        for (int i = 0; i < keys.length; i++) {
+            keys[i] = readKey(in);
         }
         try {
-            return new KeySet(keys);
+            return new KeySet(List.of(keys));
         } catch (IllegalArgumentException damaged) {
             throw new IOException("Damaged keys: " + damaged.getMessage(), damaged);
         }
     }
 
-    private static Key readKey(DataInputStream in) throws IOException {
-        byte[] bytes = new byte[in.readUnsignedByte()];
-        in.readFully(bytes);
+    private static Key readKey(ByteBuffer in) throws IOException {
+        byte[] bytes = new byte[readUnsignedByte(in)];
+        in.get(bytes);
         Key key = Key.adopt(bytes);
         if (key == null) {
             throw new IOException("Damaged key of " + bytes.length + " bytes.");

@@ -1,9 +1,11 @@
 package io.ticketing.server.replica;
 
 import io.ticketing.server.replica.Decision.Cause;
-import java.io.DataInputStream;
 import java.io.DataOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -74,30 +76,37 @@ public final class EntryCodec {
      * @throws IOException if they are damaged
      */
     public static LogEntry decode(byte[] bytes) throws IOException {
-        DataInputStream in = Bytes.reader(bytes);
-        int version = in.readUnsignedByte();
+        try {
+            return read(ByteBuffer.wrap(bytes));
+        } catch (BufferUnderflowException cut) {
+            throw new EOFException("The log entry is shorter than what it says.");
+        }
+    }
+
+    private static LogEntry read(ByteBuffer in) throws IOException {
+        int version = Bytes.readUnsignedByte(in);
         if (version > VERSION) {
             throw new NewerFormat("The log entry", version, VERSION);
         }
         if (version != VERSION) {
             throw new IOException("There is no log entry of format " + version + ".");
         }
-        int kind = in.readUnsignedByte();
+        int kind = Bytes.readUnsignedByte(in);
         LogEntry entry =
                 switch (kind) {
-                    case TAKEOVER -> new LogEntry.Takeover(in.readUnsignedByte());
+                    case TAKEOVER -> new LogEntry.Takeover(Bytes.readUnsignedByte(in));
                     case DECISIONS -> readDecisions(in);
                     default -> throw new IOException("There is no log entry of kind " + kind + ".");
                 };
-        if (in.read() >= 0) {
+        if (in.hasRemaining()) {
             throw new IOException("The log entry is longer than what it says.");
         }
         return entry;
     }
 
-    private static LogEntry readDecisions(DataInputStream in) throws IOException {
-        long takeoverIndex = in.readLong();
-        long sequence = in.readLong();
+    private static LogEntry readDecisions(ByteBuffer in) throws IOException {
+        long takeoverIndex = in.getLong();
+        long sequence = in.getLong();
         int count = Bytes.readCount(in);
         List<Decision> decisions = new ArrayList<>();
         for (int i = 0; i < count; i++) {
@@ -106,8 +115,8 @@ public final class EntryCodec {
         return new LogEntry.Decisions(takeoverIndex, sequence, decisions);
     }
 
-    private static Decision readDecision(DataInputStream in) throws IOException {
-        int kind = in.readUnsignedByte();
+    private static Decision readDecision(ByteBuffer in) throws IOException {
+        int kind = Bytes.readUnsignedByte(in);
         return switch (kind) {
             case GRANTED -> readGranted(in);
             case ENDED -> readEnded(in);
@@ -115,19 +124,19 @@ public final class EntryCodec {
         };
     }
 
-    private static Decision readGranted(DataInputStream in) throws IOException {
-        long token = in.readLong();
-        long owner = in.readLong();
-        long leaseNanos = in.readLong();
+    private static Decision readGranted(ByteBuffer in) throws IOException {
+        long token = in.getLong();
+        long owner = in.getLong();
+        long leaseNanos = in.getLong();
         return new Decision.Granted(Bytes.readKeys(in), token, owner, leaseNanos);
     }
 
-    private static Decision readEnded(DataInputStream in) throws IOException {
-        int cause = in.readUnsignedByte();
+    private static Decision readEnded(ByteBuffer in) throws IOException {
+        int cause = Bytes.readUnsignedByte(in);
         if (cause >= CAUSES.size()) {
             throw new IOException("There is no cause " + cause + " for a holder's end.");
         }
-        long token = in.readLong();
+        long token = in.getLong();
         return new Decision.Ended(Bytes.readKeys(in), token, CAUSES.get(cause));
     }
 }

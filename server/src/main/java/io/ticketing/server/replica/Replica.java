@@ -3,12 +3,10 @@ package io.ticketing.server.replica;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import io.ticketing.server.lock.Held;
-import io.ticketing.server.lock.KeyMap;
 import io.ticketing.server.lock.KeyView;
 import io.ticketing.server.lock.KeyView.HolderView;
 import io.ticketing.server.lock.KeyView.WaiterView;
 import io.ticketing.server.lock.LockState;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,10 +19,9 @@ import java.util.Optional;
  * <p>Thread-safe: one thread applies, others read between two entries.
  */
 public final class Replica implements LockState {
-    private KeyMap<Held> holders = new KeyMap<>();
+    private Holders holders = new Holders();
     private Progress progress = Progress.NEW;
     private GrantTimes grantTimes = GrantTimes.NONE;
-    private int grants;
     private long checksum;
 
     /**
@@ -100,14 +97,7 @@ public final class Replica implements LockState {
     }
 
     private void begin(Held held) {
-        for (Key key : held.keys().keys()) {
-            Held before = holders.put(key, held);
-            if (before != null) {
-                throw new IllegalStateException("Token " + Long.toUnsignedString(held.fencingToken())
-                        + " was granted over token " + Long.toUnsignedString(before.fencingToken()) + " on " + key);
-            }
-        }
-        grants++;
+        holders.add(held);
         checksum ^= Checksums.of(held);
         raiseTokenTo(held.fencingToken());
     }
@@ -124,10 +114,8 @@ public final class Replica implements LockState {
     }
 
     private void end(Decision.Ended ended) {
-        Held held = holders.get(ended.keys().first());
-        if (held != null && held.fencingToken() == ended.fencingToken()) {
-            held.keys().keys().forEach(holders::remove);
-            grants--;
+        Held held = holders.remove(ended.keys().first(), ended.fencingToken());
+        if (held != null) {
             checksum ^= Checksums.of(held);
         }
     }
@@ -138,8 +126,7 @@ public final class Replica implements LockState {
      * @throws IllegalStateException if that does not add up to the checksum that it tells
      */
     public synchronized void load(Copy snapshot) {
-        holders = new KeyMap<>();
-        grants = 0;
+        holders = new Holders();
         checksum = 0;
         progress = snapshot.progress();
         snapshot.holders().forEach(this::begin);
@@ -174,15 +161,9 @@ public final class Replica implements LockState {
         return progress;
     }
 
-    /** All of it at one instant. */
+    /** All of it at one instant; soon made, however large it is. */
     public synchronized Copy copy() {
-        List<Held> each = new ArrayList<>();
-        holders.forEach((key, held) -> {
-            if (held.keys().first().equals(key)) {
-                each.add(grantTimes.dated(held));
-            }
-        });
-        return new Copy(progress, checksum(), each);
+        return new Copy(progress, checksum(), holders.copy(grantTimes));
     }
 
     /** How far it is, with the checksum at that place. */
@@ -197,12 +178,12 @@ public final class Replica implements LockState {
 
     @Override
     public synchronized int keyCount() {
-        return holders.size();
+        return holders.keyCount();
     }
 
     @Override
     public synchronized int holderCount() {
-        return grants;
+        return holders.size();
     }
 
     @Override
@@ -228,7 +209,7 @@ public final class Replica implements LockState {
 
     @Override
     public synchronized Optional<KeyView> view(Key key) {
-        return Optional.ofNullable(holders.get(key))
+        return Optional.ofNullable(holders.of(key))
                 .map(grantTimes::dated)
                 .map(held -> new KeyView(key, holderOf(held), 0, 0, held.grantedNanos(), MatrixRow.A1));
     }

@@ -2,18 +2,17 @@ package io.ticketing.server.replica;
 
 import io.ticketing.protocol.KeySet;
 import io.ticketing.server.lock.Held;
-import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
-import java.io.DataInputStream;
 import java.io.DataOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.CRC32C;
-import java.util.zip.CheckedInputStream;
 import java.util.zip.CheckedOutputStream;
 
 /** Snapshots of a replica as bytes, with a checksum at the end. */
@@ -64,61 +63,49 @@ public final class SnapshotCodec {
      * @throws IOException if it is cut, damaged, or no snapshot at all
      */
     public static Replica.Copy read(InputStream source, long nowNanos) throws IOException {
-        CheckedInputStream checked =
-                new CheckedInputStream(new BufferedInputStream(source, BUFFER_BYTES), new CRC32C());
-        DataInputStream in = new DataInputStream(checked);
-        long magic = in.readLong();
-        if (magic > MAGIC && magic >>> Byte.SIZE == MAGIC >>> Byte.SIZE && isWhole(magic, in.readAllBytes())) {
+        try {
+            return read(new CheckedWindow(source), nowNanos);
+        } catch (BufferUnderflowException cut) {
+            throw new EOFException("The snapshot ends too early.");
+        }
+    }
+
+    private static Replica.Copy read(CheckedWindow window, long nowNanos) throws IOException {
+        ByteBuffer in = window.ahead();
+        long magic = in.getLong();
+        // Every format ends in the checksum of all before it. That tells a newer one from a damaged byte of the
+        // version.
+        if (magic > MAGIC && magic >>> Byte.SIZE == MAGIC >>> Byte.SIZE && window.endsInChecksum()) {
             throw new NewerFormat("The snapshot", VERSION + (int) (magic - MAGIC), VERSION);
         }
         if (magic != MAGIC) {
             throw new IOException("This is no snapshot of a Ticketing server.");
         }
         Replica.Progress progress =
-                new Replica.Progress(in.readLong(), in.readLong(), in.readLong(), in.readInt(), in.readLong());
-        long checksum = in.readLong();
+                new Replica.Progress(in.getLong(), in.getLong(), in.getLong(), in.getInt(), in.getLong());
+        long checksum = in.getLong();
         int count = Bytes.readCount(in);
         List<Held> holders = new ArrayList<>(Math.min(count, MAX_HOLDERS_PLANNED));
         for (int i = 0; i < count; i++) {
-            holders.add(readHeld(in, nowNanos));
+            holders.add(readHeld(window.ahead(), nowNanos));
         }
-        long expected = checked.getChecksum().getValue();
-        if (in.readLong() != expected) {
+        if (!window.checksumFollows()) {
             throw new IOException("The snapshot is damaged: its checksum is wrong.");
         }
         return new Replica.Copy(progress, checksum, holders);
     }
 
-    /** Whether so many bytes are a snapshot of this release with the right checksum: told much sooner than it is read. */
-    public static boolean isSound(InputStream source, long length) throws IOException {
-        CheckedInputStream checked = new CheckedInputStream(source, new CRC32C());
-        DataInputStream in = new DataInputStream(checked);
-        if (length < 2 * Long.BYTES || in.readLong() != MAGIC) {
-            return false;
-        }
-        byte[] buffer = new byte[BUFFER_BYTES];
-        for (long left = length - 2 * Long.BYTES; left > 0; left -= buffer.length) {
-            in.readFully(buffer, 0, (int) Math.min(left, buffer.length));
-        }
-        return checked.getChecksum().getValue() == in.readLong();
+    /** Whether it is a snapshot of this release with the right checksum: told much sooner than it is read. */
+    public static boolean isSound(InputStream source) throws IOException {
+        CheckedWindow window = new CheckedWindow(source);
+        ByteBuffer in = window.ahead();
+        return in.remaining() >= Long.BYTES && in.getLong() == MAGIC && window.endsInChecksum();
     }
 
-    /** Every format ends in the checksum of all before it. That tells a newer one from a damaged byte of the version. */
-    private static boolean isWhole(long magic, byte[] rest) {
-        int end = rest.length - Long.BYTES;
-        if (end < 0) {
-            return false;
-        }
-        CRC32C checksum = new CRC32C();
-        checksum.update(ByteBuffer.allocate(Long.BYTES).putLong(magic).flip());
-        checksum.update(rest, 0, end);
-        return checksum.getValue() == ByteBuffer.wrap(rest).getLong(end);
-    }
-
-    private static Held readHeld(DataInputStream in, long nowNanos) throws IOException {
-        long token = in.readLong();
-        long owner = in.readLong();
-        long leaseNanos = in.readLong();
+    private static Held readHeld(ByteBuffer in, long nowNanos) throws IOException {
+        long token = in.getLong();
+        long owner = in.getLong();
+        long leaseNanos = in.getLong();
         KeySet keys = Bytes.readKeys(in);
         return new Held(keys, owner, token, nowNanos, leaseNanos);
     }

@@ -37,8 +37,8 @@ class SnapshotScheduleTest {
 
     @Test
     void aLargeSnapshotIsRarer() {
-        schedule.taken(SnapshotSchedule.LOG_BYTES);
-        assertThat(schedule.applied(SnapshotSchedule.LOG_PER_SNAPSHOT * SnapshotSchedule.LOG_BYTES - 1))
+        schedule.taken(10 * SnapshotSchedule.LOG_BYTES);
+        assertThat(schedule.applied(10 * SnapshotSchedule.LOG_BYTES / SnapshotSchedule.SNAPSHOT_PER_LOG - 1))
                 .isFalse();
         assertThat(schedule.applied(1)).isTrue();
     }

@@ -3,19 +3,29 @@ package io.ticketing.server.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeySet;
+import io.ticketing.server.lock.Held;
+import io.ticketing.server.replica.Decision;
+import io.ticketing.server.replica.LogEntry;
 import io.ticketing.server.replica.Replica;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.util.MD5FileUtil;
 import org.apache.ratis.util.SizeInBytes;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What snapshots leave on a disk that is full, or was when the power went. */
+/** Snapshots that are written while the node goes on, and what they leave on a disk that is full, or was when the power went. */
 class SnapshotsOnDiskTest {
     private static final Path FULL = Path.of("/dev/full");
     private static final long MINUTE_NANOS = 60_000_000_000L;
@@ -24,8 +34,9 @@ class SnapshotsOnDiskTest {
     private Path directory;
 
     private final Replica replica = new Replica();
+    private final Queue<Runnable> writer = new ArrayDeque<>();
     private long nowNanos;
-    private final Snapshots snapshots = new Snapshots(() -> nowNanos);
+    private final Snapshots snapshots = new Snapshots(writer::add, () -> nowNanos);
 
     @BeforeEach
     void open() throws IOException {
@@ -44,7 +55,68 @@ class SnapshotsOnDiskTest {
     }
 
     private boolean save(long index) {
-        return snapshots.save(TermIndex.valueOf(1, index), replica::copy);
+        var _ = begin(index);
+        write();
+        return snapshots.finish().isPresent();
+    }
+
+    private CompletableFuture<?> begin(long index) {
+        return snapshots.begin(TermIndex.valueOf(1, index), replica::copy).toCompletableFuture();
+    }
+
+    private void write() {
+        while (!writer.isEmpty()) {
+            writer.remove().run();
+        }
+    }
+
+    private void apply(long index, Decision... decisions) {
+        replica.apply(new LogEntry.Decisions(0, index, List.of(decisions)), index, nowNanos);
+    }
+
+    private static Decision grant(String key, long token) {
+        return new Decision.Granted(KeySet.of(Key.of(key)), token, 1, MINUTE_NANOS);
+    }
+
+    @Test
+    void entriesAreAppliedWhileOneIsWrittenAndNoneOfThemGetsIntoIt() throws IOException {
+        apply(1, grant("a", 1), grant("b", 2));
+        long checksum = replica.checksum();
+        CompletableFuture<?> written = begin(1);
+        apply(2, new Decision.Ended(KeySet.of(Key.of("a")), 1, Decision.Cause.RELEASED), grant("c", 3));
+        assertThat(written).isNotDone();
+
+        write();
+
+        assertThat(written).isCompleted();
+        assertThat(snapshots.finish()).hasValue(1);
+        Replica restarted = new Replica();
+        restarted.load(snapshots.load().orElseThrow().copy());
+        assertThat(restarted.checksum()).isEqualTo(checksum);
+        assertThat(restarted.copy().holders()).extracting(Held::fencingToken).containsExactlyInAnyOrder(1L, 2L);
+    }
+
+    @Test
+    void oneIsWrittenAtATimeAndIsTheNewestOnlyWhenItIsFinished() {
+        var _ = begin(7);
+        var _ = begin(8);
+        write();
+        assertThat(snapshots.latest()).isNull();
+
+        assertThat(snapshots.finish()).hasValue(7);
+        assertThat(snapshots.latestBytes()).isEqualTo(snapshotAt(7).toFile().length());
+        assertThat(snapshotAt(8)).doesNotExist();
+    }
+
+    @Test
+    void oneThatIsOvertakenByTheLeadersIsGivenUp() throws IOException {
+        var _ = begin(7);
+        write();
+        Files.copy(snapshotAt(7), snapshotAt(90));
+        MD5FileUtil.computeAndSaveMd5ForFile(snapshotAt(90).toFile());
+
+        assertThat(snapshots.load().orElseThrow().at().getIndex()).isEqualTo(90);
+        assertThat(snapshots.finish()).isEmpty();
     }
 
     @Test

@@ -73,18 +73,35 @@ class SnapshotCodecTest {
 
     @Test
     void aSnapshotOfManyBuffersIsSoundAndComesBack() throws IOException {
-        List<Held> holders = LongStream.rangeClosed(1, 5_000)
+        List<Held> holders = LongStream.rangeClosed(1, 30_000)
                 .mapToObj(token -> new Held(KeySet.of(Key.of("key-" + token)), 1, token, NOW, 60))
                 .toList();
         Replica replica = new Replica();
-        replica.load(Replica.Copy.of(1, 5_000, holders));
+        replica.load(Replica.Copy.of(1, 30_000, holders));
 
         assertThat(isSound(written(replica))).isTrue();
         assertThat(read(written(replica))).isEqualTo(replica.copy());
     }
 
+    @Test
+    void theChecksumIsFoundOnEitherSideOfTheEndOfABuffer() throws IOException {
+        for (int length = (1 << 18) - 9; length <= (1 << 18) + 9; length++) {
+            byte[] bytes = Arrays.copyOf("TCKSNAP1".getBytes(UTF_8), length);
+            assertThat(isSound(bytes)).isFalse();
+            assertThat(isSound(withChecksum(bytes))).isTrue();
+        }
+    }
+
+    private static byte[] withChecksum(byte[] bytes) {
+        CRC32C checksum = new CRC32C();
+        checksum.update(bytes, 0, bytes.length - Long.BYTES);
+        return ByteBuffer.wrap(bytes.clone())
+                .putLong(bytes.length - Long.BYTES, checksum.getValue())
+                .array();
+    }
+
     private static boolean isSound(byte[] bytes) throws IOException {
-        return SnapshotCodec.isSound(new ByteArrayInputStream(bytes), bytes.length);
+        return SnapshotCodec.isSound(new ByteArrayInputStream(bytes));
     }
 
     @Test
@@ -135,10 +152,7 @@ class SnapshotCodecTest {
         assertThatThrownBy(() -> SnapshotCodec.read(new ByteArrayInputStream(bytes), 0))
                 .isExactlyInstanceOf(IOException.class);
 
-        CRC32C checksum = new CRC32C();
-        checksum.update(bytes, 0, bytes.length - Long.BYTES);
-        ByteBuffer.wrap(bytes).putLong(bytes.length - Long.BYTES, checksum.getValue());
-        assertThatThrownBy(() -> SnapshotCodec.read(new ByteArrayInputStream(bytes), 0))
+        assertThatThrownBy(() -> read(withChecksum(bytes)))
                 .isInstanceOf(NewerFormat.class)
                 .hasMessageContaining("format 2, of a newer release");
     }

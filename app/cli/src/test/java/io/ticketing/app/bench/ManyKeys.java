@@ -8,6 +8,7 @@ import io.ticketing.client.ReleaseRequest;
 import io.ticketing.client.TicketingClient;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
+import java.time.Duration;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
@@ -22,19 +23,22 @@ final class ManyKeys {
     private final OwnerSource owners = new OwnerSource(new Random());
     private final AtomicLong left;
     private final CountDownLatch done = new CountDownLatch(TASKS);
+    private final AtomicLong lastGrantNanos = new AtomicLong();
+    private final AtomicLong longestGapNanos = new AtomicLong();
 
     private ManyKeys(TicketingClient client, long operations) {
         this.client = client;
         this.left = new AtomicLong(operations);
     }
 
-    /** Runs to the end. */
-    static void run(TicketingClient client, long operations) throws InterruptedException {
+    /** Runs to the end, and returns the longest time without a grant after the first. */
+    static Duration run(TicketingClient client, long operations) throws InterruptedException {
         ManyKeys load = new ManyKeys(client, operations);
         for (int i = 0; i < TASKS; i++) {
             load.next(KeySet.of(Key.of("restart-" + i)));
         }
         load.done.await();
+        return Duration.ofNanos(load.longestGapNanos.get());
     }
 
     private void next(KeySet key) {
@@ -50,6 +54,11 @@ final class ManyKeys {
     private void acquired(KeySet key, AcquireOutcome outcome) {
         if (!(outcome instanceof AcquireOutcome.Granted granted)) {
             throw new IllegalStateException("Not granted: " + outcome);
+        }
+        long now = System.nanoTime();
+        long before = lastGrantNanos.getAndSet(now);
+        if (before != 0) {
+            longestGapNanos.accumulateAndGet(now - before, Math::max);
         }
         client.release(new ReleaseRequest(key, granted.fencingToken()))
                 .thenAccept(released -> released(key, released))

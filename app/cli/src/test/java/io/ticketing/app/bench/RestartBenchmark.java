@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 
 /**
@@ -33,6 +34,8 @@ final class RestartBenchmark {
     private static final int AT_ONCE = 1_000;
     private static final int LONGEST_LEASE_SECONDS = 250;
     private static final long MILLION = 1_000_000;
+    /** Their log is longer than a snapshot of a million keys, so that every node writes one meanwhile. */
+    private static final long OPERATIONS_FOR_A_SNAPSHOT = MILLION;
 
     private final LocalCluster cluster;
     private final ClientOptions client;
@@ -55,8 +58,16 @@ final class RestartBenchmark {
             cluster.start();
             cluster.awaitWhole(ObserverToken.NONE, PATIENCE);
             if (wanted.equals("held")) {
-                holdAMillion();
+                long firstLeaseEnds = System.nanoTime() + TimeUnit.SECONDS.toNanos(LONGEST_LEASE_SECONDS);
+                // A million is the limit of keys, and the load needs some of its own.
+                hold(0, MILLION - AT_ONCE);
+                load(OPERATIONS_FOR_A_SNAPSHOT);
+                hold(MILLION - AT_ONCE, MILLION);
                 report("with 1,000,000 held keys");
+                if (System.nanoTime() > firstLeaseEnds) {
+                    throw new IllegalStateException(
+                            "Leases ended during the run, which does not count. Try a quieter machine.");
+                }
             } else {
                 long operations = Long.parseLong(wanted) * MILLION;
                 load(operations / 1_000);
@@ -67,9 +78,9 @@ final class RestartBenchmark {
         }
     }
 
-    private void holdAMillion() {
+    private void hold(long from, long until) {
         try (NettyTicketingClient open = NettyTicketingClient.open(client)) {
-            for (long first = 0; first < MILLION; first += AT_ONCE) {
+            for (long first = from; first < until; first += AT_ONCE) {
                 var asked = LongStream.range(first, first + AT_ONCE)
                         .mapToObj(i -> open.acquire(
                                 new AcquireRequest(KeySet.of(Key.of("orders/" + i)), 30, LONGEST_LEASE_SECONDS, i + 1)))
@@ -86,8 +97,10 @@ final class RestartBenchmark {
     private void load(long operations) throws InterruptedException {
         try (NettyTicketingClient open = NettyTicketingClient.open(client)) {
             long start = System.nanoTime();
-            ManyKeys.run(open, operations);
-            System.out.printf("%,d acquires and releases in %.0f s%n", operations, (System.nanoTime() - start) / 1e9);
+            Duration longestGap = ManyKeys.run(open, operations);
+            System.out.printf(
+                    "%,d acquires and releases in %.0f s, at most %,d ms without a grant%n",
+                    operations, (System.nanoTime() - start) / 1e9, longestGap.toMillis());
         }
     }
 

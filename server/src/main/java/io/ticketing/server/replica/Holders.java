@@ -1,0 +1,91 @@
+package io.ticketing.server.replica;
+
+import io.ticketing.protocol.Key;
+import io.ticketing.server.lock.Held;
+import io.ticketing.server.lock.KeyMap;
+import java.util.AbstractList;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The holders of a replica, by key and in a list. No entry is applied while they are copied, and for a million the list takes
+ * milliseconds where a walk over the map takes tenths of a second. Not thread-safe.
+ */
+final class Holders {
+    private final KeyMap<Listed> byKey = new KeyMap<>();
+    private final List<Listed> list = new ArrayList<>();
+
+    private static final class Listed {
+        private final Held held;
+        private int index;
+
+        Listed(Held held, int index) {
+            this.held = held;
+            this.index = index;
+        }
+    }
+
+    @Nullable
+    Held of(Key key) {
+        Listed listed = byKey.get(key);
+        return listed == null ? null : listed.held;
+    }
+
+    /** @throws IllegalStateException if one of its keys is held */
+    void add(Held held) {
+        Listed listed = new Listed(held, list.size());
+        list.add(listed);
+        for (Key key : held.keys().keys()) {
+            Listed before = byKey.put(key, listed);
+            if (before != null) {
+                throw new IllegalStateException("Token " + Long.toUnsignedString(held.fencingToken())
+                        + " was granted over token " + Long.toUnsignedString(before.held.fencingToken()) + " on "
+                        + key);
+            }
+        }
+    }
+
+    /** Takes out the holder of this key with all its keys, if it has this token; returns it, or null. */
+    @Nullable
+    Held remove(Key key, long fencingToken) {
+        Listed listed = byKey.get(key);
+        if (listed == null || listed.held.fencingToken() != fencingToken) {
+            return null;
+        }
+        listed.held.keys().keys().forEach(byKey::remove);
+        Listed last = list.getLast();
+        last.index = listed.index;
+        list.set(listed.index, last);
+        list.removeLast();
+        return listed.held;
+    }
+
+    /** Each holder of now, in no order and dated by these times as it is read. Immutable. */
+    List<Held> copy(GrantTimes times) {
+        List<Listed> copied = new ArrayList<>(list);
+        return new AbstractList<>() {
+            @Override
+            public Held get(int index) {
+                return times.dated(copied.get(index).held);
+            }
+
+            @Override
+            public int size() {
+                return copied.size();
+            }
+        };
+    }
+
+    int size() {
+        return list.size();
+    }
+
+    int keyCount() {
+        return byKey.size();
+    }
+
+    List<Key> keys(int shard) {
+        return byKey.keys(shard);
+    }
+}
