@@ -47,6 +47,11 @@ final class EventRing implements LockWatcher {
         published = recorded.sequence();
     }
 
+    /** How many events it keeps. */
+    int capacity() {
+        return slots.length();
+    }
+
     /** The newest event's number, 0 before the first. */
     long published() {
         return published;

@@ -1,6 +1,5 @@
 package io.ticketing.server.observer;
 
-import com.google.protobuf.ByteString;
 import io.ticketing.observer.proto.EventBatch;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,7 +29,9 @@ final class EventRound {
      *
      * @param encoded an {@link EventBatch} of nothing but those that are selected
      */
-    record Slice(long first, long next, ByteString encoded) {}
+    @SuppressWarnings(
+            "ArrayRecordComponent") // Never compared or changed, and a ByteString would be copied for each subscriber.
+    record Slice(long first, long next, byte[] encoded) {}
 
     /** @param newestBefore the number of the newest event a tick before */
     EventRound(EventRing ring, EventTranslator translator, int subscribers, long newestBefore) {
@@ -40,6 +41,11 @@ final class EventRound {
         this.newest = ring.published();
         this.batchesForEach = Math.ceilDiv(BATCHES_FOR_ALL, Math.max(1, subscribers));
         this.isOverloaded = newest - newestBefore > (long) batchesForEach * BATCH_EVENTS;
+    }
+
+    /** The number of its first event. */
+    long oldest() {
+        return oldest;
     }
 
     /** The number of its last event. */
@@ -84,6 +90,6 @@ final class EventRound {
                 .map(translator::translate)
                 .filter(start.selection()::passes)
                 .forEach(batch::addEvents);
-        return new Slice(next - entries.size(), next, batch.build().toByteString());
+        return new Slice(next - entries.size(), next, batch.build().toByteArray());
     }
 }

@@ -1,16 +1,22 @@
 package io.ticketing.server.observer;
 
-import com.google.protobuf.ByteString;
-import com.google.protobuf.UnknownFieldSet;
+import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.WireFormat;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.ticketing.observer.proto.Clock;
 import io.ticketing.observer.proto.EventBatch;
 import io.ticketing.observer.proto.EventFilter;
 import io.ticketing.observer.proto.ObserverReply;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.function.Supplier;
 
 /** One subscriber's events: reads on from where it was, as long as it is read; what the ring lost meanwhile is counted. */
 final class EventStream {
+    private static final int HEAD_BYTES = 64;
 
     private final Channel channel;
     private final EventRing ring;
@@ -20,6 +26,7 @@ final class EventStream {
     private long next;
     private boolean subscribed;
     private boolean startIsDue;
+    private boolean startsAtOldest;
 
     EventStream(Channel channel, EventRing ring, Supplier<Clock> clock) {
         this.channel = channel;
@@ -32,16 +39,14 @@ final class EventStream {
         selection = EventSelection.of(wanted);
         subscribed = true;
         startIsDue = true;
-        next = firstOf(wanted.getFromSequence());
+        startsAtOldest = wanted.getFromSequence() == 1;
+        next = firstOf(startsAtOldest ? 0 : wanted.getFromSequence());
     }
 
     /** A number that is still to come, perhaps of an earlier life of this server, means from now on. */
     private long firstOf(long wanted) {
         long newest = ring.published();
-        if (wanted == 0 || Long.compareUnsigned(wanted, newest) > 0) {
-            return newest + 1;
-        }
-        return wanted == 1 ? ring.oldest() : wanted;
+        return wanted == 0 || Long.compareUnsigned(wanted, newest) > 0 ? newest + 1 : wanted;
     }
 
     void unsubscribe() {
@@ -52,6 +57,11 @@ final class EventStream {
         return subscribed;
     }
 
+    /** Whether it has yet to begin with the oldest events, and can do so later without losing one since it subscribed. */
+    boolean canWait() {
+        return startsAtOldest && ring.published() - next < ring.capacity() / 4;
+    }
+
     /** Whether it follows events, and may still get all of them. */
     boolean keepsUp(EventRound round) {
         return subscribed && !round.overruns(next);
@@ -59,6 +69,10 @@ final class EventStream {
 
     /** Sends what is new, as far as the subscriber reads. True if something was sent. */
     boolean send(EventRound round) {
+        if (startsAtOldest) {
+            startsAtOldest = false;
+            next = Math.min(next, round.oldest());
+        }
         boolean sent = false;
         for (int left = round.batchesFrom(next); left > 0 && isDue(round) && channel.isWritable(); left--) {
             sent |= sendBatch(round.sliceFrom(next, selection));
@@ -74,7 +88,7 @@ final class EventStream {
     private boolean sendBatch(EventRound.Slice slice) {
         long missed = slice.first() - next;
         next = slice.next();
-        if (slice.encoded().isEmpty() && missed == 0 && !startIsDue) {
+        if (slice.encoded().length == 0 && missed == 0 && !startIsDue) {
             return false;
         }
         startIsDue = false;
@@ -84,19 +98,22 @@ final class EventStream {
                 .setMissed(missed)
                 .setNextSequence(next)
                 .build();
-        // In protobuf, two encoded messages in a row are one with the fields of both.
-        var _ = channel.writeAndFlush(replyOf(own.toByteString().concat(slice.encoded())));
+        var _ = channel.writeAndFlush(replyOf(own, slice.encoded()));
         return true;
     }
 
-    /** Only as an unknown field does a message take bytes that are encoded already. */
-    private static ObserverReply replyOf(ByteString batch) {
-        UnknownFieldSet.Field events =
-                UnknownFieldSet.Field.newBuilder().addLengthDelimited(batch).build();
-        return ObserverReply.newBuilder()
-                .setUnknownFields(UnknownFieldSet.newBuilder()
-                        .addField(ObserverReply.EVENTS_FIELD_NUMBER, events)
-                        .build())
-                .build();
+    /** An {@link ObserverReply} around bytes that all subscribers share: in protobuf, two encoded messages in a row are one. */
+    private static ByteBuf replyOf(EventBatch own, byte[] shared) {
+        ByteArrayOutputStream head = new ByteArrayOutputStream();
+        CodedOutputStream out = CodedOutputStream.newInstance(head, HEAD_BYTES);
+        try {
+            out.writeTag(ObserverReply.EVENTS_FIELD_NUMBER, WireFormat.WIRETYPE_LENGTH_DELIMITED);
+            out.writeUInt32NoTag(own.getSerializedSize() + shared.length);
+            own.writeTo(out);
+            out.flush();
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+        return Unpooled.wrappedBuffer(head.toByteArray(), shared);
     }
 }

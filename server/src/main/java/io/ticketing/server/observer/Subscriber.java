@@ -117,7 +117,9 @@ final class Subscriber {
     /** Sends all that is due, events only with a round, and a heartbeat when nothing was for a while. */
     void tick(@Nullable EventRound round, long nowNanos, long heartbeatNanos) {
         boolean spoke = state.send(nowNanos);
-        spoke |= round != null && events.send(round);
+        // To read tens of thousands of old events would keep an observer from its first table.
+        boolean isTableFirst = state.lacksSnapshot() && events.canWait();
+        spoke |= round != null && !isTableFirst && events.send(round);
         if (spoke) {
             spokeNanos = nowNanos;
         } else if (nowNanos - spokeNanos >= heartbeatNanos && channel.isWritable()) {

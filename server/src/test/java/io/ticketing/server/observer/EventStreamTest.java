@@ -7,7 +7,11 @@ import io.ticketing.observer.ObserverToken;
 import io.ticketing.observer.proto.Event;
 import io.ticketing.observer.proto.EventFilter;
 import io.ticketing.observer.proto.EventKind;
+import io.ticketing.observer.proto.ObserverReply;
+import io.ticketing.observer.proto.ObserverReply.KindCase;
 import io.ticketing.observer.proto.Row;
+import io.ticketing.observer.proto.StateFilter;
+import io.ticketing.observer.proto.Subscribe;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AutoClose;
@@ -78,6 +82,40 @@ class EventStreamTest {
         assertThat(observer.events).hasSize(RING);
         assertThat(observer.events.getFirst().getSequence()).isEqualTo(200 - RING + 1);
         assertThat(observer.missed).isZero();
+    }
+
+    @Test
+    void theOldestEventsFollowTheFirstTable() {
+        subscribeToALargeTableAndTheOldestEvents();
+        read();
+        read();
+
+        assertThat(observer.replies.getLast().hasEvents()).isTrue();
+        assertThat(observer.replies).filteredOn(ObserverReply::hasEvents).hasSize(1);
+        assertThat(observer.snapshots).isOne();
+        assertThat(observer.events).hasSize(RING);
+        assertThat(observer.missed).isZero();
+    }
+
+    @Test
+    void eventsThatComeFastDoNotWaitForTheTable() {
+        subscribeToALargeTableAndTheOldestEvents();
+        happen(RING / 4);
+        read();
+
+        assertThat(observer.replies)
+                .extracting(ObserverReply::getKindCase)
+                .containsSubsequence(KindCase.EVENTS, KindCase.SNAPSHOT);
+        assertThat(observer.missed).isZero();
+    }
+
+    private void subscribeToALargeTableAndTheOldestEvents() {
+        for (int i = 0; i < 2 * StateFeed.SLICE_KEYS; i++) {
+            bench.hold(7, 30, "held/" + i + "/key");
+        }
+        observer.subscribe(Subscribe.newBuilder()
+                .setState(StateFilter.newBuilder())
+                .setEvents(EventFilter.newBuilder().setFromSequence(1)));
     }
 
     @Test
