@@ -7,9 +7,9 @@ import io.ticketing.server.replica.Replica;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Collection;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
@@ -34,6 +34,8 @@ import org.jspecify.annotations.Nullable;
 final class LockStateMachine extends BaseStateMachine {
     private static final CompletableFuture<Message> DONE = CompletableFuture.completedFuture(Message.EMPTY);
     private static final long SNAPSHOT_TIMEOUT_MILLIS = 10_000;
+    private static final Executor OWN_THREAD =
+            task -> Thread.ofPlatform().name("ticketing-snapshot").daemon().start(task);
 
     private final Replica replica;
     private final RaftEvents events;
@@ -54,8 +56,7 @@ final class LockStateMachine extends BaseStateMachine {
         this.events = events;
         this.leadership = leadership;
         this.nanoTime = nanoTime;
-        this.snapshots =
-                new Snapshots(Thread.ofPlatform().name("ticketing-snapshot").daemon()::start, nanoTime);
+        this.snapshots = new Snapshots(OWN_THREAD, nanoTime);
     }
 
     @Override
@@ -67,7 +68,7 @@ final class LockStateMachine extends BaseStateMachine {
 
     private void load(Snapshots.Loaded snapshot) {
         replica.load(snapshot.copy());
-        schedule.taken(snapshots.latestBytes());
+        schedule.begun();
         setLastAppliedTermIndex(snapshot.at());
     }
 
@@ -95,13 +96,16 @@ final class LockStateMachine extends BaseStateMachine {
         boolean counted = replica.apply(entry, proto.getIndex(), nanoTime.getAsLong());
         updateLastAppliedTermIndex(proto.getTerm(), proto.getIndex());
         events.applied(entry, proto.getIndex(), counted);
-        if (schedule.applied(proto.getSerializedSize())) {
-            var _ = beginSnapshot().whenComplete((_, _) -> askForSnapshot());
+        schedule.applied(proto.getSerializedSize());
+        if (schedule.isDue(snapshots.latestBytes()) && !snapshots.isWriting()) {
+            // Asking waits for Ratis' monitor, under which pause() waits for the writer.
+            var _ = beginSnapshot().whenCompleteAsync((_, _) -> askForSnapshot(), OWN_THREAD);
         }
         return DONE;
     }
 
     private CompletionStage<?> beginSnapshot() {
+        schedule.begun();
         return snapshots.begin(getLastAppliedTermIndex(), replica::copy);
     }
 
@@ -143,13 +147,17 @@ final class LockStateMachine extends BaseStateMachine {
                 .build());
     }
 
-    /** Returns the one that is written by now; only a node that stops waits for one here. */
+    /** Names the newest that is written by now. Only a node that stops waits here, for one of all that it has. */
     @Override
     public long takeSnapshot() {
-        var _ = beginSnapshot();
-        OptionalLong index = snapshots.finish();
-        index.ifPresent(_ -> schedule.taken(snapshots.latestBytes()));
-        return index.orElse(RaftLog.INVALID_LOG_INDEX);
+        if (getServer().join().getLifeCycleState().isClosingOrClosed()) {
+            beginSnapshot().toCompletableFuture().join();
+        }
+        if (!snapshots.isWriting()) {
+            snapshots.finish();
+        }
+        SnapshotInfo newest = snapshots.latest();
+        return newest == null ? RaftLog.INVALID_LOG_INDEX : newest.getIndex();
     }
 
     @Override

@@ -12,30 +12,20 @@ final class SnapshotSchedule {
     /** A byte of the log costs a node more than two of a snapshot, both when it is written and at a start. */
     static final int SNAPSHOT_PER_LOG = 2;
 
-    private long snapshotBytes;
     private long logBytes;
-    private boolean isAsked;
 
-    /**
-     * An entry of this size was applied.
-     *
-     * @return whether to ask for a snapshot now: once until one is taken, and again if none is for as long once more
-     */
-    boolean applied(long bytes) {
+    /** An entry of this size was applied. */
+    void applied(long bytes) {
         logBytes += Math.max(bytes, LEAST_ENTRY_BYTES);
-        long due = Math.max(LOG_BYTES, snapshotBytes / SNAPSHOT_PER_LOG);
-        if (logBytes < (isAsked ? 2 * due : due)) {
-            return false;
-        }
-        logBytes = isAsked ? due : logBytes;
-        isAsked = true;
-        return true;
     }
 
-    /** A snapshot of this size holds all that was applied. */
-    void taken(long bytes) {
-        snapshotBytes = bytes;
+    /** Whether one is due, if the last had this size. */
+    boolean isDue(long snapshotBytes) {
+        return logBytes >= Math.max(LOG_BYTES, snapshotBytes / SNAPSHOT_PER_LOG);
+    }
+
+    /** One of all that was applied is begun, or was loaded. If nothing comes of it, the next is due after as much log again. */
+    void begun() {
         logBytes = 0;
-        isAsked = false;
     }
 }

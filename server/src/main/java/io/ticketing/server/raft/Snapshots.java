@@ -81,21 +81,25 @@ final class Snapshots {
         return newest == null ? 0 : newest.getFile().getFileSize();
     }
 
+    /** Whether the writer is busy with one. */
+    boolean isWriting() {
+        var begun = writing;
+        return begun != null && !begun.isDone();
+    }
+
     /**
-     * Begins one, unless one was begun and is not finished. One that cannot be written is no harm but a longer log; for a minute
-     * after it none is tried.
+     * Finishes the one before, and begins the next. One that cannot be written is no harm but a longer log; for a minute after it
+     * none is tried.
      *
      * @return completes, on any thread, when {@link #finish} has nothing to wait for
      */
     CompletionStage<?> begin(TermIndex at, Supplier<Replica.Copy> replica) {
-        var begun = writing;
-        if (begun == null) {
-            if (isBackingOff()) {
-                return CompletableFuture.completedStage(Optional.empty());
-            }
-            begun = beginWriting(at, replica.get());
-            writing = begun;
+        finish();
+        if (isBackingOff()) {
+            return CompletableFuture.completedStage(Optional.empty());
         }
+        var begun = beginWriting(at, replica.get());
+        writing = begun;
         return begun;
     }
 
@@ -138,24 +142,15 @@ final class Snapshots {
                 failed.getMessage());
     }
 
-    /**
-     * Waits for the one that was begun, and makes it the newest.
-     *
-     * @return the index of its last entry; empty if none was begun or it is not there
-     */
-    OptionalLong finish() {
+    /** Waits for the one that was begun, if any, and makes it the newest. */
+    void finish() {
         var begun = writing;
-        if (begun == null) {
-            return OptionalLong.empty();
+        if (begun != null) {
+            begun.join()
+                    .ifPresentOrElse(
+                            written -> latest = written, () -> failedNanos = OptionalLong.of(nanoTime.getAsLong()));
+            writing = null;
         }
-        Optional<SingleFileSnapshotInfo> written = begun.join();
-        writing = null;
-        if (written.isEmpty()) {
-            failedNanos = OptionalLong.of(nanoTime.getAsLong());
-            return OptionalLong.empty();
-        }
-        latest = written.get();
-        return OptionalLong.of(written.get().getIndex());
     }
 
     /** Returns when nothing is being written. From any thread. */

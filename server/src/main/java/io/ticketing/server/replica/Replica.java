@@ -125,14 +125,19 @@ public final class Replica implements LockState {
      *
      * @throws IllegalStateException if that does not add up to the checksum that it tells
      */
-    public synchronized void load(Copy snapshot) {
-        holders = new Holders();
-        checksum = 0;
-        progress = snapshot.progress();
-        snapshot.holders().forEach(this::begin);
-        if (checksum() != snapshot.checksum()) {
-            throw new IllegalStateException("The snapshot at entry " + progress.appliedIndex()
+    public void load(Copy snapshot) {
+        // A million holders take a second, for which no reader is to wait.
+        Replica loaded = new Replica();
+        loaded.progress = snapshot.progress();
+        snapshot.holders().forEach(loaded::begin);
+        if (loaded.checksum() != snapshot.checksum()) {
+            throw new IllegalStateException("The snapshot at entry " + loaded.progress.appliedIndex()
                     + " has another checksum than its holders have.");
+        }
+        synchronized (this) {
+            holders = loaded.holders;
+            progress = loaded.progress;
+            checksum = loaded.checksum;
         }
     }
 

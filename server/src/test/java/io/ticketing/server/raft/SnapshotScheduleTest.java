@@ -8,46 +8,32 @@ class SnapshotScheduleTest {
     private final SnapshotSchedule schedule = new SnapshotSchedule();
 
     @Test
-    void itIsDueOnceTheLogHasGrown() {
-        assertThat(schedule.applied(SnapshotSchedule.LOG_BYTES - 1)).isFalse();
-        assertThat(schedule.applied(1)).isTrue();
-    }
+    void itIsDueOnceTheLogHasGrownAndUntilOneIsBegun() {
+        schedule.applied(SnapshotSchedule.LOG_BYTES - 1);
+        assertThat(schedule.isDue(0)).isFalse();
+        schedule.applied(1);
+        assertThat(schedule.isDue(0)).isTrue();
+        schedule.applied(1);
+        assertThat(schedule.isDue(0)).isTrue();
 
-    @Test
-    void itIsAskedForOnce() {
-        schedule.applied(SnapshotSchedule.LOG_BYTES);
-        assertThat(schedule.applied(SnapshotSchedule.LOG_BYTES - 1)).isFalse();
-    }
-
-    @Test
-    void whereNoneComesItIsAskedForAgainAndAgain() {
-        schedule.applied(SnapshotSchedule.LOG_BYTES);
-        assertThat(schedule.applied(SnapshotSchedule.LOG_BYTES)).isTrue();
-        assertThat(schedule.applied(SnapshotSchedule.LOG_BYTES - 1)).isFalse();
-        assertThat(schedule.applied(1)).isTrue();
-    }
-
-    @Test
-    void countingBeginsAnewWithEachSnapshot() {
-        schedule.applied(SnapshotSchedule.LOG_BYTES);
-        schedule.taken(0);
-        assertThat(schedule.applied(SnapshotSchedule.LOG_BYTES - 1)).isFalse();
-        assertThat(schedule.applied(1)).isTrue();
+        schedule.begun();
+        assertThat(schedule.isDue(0)).isFalse();
     }
 
     @Test
     void aLargeSnapshotIsRarer() {
-        schedule.taken(10 * SnapshotSchedule.LOG_BYTES);
-        assertThat(schedule.applied(10 * SnapshotSchedule.LOG_BYTES / SnapshotSchedule.SNAPSHOT_PER_LOG - 1))
-                .isFalse();
-        assertThat(schedule.applied(1)).isTrue();
+        long snapshotBytes = 10 * SnapshotSchedule.LOG_BYTES;
+        schedule.applied(snapshotBytes / SnapshotSchedule.SNAPSHOT_PER_LOG - 1);
+        assertThat(schedule.isDue(snapshotBytes)).isFalse();
+        schedule.applied(1);
+        assertThat(schedule.isDue(snapshotBytes)).isTrue();
     }
 
     @Test
     void aSmallTableLeavesFewerThanFiveThousandEntriesToApplyAtAStartHoweverSmallTheyAre() {
-        schedule.taken(300);
-        int entries = 1;
-        while (!schedule.applied(60)) {
+        int entries = 0;
+        while (!schedule.isDue(300)) {
+            schedule.applied(60);
             entries++;
         }
         assertThat(entries).isLessThan(5_000);

@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.util.MD5FileUtil;
 import org.apache.ratis.util.SizeInBytes;
 import org.junit.jupiter.api.BeforeEach;
@@ -57,7 +58,14 @@ class SnapshotsOnDiskTest {
     private boolean save(long index) {
         var _ = begin(index);
         write();
-        return snapshots.finish().isPresent();
+        return finish() == index;
+    }
+
+    /** Returns the index of the newest, -1 for none. */
+    private long finish() {
+        snapshots.finish();
+        SnapshotInfo newest = snapshots.latest();
+        return newest == null ? -1 : newest.getIndex();
     }
 
     private CompletableFuture<?> begin(long index) {
@@ -84,12 +92,12 @@ class SnapshotsOnDiskTest {
         long checksum = replica.checksum();
         CompletableFuture<?> written = begin(1);
         apply(2, new Decision.Ended(KeySet.of(Key.of("a")), 1, Decision.Cause.RELEASED), grant("c", 3));
-        assertThat(written).isNotDone();
+        assertThat(snapshots.isWriting()).isTrue();
 
         write();
 
         assertThat(written).isCompleted();
-        assertThat(snapshots.finish()).hasValue(1);
+        assertThat(finish()).isOne();
         Replica restarted = new Replica();
         restarted.load(snapshots.load().orElseThrow().copy());
         assertThat(restarted.checksum()).isEqualTo(checksum);
@@ -97,15 +105,15 @@ class SnapshotsOnDiskTest {
     }
 
     @Test
-    void oneIsWrittenAtATimeAndIsTheNewestOnlyWhenItIsFinished() {
+    void oneThatIsWrittenBecomesTheNewestWhenTheNextBeginsAtTheLatest() {
         var _ = begin(7);
-        var _ = begin(8);
         write();
-        assertThat(snapshots.latest()).isNull();
+        assertThat(snapshots.isWriting()).isFalse();
+        assertThat(snapshots.latestBytes()).isZero();
 
-        assertThat(snapshots.finish()).hasValue(7);
+        var _ = begin(8);
+
         assertThat(snapshots.latestBytes()).isEqualTo(snapshotAt(7).toFile().length());
-        assertThat(snapshotAt(8)).doesNotExist();
     }
 
     @Test
@@ -116,7 +124,7 @@ class SnapshotsOnDiskTest {
         MD5FileUtil.computeAndSaveMd5ForFile(snapshotAt(90).toFile());
 
         assertThat(snapshots.load().orElseThrow().at().getIndex()).isEqualTo(90);
-        assertThat(snapshots.finish()).isEmpty();
+        assertThat(finish()).isEqualTo(90);
     }
 
     @Test

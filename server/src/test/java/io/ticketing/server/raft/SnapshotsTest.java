@@ -12,9 +12,6 @@ import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.config.ClusterConfig;
 import io.ticketing.server.config.ClusterConfigs;
 import io.ticketing.server.config.ClusterNode;
-import io.ticketing.server.raft.rpc.PeerSecurity;
-import io.ticketing.server.raft.rpc.SocketRpcType;
-import io.ticketing.server.raft.rpc.SocketSettings;
 import io.ticketing.server.replica.Decision;
 import io.ticketing.server.replica.LogEntry;
 import io.ticketing.server.replica.Replica;
@@ -29,16 +26,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import org.apache.ratis.RaftConfigKeys;
-import org.apache.ratis.client.RaftClient;
-import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.util.MD5FileUtil;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node that starts again from a snapshot that it took itself. */
+/** A node that starts again from a snapshot that it took when it stopped. */
 @Tag("clusters")
 class SnapshotsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
@@ -53,7 +47,7 @@ class SnapshotsTest {
     private Path snapshot = Path.of("none yet");
 
     @BeforeEach
-    void grantAKeyAndTakeASnapshot() throws IOException {
+    void grantAKeyAndStop() throws IOException {
         nodes = freeNodes();
         List<Replica> replicas = Stream.generate(Replica::new).limit(SIZE).toList();
         List<RaftNode> running = new ArrayList<>();
@@ -62,7 +56,6 @@ class SnapshotsTest {
         }
         try {
             grant(running, replicas);
-            takeSnapshot();
         } finally {
             running.forEach(RaftNode::close);
         }
@@ -105,22 +98,6 @@ class SnapshotsTest {
                 : new LogEntry.Takeover(leader);
     }
 
-    private void takeSnapshot() throws IOException {
-        RaftProperties properties = new RaftProperties();
-        RaftConfigKeys.Rpc.setType(properties, SocketRpcType.INSTANCE);
-        try (RaftClient client = RaftClient.newBuilder()
-                .setRaftGroup(Peers.groupOf(configOf(0)))
-                .setProperties(properties)
-                .setParameters(new SocketSettings.OfClient(new PeerSecurity.None()).parameters())
-                .build()) {
-            assertThat(client.getSnapshotManagementApi(Peers.idOf(0))
-                            .create(true, PATIENCE.toMillis())
-                            .isSuccess())
-                    .isTrue();
-        }
-    }
-
-    /** The newest: a client whose answer is late asks for another one. */
     private Path snapshotOfTheFirst() throws IOException {
         try (Stream<Path> files = Files.walk(configOf(0).dataDirectory())) {
             return files.flatMap(file -> SnapshotFile.of(file).stream())

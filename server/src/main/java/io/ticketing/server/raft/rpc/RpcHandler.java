@@ -85,10 +85,6 @@ final class RpcHandler {
                 server.transferLeadershipAsync(
                                 ClientProtoUtils.toTransferLeadershipRequest(request.getTransferLeadershipRequest()))
                         .thenApply(RpcHandler::ofClient);
-            case SNAPSHOTMANAGEMENTREQUEST ->
-                server.snapshotManagementAsync(
-                                ClientProtoUtils.toSnapshotManagementRequest(request.getSnapshotManagementRequest()))
-                        .thenApply(RpcHandler::ofClient);
             default -> throw new IOException("Nodes do not ask this of each other.");
         };
     }

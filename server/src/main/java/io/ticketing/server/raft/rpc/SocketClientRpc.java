@@ -11,7 +11,6 @@ import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.SetConfigurationRequest;
-import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 
 /** What who looks after a cluster asks of its nodes. */
@@ -50,9 +49,6 @@ final class SocketClientRpc implements RaftClientRpc {
                         .build();
             case TransferLeadershipRequest transfer ->
                 envelope.setTransferLeadershipRequest(ClientProtoUtils.toTransferLeadershipRequestProto(transfer))
-                        .build();
-            case SnapshotManagementRequest snapshot ->
-                envelope.setSnapshotManagementRequest(ClientProtoUtils.toSnapshotManagementRequestProto(snapshot))
                         .build();
             default -> throw new IllegalArgumentException("Nobody asks this of a node: " + request);
         };
