@@ -57,9 +57,9 @@ final class EventStream {
         return subscribed;
     }
 
-    /** Whether it has yet to begin with the oldest events, and can do so later without losing one since it subscribed. */
+    /** Whether it has yet to begin with events older than its subscription, and can do so later without losing a newer one. */
     boolean canWait() {
-        return startsAtOldest && ring.published() - next < ring.capacity() / 4;
+        return startsAtOldest && next > 1 && ring.published() - next < ring.capacity() / 4;
     }
 
     /** Whether it follows events, and may still get all of them. */

@@ -1,11 +1,8 @@
 package io.ticketing.server.observer;
 
 import io.ticketing.protocol.Key;
-import io.ticketing.server.lock.Held;
 import io.ticketing.server.lock.KeyMap;
-import io.ticketing.server.lock.KeyView;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +10,9 @@ import org.jspecify.annotations.Nullable;
 final class Mirror {
     private final Listener listener;
     private KeyMap<KeySnapshot> rows = new KeyMap<>();
+    /** Made when it is first needed, which spares a first table its cost. */
+    private @Nullable KeysByHolder byHolder;
+
     private boolean complete;
     private int keysInAll;
     private long changes;
@@ -36,9 +36,7 @@ final class Mirror {
         }
         batch.gone().forEach(this::remove);
         batch.rows().forEach(this::put);
-        if (!batch.closed().isEmpty()) {
-            holdersChanged(holder -> batch.closed().contains(holder.requester().connection()));
-        }
+        batch.closed().forEach(connection -> holderChanged(byHolder().ofConnection(connection)));
         complete |= batch.complete();
         keysInAll = batch.keysInAll();
         changes = batch.changes();
@@ -48,36 +46,46 @@ final class Mirror {
         KeySnapshot before = rows.get(key);
         if (!row.equals(before)) {
             rows.put(key, row);
-            listener.changed(key, before != null);
+            changed(key, before, row);
         }
     }
 
     private void remove(Key key) {
-        if (rows.remove(key) != null) {
-            listener.changed(key, true);
+        KeySnapshot before = rows.remove(key);
+        if (before != null) {
+            changed(key, before, null);
         }
+    }
+
+    private void changed(Key key, @Nullable KeySnapshot before, @Nullable KeySnapshot after) {
+        if (byHolder != null) {
+            byHolder.changed(key, before, after);
+        }
+        listener.changed(key, before != null);
     }
 
     /** These {@link OwnerSeries} got or lost their connection, and with them what an earlier leader granted them. */
     void seriesChanged(Set<Long> series) {
-        if (!series.isEmpty()) {
-            holdersChanged(
-                    holder -> holder.requester().equals(Held.GONE) && series.contains(OwnerSeries.of(holder.owner())));
-        }
+        series.forEach(each -> holderChanged(byHolder().ofSeries(each)));
     }
 
     /** A holder whose connection closed or was found is shown so, though nothing changed in the table. */
-    private void holdersChanged(Predicate<KeyView.HolderView> which) {
-        rows.forEach((key, row) -> {
-            KeyView.HolderView holder = row.view().holder();
-            if (holder != null && which.test(holder)) {
-                listener.changed(key, true);
-            }
-        });
+    private void holderChanged(Set<Key> keys) {
+        keys.forEach(key -> listener.changed(key, true));
+    }
+
+    private KeysByHolder byHolder() {
+        if (byHolder == null) {
+            KeysByHolder made = new KeysByHolder();
+            rows.forEach((key, row) -> made.changed(key, null, row));
+            byHolder = made;
+        }
+        return byHolder;
     }
 
     void clear() {
         rows = new KeyMap<>();
+        byHolder = null;
         complete = false;
     }
 

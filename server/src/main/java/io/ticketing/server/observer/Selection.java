@@ -1,12 +1,13 @@
 package io.ticketing.server.observer;
 
+import io.ticketing.observer.FirstFew;
 import io.ticketing.observer.proto.KeyOrder;
 import io.ticketing.observer.proto.StateFilter;
 import io.ticketing.protocol.Key;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
-import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Which keys a subscriber sees: a filter, and where it asked for the first few only, an order. Immutable. */
@@ -49,17 +50,13 @@ final class Selection {
 
     /** The first few of all rows that pass; equal ones by key, so that the choice is stable. */
     Set<Key> window(Stream<KeySnapshot> rows, long nowNanos) {
-        Comparator<KeySnapshot> firstFirst = comparator().thenComparing(KeySnapshot::key);
-        PriorityQueue<KeySnapshot> best = new PriorityQueue<>(firstFirst.reversed());
-        rows.filter(row -> passes(row, nowNanos)).forEach(row -> {
-            best.add(row);
-            if (best.size() > firstCount) {
-                best.poll();
-            }
-        });
-        Set<Key> keys = new LinkedHashSet<>();
-        best.forEach(row -> keys.add(row.key()));
-        return keys;
+        return FirstFew.of(
+                        rows.filter(row -> passes(row, nowNanos)),
+                        firstCount,
+                        comparator().thenComparing(KeySnapshot::key))
+                .stream()
+                .map(KeySnapshot::key)
+                .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
     private Comparator<KeySnapshot> comparator() {

@@ -25,6 +25,8 @@ final class StateStream {
     private static final int FRAMES_A_TICK = 50;
     /** Looking who is among the first few goes over all keys; it is not done more often than this. */
     private static final long WINDOW_EVERY_NANOS = 200_000_000L;
+    /** And more rarely in a large table, that the other observers have the thread for most of the time: every 2 s for a million keys. */
+    private static final long WINDOW_NANOS_A_KEY = 2_000;
 
     private final Channel channel;
     private final Mirror mirror;
@@ -39,6 +41,8 @@ final class StateStream {
     /** A key that came and went unseen may have kept another out of the window. */
     private boolean windowDue;
 
+    private long windowNanosAKey = WINDOW_NANOS_A_KEY;
+    private long windowChosenNanos;
     private long generation;
     private boolean subscribed;
     private boolean snapshotDue;
@@ -97,6 +101,7 @@ final class StateStream {
     /** Deltas are due as soon as there are any. */
     void sendWithoutPauses() {
         deltasEveryNanos = 0;
+        windowNanosAKey = 0;
         deltaDueNanos = Long.MIN_VALUE;
     }
 
@@ -139,7 +144,7 @@ final class StateStream {
         snapshotRunning = true;
         pending.clear();
         if (selection.isWindow()) {
-            windowKeys = selection.window(mirror.rows(), nowNanos);
+            chooseWindow(nowNanos);
         }
         mirror.rows()
                 .filter(row -> belongs(row, nowNanos))
@@ -185,7 +190,7 @@ final class StateStream {
             return false;
         }
         deltaDueNanos = nowNanos + deltasEveryNanos;
-        if (selection.isWindow()) {
+        if (windowDue && nowNanos - windowChosenNanos >= windowNanosAKey * mirror.keysInAll()) {
             moveWindow(nowNanos);
         }
         boolean sent = false;
@@ -198,10 +203,15 @@ final class StateStream {
     /** Looks again who is among the first few: those who came and those who left are due as well. */
     private void moveWindow(long nowNanos) {
         windowDue = false;
-        windowKeys = selection.window(mirror.rows(), nowNanos);
+        chooseWindow(nowNanos);
         pending.removeIf(key -> !isInView(key));
         windowKeys.stream().filter(key -> !shown.contains(key)).forEach(pending::add);
         shown.stream().filter(key -> !isInView(key)).forEach(pending::add);
+    }
+
+    private void chooseWindow(long nowNanos) {
+        windowKeys = selection.window(mirror.rows(), nowNanos);
+        windowChosenNanos = nowNanos;
     }
 
     private boolean isInView(Key key) {

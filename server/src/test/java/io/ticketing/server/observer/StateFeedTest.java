@@ -54,6 +54,33 @@ class StateFeedTest {
         assertThat(mirror.find(Key.of("k0"))).isNull();
     }
 
+    @Test
+    void aConnectionThatClosesTellsJustTheKeysThatItHoldsByThen() {
+        StateFeed feed = watching(new StateFeed(bench.loop));
+        long passedOn = bench.hold(1, 60, "passed-on");
+        bench.acquire(2, 2, 60, 60, "passed-on");
+        long released = bench.hold(1, 60, "released");
+        bench.hold(1, 60, "kept");
+        bench.acquire(3, 3, 0, 60, "third");
+        catchUp(feed);
+        assertThat(changesAtTheCloseOf(3, feed)).containsExactly(Key.of("third"));
+
+        bench.release(passedOn, "passed-on");
+        bench.release(released, "released");
+        bench.hold(1, 60, "later");
+        catchUp(feed);
+
+        assertThat(changesAtTheCloseOf(1, feed)).containsExactlyInAnyOrder(Key.of("kept"), Key.of("later"));
+        assertThat(changesAtTheCloseOf(2, feed)).containsExactly(Key.of("passed-on"));
+    }
+
+    private List<Key> changesAtTheCloseOf(int client, StateFeed feed) {
+        changed.clear();
+        bench.reconnect(client);
+        catchUp(feed);
+        return changed;
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {0, 20_000})
     void whatChangesWhileTheTableIsReadIsNotLostAmongSoManyOtherChanges(int others) {

@@ -219,6 +219,25 @@ class StateStreamTest {
     }
 
     @Test
+    void aWindowOfALargeTableIsChosenMoreRarelyAndItsRowsAreToldAsSoonAsEver() {
+        long first = bench.hold(1, 60, "a");
+        bench.hold(2, 60, "b");
+        for (int i = 0; i < 200_000; i++) {
+            bench.hold(3, 60, "other/" + i);
+        }
+        subscribe(StateFilter.newBuilder().setFirstCount(1));
+
+        bench.release(first, "a");
+        bench.pass(0.3);
+        observer.read();
+        assertThat(observer.keyTexts()).isEmpty();
+
+        bench.pass(0.3);
+        observer.read();
+        assertThat(observer.keyTexts()).containsExactly("b");
+    }
+
+    @Test
     void aKeyThatGoesBeforeItWasSentLeavesItsPlaceInTheWindowToTheNext() {
         long token = bench.hold(1, 60, "a");
         bench.hold(2, 60, "b");

@@ -1,0 +1,50 @@
+package io.ticketing.server.observer;
+
+import io.ticketing.protocol.Key;
+import io.ticketing.server.lock.Held;
+import io.ticketing.server.lock.KeyView.HolderView;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The keys of a {@link Mirror} by who holds them: a connection of this server or, where an earlier leader granted them, an
+ * {@link OwnerSeries}. Clients come and go too often for a walk over the table each time. One thread.
+ */
+final class KeysByHolder {
+    private final Map<Origin, Set<Key>> keys = new HashMap<>();
+
+    private record Origin(boolean isSeries, long number) {}
+
+    /** The key is now as {@code after} has it; null stands for no row. */
+    void changed(Key key, @Nullable KeySnapshot before, @Nullable KeySnapshot after) {
+        Origin from = originOf(before);
+        Origin to = originOf(after);
+        if (from != null && !from.equals(to)) {
+            keys.computeIfPresent(from, (_, held) -> held.remove(key) && held.isEmpty() ? null : held);
+        }
+        if (to != null && !to.equals(from)) {
+            keys.computeIfAbsent(to, _ -> new HashSet<>()).add(key);
+        }
+    }
+
+    private static @Nullable Origin originOf(@Nullable KeySnapshot row) {
+        HolderView holder = row == null ? null : row.view().holder();
+        if (holder == null) {
+            return null;
+        }
+        return holder.requester().equals(Held.GONE)
+                ? new Origin(true, OwnerSeries.of(holder.owner()))
+                : new Origin(false, holder.requester().connection());
+    }
+
+    Set<Key> ofConnection(long number) {
+        return keys.getOrDefault(new Origin(false, number), Set.of());
+    }
+
+    Set<Key> ofSeries(long series) {
+        return keys.getOrDefault(new Origin(true, series), Set.of());
+    }
+}
