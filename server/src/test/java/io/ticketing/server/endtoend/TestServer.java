@@ -13,8 +13,11 @@ import io.ticketing.server.TicketingServer;
 import io.ticketing.server.config.Listener;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.config.ServerConfig;
+import io.ticketing.server.lock.Command;
 import io.ticketing.server.lock.KeyView;
 import io.ticketing.server.loop.Clocks;
+import io.ticketing.server.loop.LockWatcher;
+import io.ticketing.server.single.LockLoop;
 import io.ticketing.testing.TestPorts;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -35,6 +38,7 @@ final class TestServer implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private final AtomicLong jumpedNanos = new AtomicLong();
+    private volatile long sweptNanos = System.nanoTime();
     private final ServerConfig config;
     private final TicketingServer server;
 
@@ -45,6 +49,14 @@ final class TestServer implements AutoCloseable {
         StartOutcome outcome = TicketingServer.start(config, clocks, new SecureRandom());
         assertThat(outcome).isInstanceOf(StartOutcome.Started.class);
         server = ((StartOutcome.Started) outcome).server();
+        server.loop().execute(() -> server.loop().watch(new LockWatcher() {
+            @Override
+            public void onCommand(Command command, long nowNanos) {
+                if (command instanceof Command.Sweep) {
+                    sweptNanos = System.nanoTime();
+                }
+            }
+        }));
     }
 
     private static ServerConfig bothWires(LockLimits limits) {
@@ -109,8 +121,9 @@ final class TestServer implements AutoCloseable {
         return RawSocket.open(address(wire));
     }
 
-    /** Puts the server's clock forward. */
+    /** Puts the server's clock forward, at a moment when the next sweep is seconds away: it would clear what has expired by this. */
     void jump(Duration time) {
+        await().atMost(PATIENCE).until(() -> System.nanoTime() - sweptNanos < LockLoop.SWEEP_EVERY_NANOS / 5);
         jumpedNanos.addAndGet(time.toNanos());
     }
 

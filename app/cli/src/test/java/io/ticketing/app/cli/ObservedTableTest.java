@@ -1,6 +1,7 @@
 package io.ticketing.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.sandbox.Servers;
 import io.ticketing.app.state.Target;
@@ -9,12 +10,17 @@ import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.client.ReleaseRequest;
 import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ObserverSession;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.server.TicketingServer;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -36,13 +42,32 @@ class ObservedTableTest {
     }
 
     @Test
-    void aTableThatNobodyReadsClosesAtOnce() throws InterruptedException {
-        ObservedTable observed = observed();
-        acquireAndRelease();
+    void aTableThatNobodyReadsLetsItsSessionGoWhenItCloses() {
+        CompletableFuture<Consumer<ObserverSignal>> session = new CompletableFuture<>();
+        ObservedTable observed = new ObservedTable(
+                Target.at(new HostPort("127.0.0.1", 5225)),
+                ObserverSubscription.EVERYTHING,
+                (_, _, signals) -> {
+                    session.complete(signals);
+                    return new SilentSession();
+                },
+                () -> 0);
+        Consumer<ObserverSignal> signals = session.join();
+        Thread telling = Thread.ofPlatform().daemon().start(() -> IntStream.range(0, 100)
+                .forEach(_ -> signals.accept(new ObserverSignal.Heard())));
+        await().until(() -> telling.getState() == Thread.State.TIMED_WAITING);
 
-        long start = System.nanoTime();
         observed.close();
-        assertThat(System.nanoTime() - start).isLessThan(2_000_000_000L);
+
+        await().until(() -> !telling.isAlive());
+    }
+
+    private static final class SilentSession implements ObserverSession {
+        @Override
+        public void subscribe(ObserverSubscription subscription) {}
+
+        @Override
+        public void close() {}
     }
 
     private ObservedTable observed() throws InterruptedException {
