@@ -93,6 +93,21 @@ public record ObserverSubscription(
                 keys);
     }
 
+    /** The same for no other keys than those that somebody waits for; events are of all keys as before. */
+    public ObserverSubscription withContendedOnly() {
+        return new ObserverSubscription(
+                keyPrefix,
+                true,
+                expiredOnly,
+                firstCount,
+                order,
+                queuesOf,
+                events,
+                eventsFromOldest,
+                figuresEveryMillis,
+                keys);
+    }
+
     /** The same with the wait queues of these keys. */
     public ObserverSubscription withQueuesOf(Set<Key> watched) {
         return new ObserverSubscription(

@@ -1,5 +1,6 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.observer.FirstFew;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.observer.proto.KeyOrder;
@@ -83,12 +84,25 @@ final class FilterOption extends CommandPart {
                 prefix(), contended, expired, filter.isEmpty() ? first : 0, sort.order, Set.of(), events, false, 1_000);
     }
 
+    /** Those that pass, in their order. */
     List<ObservedKey> apply(List<ObservedKey> keys) {
-        return keys.stream()
-                .filter(matcher())
-                .sorted(sort.comparator.thenComparing(ObservedKey::key))
-                .limit(first == 0 ? Long.MAX_VALUE : first)
-                .toList();
+        return isLimited()
+                ? page(keys, first).keys()
+                : keys.stream().filter(matcher()).sorted(order()).toList();
+    }
+
+    /** The first keys of so many in all. */
+    record Page(List<ObservedKey> keys, int total) {}
+
+    /** The beginning of {@link #apply}, for which the others need not be sorted. */
+    Page page(List<ObservedKey> keys, int most) {
+        List<ObservedKey> passing = keys.stream().filter(matcher()).toList();
+        int total = isLimited() ? Math.min(first, passing.size()) : passing.size();
+        return new Page(FirstFew.of(passing.stream(), Math.min(most, total), order()), total);
+    }
+
+    private Comparator<ObservedKey> order() {
+        return sort.comparator.thenComparing(ObservedKey::key);
     }
 
     /** What a server would send for the {@link #subscription} at this instant: a recording has all keys. */
@@ -106,6 +120,9 @@ final class FilterOption extends CommandPart {
 
     /** Which keys the text lets pass; none while it has a {@link #problem}. */
     Predicate<Key> keyMatcher() {
+        if (filter.isEmpty()) {
+            return _ -> true;
+        }
         if (isPattern()) {
             return problem().isEmpty() ? matching(pattern().asPredicate()) : _ -> false;
         }

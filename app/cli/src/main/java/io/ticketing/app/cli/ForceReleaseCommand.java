@@ -11,6 +11,7 @@ import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObservedWaiter;
 import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.observer.proto.KeyOrder;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
 import java.util.List;
@@ -71,8 +72,8 @@ final class ForceReleaseCommand extends BaseCommand {
         // Before the question: a token that cannot be read is told before anybody says yes.
         ClientOptions client = server.clientOptions();
         names = server.names();
-        ObserverSubscription subscription =
-                ObserverSubscription.EVERYTHING.withoutEvents().withQueuesOf(Set.of(key));
+        ObserverSubscription subscription = new ObserverSubscription(
+                key.text(), false, false, 0, KeyOrder.KEY_ORDER_KEY, Set.of(key), false, false, 1_000);
         try (ObservedTable observed = ObservedTable.at(server.observedTarget(), subscription)) {
             if (observed.snapshot(PATIENCE_SECONDS).isEmpty()) {
                 return fail(ExitCode.NO_CONNECTION, observed.problem());

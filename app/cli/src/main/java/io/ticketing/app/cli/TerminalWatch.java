@@ -121,10 +121,10 @@ final class TerminalWatch {
 
     private List<AttributedString> lines(int height, int width) {
         long now = System.nanoTime();
-        List<ObservedKey> keys = filter.apply(observed.keys());
+        FilterOption.Page page = filter.page(observed.keys(), Math.max(0, height - 3));
         List<AttributedString> lines = new ArrayList<>();
-        lines.add(styled(title(keys.size()), AttributedStyle.BOLD, width));
-        List<ObservedKey> shown = keys.stream().limit(Math.max(0, height - 3)).toList();
+        lines.add(styled(title(page.total()), AttributedStyle.BOLD, width));
+        List<ObservedKey> shown = page.keys();
         KeyTable table = KeyTable.fitting(shown, width - 1, names);
         lines.add(styled(table.header(), AttributedStyle.DEFAULT.faint(), width));
         shown.forEach(key -> lines.add(styled(table.line(key, now), styleOf(key, now), width)));

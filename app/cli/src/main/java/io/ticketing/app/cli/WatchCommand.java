@@ -7,6 +7,7 @@ import io.ticketing.app.state.Target;
 import io.ticketing.app.threshold.Moment;
 import io.ticketing.app.threshold.Threshold;
 import io.ticketing.app.threshold.ThresholdMonitor;
+import io.ticketing.observer.ObserverSubscription;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -65,7 +66,10 @@ final class WatchCommand extends BaseCommand {
             return failIf();
         }
         boolean asLines = events || json || csv || !StandardStreams.isTerminal();
-        try (ObservedTable observed = ObservedTable.at(server.observedTarget(), filter.subscription(asLines))) {
+        // Lines need no keys but the word that the server's state is known, which the smallest table gives.
+        ObserverSubscription wanted =
+                asLines ? filter.subscription(true).withContendedOnly() : filter.subscription(false);
+        try (ObservedTable observed = ObservedTable.at(server.observedTarget(), wanted)) {
             return asLines
                     ? eventPrinter(observed).run(endAfter.seconds())
                     : new TerminalWatch(observed, filter, server.names(), errors()).run(endAfter.seconds());
@@ -99,7 +103,9 @@ final class WatchCommand extends BaseCommand {
 
     private ExitCode watch(Store store, FailIf judge) throws InterruptedException {
         Target target = server.observedTarget();
-        try (Watching _ = new Watching(store, target, ObservedTable.overTcp(target))) {
+        // No threshold looks at a key without waiters.
+        ObserverSubscription wanted = ObserverSubscription.EVERYTHING.withContendedOnly();
+        try (Watching _ = new Watching(store, target, wanted, ObservedTable.overTcp(target))) {
             Optional<ExitCode> ended = Optional.empty();
             while (ended.isEmpty()) {
                 Thread.sleep(EVALUATE_EVERY_MILLIS);
