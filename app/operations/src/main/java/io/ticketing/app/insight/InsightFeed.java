@@ -15,6 +15,8 @@ import java.util.function.UnaryOperator;
 public final class InsightFeed implements Insights, AutoCloseable {
     private static final int MAX_EVENTS = 50_000;
     private static final long EVERY_MILLIS = 250;
+    private static final int RESTS_A_SNAPSHOT = 3;
+    private static final long LONGEST_REST_NANOS = 2_000_000_000L;
     private static final long NANOS_PER_MILLI = 1_000_000L;
 
     private volatile Fed fed = new Fed(new Insight(), new EventBacklog(MAX_EVENTS));
@@ -65,14 +67,23 @@ public final class InsightFeed implements Insights, AutoCloseable {
                     insight.ownRequests(requests);
                     taken.forEach(changes -> insight.accept(changes, nanoTime.getAsLong()));
                 } else {
-                    insight.link(isHeard, nanoTime.getAsLong());
-                    newest = insight.snapshot(query, nanoTime.getAsLong());
-                    nextNanos = nanoTime.getAsLong() + EVERY_MILLIS * NANOS_PER_MILLI;
+                    nextNanos = publish(insight);
                 }
             }
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** Returns when the next is due. Where a large table makes them slow they are rarer, and leave time for the events. */
+    private long publish(Insight insight) {
+        long startNanos = nanoTime.getAsLong();
+        insight.link(isHeard, startNanos);
+        newest = insight.snapshot(query, startNanos);
+        long endNanos = nanoTime.getAsLong();
+        return endNanos
+                + Math.clamp(
+                        RESTS_A_SNAPSHOT * (endNanos - startNanos), EVERY_MILLIS * NANOS_PER_MILLI, LONGEST_REST_NANOS);
     }
 
     @Override

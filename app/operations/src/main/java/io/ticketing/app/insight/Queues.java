@@ -1,9 +1,11 @@
 package io.ticketing.app.insight;
 
 import io.ticketing.observer.ObservedEvent;
+import io.ticketing.protocol.Key;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +15,15 @@ final class Queues {
     private final int limit;
     private final Set<Wait> all = new LinkedHashSet<>();
     private final Map<Subject, Set<Wait>> bySubject = new HashMap<>();
+    private final Map<Request, Set<Wait>> byRequest = new HashMap<>();
     private long leftOut;
+
+    /** What a wait has in common with its outcome. */
+    private record Request(long owner, long connection, List<Key> keys) {
+        Request(ObservedEvent event) {
+            this(event.owner(), event.connection(), event.keys());
+        }
+    }
 
     Queues(int limit) {
         this.limit = limit;
@@ -26,6 +36,9 @@ final class Queues {
         }
         Wait wait = new Wait(queued);
         all.add(wait);
+        byRequest
+                .computeIfAbsent(new Request(queued), _ -> new LinkedHashSet<>(1))
+                .add(wait);
         for (Subject subject : Subject.allOf(queued)) {
             bySubject.computeIfAbsent(subject, _ -> new LinkedHashSet<>()).add(wait);
         }
@@ -34,8 +47,7 @@ final class Queues {
     /** Which wait this outcome ends, or null when its beginning was not seen. */
     @Nullable
     Wait find(ObservedEvent outcome) {
-        return of(new Subject.OfKey(outcome.keys().getFirst())).stream()
-                .filter(wait -> wait.isOf(outcome))
+        return byRequest.getOrDefault(new Request(outcome), Set.of()).stream()
                 .findFirst()
                 .orElse(null);
     }
@@ -47,9 +59,12 @@ final class Queues {
 
     void remove(Wait wait) {
         all.remove(wait);
-        for (Subject subject : Subject.allOf(wait.queued())) {
-            bySubject.computeIfPresent(subject, (_, waits) -> waits.remove(wait) && waits.isEmpty() ? null : waits);
-        }
+        remove(wait, new Request(wait.queued()), byRequest);
+        Subject.allOf(wait.queued()).forEach(subject -> remove(wait, subject, bySubject));
+    }
+
+    private static <K> void remove(Wait wait, K under, Map<K, Set<Wait>> index) {
+        index.computeIfPresent(under, (_, waits) -> waits.remove(wait) && waits.isEmpty() ? null : waits);
     }
 
     Collection<Wait> all() {

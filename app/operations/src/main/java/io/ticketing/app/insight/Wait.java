@@ -69,12 +69,6 @@ public final class Wait {
         certain = false;
     }
 
-    boolean isOf(ObservedEvent event) {
-        return owner() == event.owner()
-                && queued.connection() == event.connection()
-                && queued.keys().equals(event.keys());
-    }
-
     /** A state that tells of this wait's own grant is newer than the event of it: then it waits no more. */
     boolean becameGrantOf(ObservedHolder holder) {
         return holder.owner() == owner()

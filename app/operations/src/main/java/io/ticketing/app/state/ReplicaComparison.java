@@ -8,11 +8,10 @@ import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -25,7 +24,7 @@ final class ReplicaComparison {
     static final long SETTLE_NANOS = 500_000_000L;
 
     private final KeyMirror leader;
-    private final Map<Key, Long> here = new TreeMap<>();
+    private final Map<Key, Long> here = new HashMap<>();
     private final Map<Key, Seen> differing = new TreeMap<>();
     private Optional<HostPort> node = Optional.empty();
     private boolean isRead;
@@ -118,10 +117,12 @@ final class ReplicaComparison {
     }
 
     private void compareAll() {
-        Set<Key> all = new HashSet<>(here.keySet());
-        all.addAll(leader.all().keySet());
-        differing.keySet().retainAll(all);
-        all.forEach(this::compare);
+        List.copyOf(differing.keySet()).forEach(this::compare);
+        here.keySet().forEach(this::compare);
+        leader.all().values().stream()
+                .map(ObservedKey::key)
+                .filter(key -> !here.containsKey(key))
+                .forEach(this::compare);
     }
 
     private void compare(Key key) {
@@ -149,7 +150,7 @@ final class ReplicaComparison {
         List<ReplicaRow> rows = new ArrayList<>();
         addRows(rows, differing.keySet(), ReplicaRow.Difference.REAL, now);
         addRows(rows, differing.keySet(), ReplicaRow.Difference.LAG, now);
-        addRows(rows, here.keySet(), ReplicaRow.Difference.NONE, now);
+        addRows(rows, someAlike(), ReplicaRow.Difference.NONE, now);
         return new ReplicaState(
                 of,
                 true,
@@ -159,6 +160,15 @@ final class ReplicaComparison {
                 real,
                 List.copyOf(rows),
                 alike + differing.size() - rows.size());
+    }
+
+    /** Of a large table a sample: to keep a million keys in order would hold up the store for seconds. */
+    private List<Key> someAlike() {
+        return here.keySet().stream()
+                .filter(key -> !differing.containsKey(key))
+                .limit(ReplicaState.SHOWN)
+                .sorted()
+                .toList();
     }
 
     private void addRows(List<ReplicaRow> rows, Collection<Key> keys, ReplicaRow.Difference kind, long now) {

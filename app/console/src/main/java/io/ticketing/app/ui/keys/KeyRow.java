@@ -3,7 +3,6 @@ package io.ticketing.app.ui.keys;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.protocol.Key;
-import io.ticketing.protocol.KeyText;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -38,11 +37,6 @@ public final class KeyRow {
     /** The key, exact. */
     public Key key() {
         return state.key();
-    }
-
-    /** The key as it may be shown. */
-    public String shownKey() {
-        return KeyText.escaped(key());
     }
 
     /** As last observed. */

@@ -29,13 +29,13 @@ public final class RowList extends ObservableListBase<KeyRow> {
         return rows.size();
     }
 
-    /** Where this key is shown, or -1. Mostly it is the selected one, which keeps its place. */
+    /** Where this key is shown, or -1. Mostly it is the selected one, which keeps its place, or a neighbour of it. */
     int placeOf(@Nullable Key key) {
         if (key == null) {
             return -1;
         }
         for (int i = 0; i < rows.size(); i++) {
-            int place = (lastFound + i) % rows.size();
+            int place = Math.floorMod(lastFound + (i % 2 == 0 ? i / 2 : -(i + 1) / 2), rows.size());
             if (rows.get(place).key().equals(key)) {
                 lastFound = place;
                 return place;

@@ -211,14 +211,6 @@ class KeysViewModelTest {
     }
 
     @Test
-    void keysThatCannotBeSeenAreShownEscaped() {
-        accept(true, held("a\tb\u202E", 1, now + SECOND));
-
-        assertThat(model.shown().get(0).shownKey()).isEqualTo("a\\tb\\u{202E}");
-        assertThat(model.shown().get(0).key().text()).isEqualTo("a\tb\u202E");
-    }
-
-    @Test
     void whateverComesChangesAndGoesTheOrderIsThatOfSortingAllAnew() {
         Random random = new Random(1);
         Map<String, Integer> tokens = new TreeMap<>();
@@ -264,7 +256,7 @@ class KeysViewModelTest {
             worker.remove().run();
         }
         assertThat(large.shown()).hasSize(all.size() - 1);
-        assertThat(large.shown().getFirst().shownKey()).isEqualTo("k1");
+        assertThat(large.shown().getFirst().key().text()).isEqualTo("k1");
     }
 
     private List<String> shownKeys() {

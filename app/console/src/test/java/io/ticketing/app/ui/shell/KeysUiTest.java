@@ -163,7 +163,8 @@ class KeysUiTest {
         robot.interact(() -> console.window.keys().selectedKeyProperty().set(null));
         console.network.change(held("a", 20, 0));
         await().until(() -> onFx(() -> console.window.keys().shown().size()) == 4);
-        assertThat(onFx(() -> console.window.keys().shown().get(1).shownKey())).isEqualTo("job:nightly");
+        assertThat(onFx(() -> console.window.keys().shown().get(1).key().text()))
+                .isEqualTo("job:nightly");
     }
 
     @Test
