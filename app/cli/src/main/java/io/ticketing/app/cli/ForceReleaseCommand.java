@@ -34,7 +34,6 @@ import picocli.CommandLine.Option;
         })
 final class ForceReleaseCommand extends BaseCommand {
     private static final long PATIENCE_SECONDS = 15;
-    private static final long AFTERMATH_SECONDS = 2;
     private static final long POLL_MILLIS = 50;
 
     @Mixin
@@ -179,7 +178,7 @@ final class ForceReleaseCommand extends BaseCommand {
     }
 
     private ExitCode released(Audit audit, ObservedTable observed, long token) throws InterruptedException {
-        Optional<ObservedHolder> next = observed.key(key, AFTERMATH_SECONDS, now -> tokenOf(now) != token)
+        Optional<ObservedHolder> next = observed.key(key, PATIENCE_SECONDS, now -> tokenOf(now) != token)
                 .flatMap(now -> Optional.ofNullable(now.holder()));
         if (next.isPresent() && next.get().fencingToken() == token) {
             return tellReleased("released " + key + "; what follows is not yet known", "");
@@ -211,7 +210,7 @@ final class ForceReleaseCommand extends BaseCommand {
     }
 
     private ExitCode notCurrent(ObservedTable observed, long token) throws InterruptedException {
-        Optional<ObservedKey> seen = observed.key(key, AFTERMATH_SECONDS, state -> tokenOf(state) != token);
+        Optional<ObservedKey> seen = observed.key(key, PATIENCE_SECONDS, state -> tokenOf(state) != token);
         if (tokenOf(seen) == token) {
             return notCurrent("Who holds it now is not yet known.");
         }

@@ -155,7 +155,10 @@ class AcquireProcessTest {
 
     private int acquire() {
         PrintWriter unread = new PrintWriter(new StringWriter());
-        return CommandLines.run(unread, unread, "acquire", "@k", "-s", address, "--lease", "600");
+        // Without a wait it has two seconds to connect, which a busy machine may miss.
+        return await().until(
+                () -> CommandLines.run(unread, unread, "acquire", "@k", "-s", address, "--lease", "600"),
+                code -> code != ExitCode.NO_CONNECTION.number());
     }
 
     private static int exitOf(Process process) throws InterruptedException {

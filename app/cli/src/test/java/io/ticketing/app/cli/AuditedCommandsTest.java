@@ -26,9 +26,9 @@ class AuditedCommandsTest {
 
     @Test
     void whatTheCommandLineAsksForStandsInTheAuditFileBeforeAndAfter() throws IOException {
-        run("acquire", key);
+        run("acquire", key, "--wait", "60");
         run("release", key, "1");
-        run("acquire", key);
+        run("acquire", key, "--wait", "60");
         run("force-release", key, "--yes", "--token", "2", "--reason", "worker 7 hangs");
 
         List<AuditLine> lines = written();
@@ -51,7 +51,7 @@ class AuditedCommandsTest {
 
     @Test
     void aForceReleaseThatHitsNobodyIsWrittenAsWell() throws IOException {
-        run("acquire", key);
+        run("acquire", key, "--wait", "60");
         run("force-release", key, "--yes", "--token", "99");
 
         assertThat(written()).last().satisfies(line -> {

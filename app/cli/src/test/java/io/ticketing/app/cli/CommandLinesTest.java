@@ -205,7 +205,7 @@ class CommandLinesTest {
         Path busy = Files.createFile(folder.resolve("busy"));
         String work = "while [ -e '" + busy + "' ]; do sleep 0.1; done";
         try (RunningCommand outlived =
-                new RunningCommand("acquire", "k", "-s", address(), "--lease", "1", "--", "sh", "-c", work)) {
+                new RunningCommand("acquire", "k", "-s", address(), "--wait", "60", "--lease", "1", "--", "sh", "-c", work)) {
             await().untilAsserted(() ->
                     assertThat(outlived.err()).contains("The lease of 1 s has ended while sh still runs"));
             assertThat(onServer("acquire", "k", "--wait", "60")).isZero();
@@ -452,7 +452,14 @@ class CommandLinesTest {
         List<String> all = new ArrayList<>(List.of(command, "--server", address()));
         server.observerAddress().ifPresent(observer -> all.addAll(List.of("--observer", observer.toString())));
         all.addAll(List.of(arguments));
-        return run(out, all.toArray(String[]::new));
+        int said = err.getBuffer().length();
+        int code = run(out, all.toArray(String[]::new));
+        // Without a wait an acquire has two seconds to connect, which a busy machine may miss; nothing was sent then.
+        if (command.equals("acquire") && code == ExitCode.NO_CONNECTION.number()) {
+            err.getBuffer().setLength(said);
+            return run(out, all.toArray(String[]::new));
+        }
+        return code;
     }
 
     private int run(StringWriter to, String... arguments) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LocalesTest extends ShellWithServer {
 
     private void acquire(String key) {
-        new RunningCommand("acquire", key, "--lease", "240", "-s", address.toString()).endedWith(0);
+        new RunningCommand("acquire", key, "--wait", "60", "--lease", "240", "-s", address.toString()).endedWith(0);
     }
 
     /** Makes a locale in the test's folder; returns the line that chooses it. */

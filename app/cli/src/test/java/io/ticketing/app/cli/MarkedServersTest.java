@@ -74,7 +74,7 @@ class MarkedServersTest {
 
     @Test
     void nothingIsSentWhereTheConsoleOnlyLooks() {
-        assertThat(run("acquire", "k")).isZero();
+        assertThat(run("acquire", "k", "--wait", "60")).isZero();
         mark(false, true);
 
         assertThat(run("acquire", "k2")).isEqualTo(ExitCode.USAGE.number());
@@ -106,7 +106,7 @@ class MarkedServersTest {
 
     @Test
     void inProductionAForceReleaseWantsTheNameOfTheKey() {
-        assertThat(run("acquire", "order:42")).isZero();
+        assertThat(run("acquire", "order:42", "--wait", "60")).isZero();
         mark(true, false);
 
         type("yes");
@@ -145,7 +145,7 @@ class MarkedServersTest {
 
     @Test
     void inProductionAKeyThatCannotBeTypedIsConfirmedAsItIsPrinted() {
-        assertThat(run("acquire", "a\0b")).isZero();
+        assertThat(run("acquire", "a\0b", "--wait", "60")).isZero();
         mark(true, false);
 
         type("a\\u{0}b");

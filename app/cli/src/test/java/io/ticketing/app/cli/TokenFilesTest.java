@@ -64,12 +64,12 @@ class TokenFilesTest {
 
     @Test
     void everyCommandThatConnectsTakesItsTokensFromFiles() {
-        assertThat(onServer("acquire", "k")).isZero();
+        assertThat(onServer("acquire", "k", "--wait", "60")).isZero();
         assertThat(onServer("keys")).isZero();
         assertThat(out.toString()).contains("held");
         assertThat(onServer("watch", "--events", "--seconds", "1")).isZero();
         assertThat(onServer("release", "k", "1")).isZero();
-        assertThat(onServer("acquire", "k")).isZero();
+        assertThat(onServer("acquire", "k", "--wait", "60")).isZero();
         assertThat(onServer("force-release", "k", "--yes", "--token", "2")).isZero();
         assertThat(err.toString()).isEmpty();
         assertNoSecretShows();
@@ -113,7 +113,7 @@ class TokenFilesTest {
     void aTokenFileThatEveryUserCanReadIsWarnedAboutAndUsed() throws IOException {
         Files.setPosixFilePermissions(clientToken, PosixFilePermissions.fromString("rw-r--r--"));
 
-        assertThat(onServer("acquire", "k")).isZero();
+        assertThat(onServer("acquire", "k", "--wait", "60")).isZero();
         assertThat(err.toString().lines())
                 .singleElement()
                 .asString()

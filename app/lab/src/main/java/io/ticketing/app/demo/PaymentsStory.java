@@ -61,7 +61,7 @@ public final class PaymentsStory implements AutoCloseable {
     public void playSecond() {
         takeOrders();
         if (second == HANGS_AT_SECOND) {
-            new Worker().hold(SETTLE);
+            new Worker().take(SETTLE);
         } else if (second == DIES_AT_SECOND) {
             dieWhileHolding();
         } else if (second == CYCLE_AT_SECOND) {
@@ -86,14 +86,14 @@ public final class PaymentsStory implements AutoCloseable {
     private void getStuck(int place) {
         Worker worker = new Worker();
         if (place == 0) {
-            worker.hold(INVOICE);
+            worker.take(INVOICE);
         }
         worker.waitFor(place % 10 == 5 ? INVOICE : SETTLE);
     }
 
     private void dieWhileHolding() {
         Worker dying = new Worker();
-        dying.hold(REFUNDS);
+        dying.take(REFUNDS);
         dying.client.close();
         for (int i = 0; i < 3; i++) {
             new Worker().waitFor(REFUNDS);
@@ -103,8 +103,8 @@ public final class PaymentsStory implements AutoCloseable {
     private void waitForEachOther() {
         Worker one = new Worker();
         Worker other = new Worker();
-        one.hold("account:alice");
-        other.hold("account:bob");
+        one.take("account:alice");
+        other.take("account:bob");
         one.waitFor("account:bob");
         other.waitFor("account:alice");
     }
@@ -128,6 +128,11 @@ public final class PaymentsStory implements AutoCloseable {
         /** Whether the key was free. */
         boolean hold(String key) {
             return acquire(key, 0).join();
+        }
+
+        /** A key that is free; the wait is for the connection, which is new. */
+        void take(String key) {
+            var _ = acquire(key, WAIT_SECONDS).join();
         }
 
         void waitFor(String key) {

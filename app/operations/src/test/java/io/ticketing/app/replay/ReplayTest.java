@@ -79,8 +79,10 @@ class ReplayTest {
         assertThat(replay.status().shownNanos()).isLessThan(21 * SECOND);
 
         real.addAndGet(SECONDS * SECOND);
-        await().until(() -> !replay.status().isPlaying());
-        assertThat(replay.status().shownNanos()).isEqualTo(SECONDS * SECOND + SECOND / 20);
+        await().untilAsserted(() -> {
+            assertThat(replay.status().isPlaying()).isFalse();
+            assertThat(replay.status().shownNanos()).isEqualTo(SECONDS * SECOND + SECOND / 20);
+        });
         replay.play();
         await().until(() -> replay.status().shownNanos() == 0);
     }

@@ -63,7 +63,12 @@ final class FakeNetwork implements Network {
     public ObserverSession observe(
             Target target, HostPort node, ObserverSubscription subscription, Consumer<ObserverSignal> listener) {
         if (real != null) {
-            return real.observe(target, node, subscription, listener);
+            // A busy machine is no silent server.
+            return real.observe(target, node, subscription, signal -> {
+                if (!(signal instanceof ObserverSignal.Silent || signal instanceof ObserverSignal.Heard)) {
+                    listener.accept(signal);
+                }
+            });
         }
         sessions.put(node, listener);
         listener.accept(new ObserverSignal.Connected(node, welcomes.apply(node)));

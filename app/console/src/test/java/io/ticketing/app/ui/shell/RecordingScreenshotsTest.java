@@ -1,5 +1,7 @@
 package io.ticketing.app.ui.shell;
 
+import io.ticketing.observer.ObserverSignal;
+import io.ticketing.app.EventScript;
 import static io.ticketing.app.Observed.SECOND;
 import static io.ticketing.app.Observed.held;
 import static io.ticketing.app.ui.shell.UiRobot.onFx;
@@ -58,8 +60,8 @@ class RecordingScreenshotsTest {
             await().until(() -> isThere(past, "before"));
             assertThat(text(robot, "#replay-banner")).startsWith("Recording of 10.0.3.1:5325 (monday.rec), as of ");
 
-            // The server told of two batches of events; the keys came after both.
-            robot.clickOn("#replay-next").clickOn("#replay-next");
+            // The server told of three batches of events; the keys came before the last.
+            robot.clickOn("#replay-next").clickOn("#replay-next").clickOn("#replay-next");
             await().until(() -> isThere(past, "stock:A") && !isThere(past, "before"));
             onFx(() -> {
                 past.keys().selectedKeyProperty().set(Key.of("stock:A"));
@@ -92,6 +94,7 @@ class RecordingScreenshotsTest {
         robot.clickOn("#recordings-record");
         await().until(() -> text(robot, "#recordings-status").startsWith("Recording to "));
         new BusyServer(console.network, System.nanoTime()).tell();
+        console.network.say(new ObserverSignal.Events(new EventScript(System.nanoTime()).busy(6, "user:1").take(), 0));
         Screenshots.take("recordings-" + suffix, console.window);
         robot.clickOn("#recordings-record");
         await().until(() -> text(robot, "#recordings-status").contains(" is complete: "));
