@@ -40,10 +40,10 @@ public final class ClusterAdmin implements AutoCloseable {
 
     private final ClusterConfig cluster;
     private final PeerSecurity security;
-    private final Refusals refusals;
+    private final RefusedPeerLog refusals;
     private final PeerMap peers;
 
-    private ClusterAdmin(ClusterConfig cluster, PeerSecurity security, Refusals refusals) {
+    private ClusterAdmin(ClusterConfig cluster, PeerSecurity security, RefusedPeerLog refusals) {
         this.cluster = cluster;
         this.security = security;
         this.refusals = refusals;
@@ -56,7 +56,7 @@ public final class ClusterAdmin implements AutoCloseable {
      * @throws IOException with a sentence for people, if its nodes want TLS and a file for that cannot be used
      */
     public static ClusterAdmin of(ClusterConfig cluster) throws IOException {
-        Refusals refusals = new Refusals(System::nanoTime);
+        RefusedPeerLog refusals = new RefusedPeerLog(System::nanoTime);
         return new ClusterAdmin(cluster, RaftTls.of(cluster, refusals), refusals);
     }
 

@@ -62,7 +62,7 @@ public final class RaftStart {
 
         RaftGroup group = Peers.groupOf(cluster);
         Participation participation = new Participation(files, disk, replica, nanoTime);
-        SocketSettings.OfNode sockets = socketsOf(cluster, participation, new Refusals(nanoTime));
+        SocketSettings.OfNode sockets = socketsOf(cluster, participation, new RefusedPeerLog(nanoTime));
         MemberAddresses addresses = new MemberAddresses(files.memberAddresses());
         sockets.peers().neverFallBackTo(addresses::has);
         NodeEnd end = new NodeEnd(files, events::broken);
@@ -96,7 +96,7 @@ public final class RaftStart {
         }
     }
 
-    private static SocketSettings.OfNode socketsOf(ClusterConfig cluster, PeerRules rules, Refusals refusals)
+    private static SocketSettings.OfNode socketsOf(ClusterConfig cluster, PeerRules rules, RefusedPeerLog refusals)
             throws IOException {
         HostPort own = cluster.self().raft();
         PeerSecurity security = RaftTls.of(cluster, refusals);

@@ -16,7 +16,7 @@ final class RaftTls {
     private RaftTls() {}
 
     /** @throws IOException with a sentence for people, if a file cannot be used */
-    static PeerSecurity of(ClusterConfig cluster, Refusals refusals) throws IOException {
+    static PeerSecurity of(ClusterConfig cluster, RefusedPeerLog refusals) throws IOException {
         return cluster.peerTls().isPresent()
                 ? new PeerSecurity.MutualTls(contextOf(cluster.peerTls().get()), refusals::add)
                 : new PeerSecurity.None();

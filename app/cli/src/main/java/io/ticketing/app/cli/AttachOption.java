@@ -1,6 +1,6 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.localcluster.Transfers;
+import io.ticketing.app.localcluster.LeadershipTransfers;
 import io.ticketing.app.state.Endpoint;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.state.Tokens;
@@ -49,7 +49,7 @@ final class AttachOption extends CommandPart {
         return target.clientOptions().withClientToken(tokens.clientToken()).withIdentity(tokens.identity());
     }
 
-    Transfers transfers(ServerFlags certificate) {
-        return Transfers.among(clients, certificate.with(ServerSettings.RAFT, raft));
+    LeadershipTransfers transfers(ServerFlags certificate) {
+        return LeadershipTransfers.among(clients, certificate.with(ServerSettings.RAFT, raft));
     }
 }

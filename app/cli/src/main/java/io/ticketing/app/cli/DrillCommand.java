@@ -16,9 +16,9 @@ import io.ticketing.app.drill.ReportJunit;
 import io.ticketing.app.drill.ReportText;
 import io.ticketing.app.drill.Soundness;
 import io.ticketing.app.localcluster.ClusterPlan;
+import io.ticketing.app.localcluster.LeadershipTransfers;
 import io.ticketing.app.localcluster.LocalCluster;
 import io.ticketing.app.localcluster.NodeEvents;
-import io.ticketing.app.localcluster.Transfers;
 import io.ticketing.app.settings.SettingsFile;
 import io.ticketing.app.state.Safeguards;
 import io.ticketing.app.state.Target;
@@ -180,7 +180,7 @@ final class DrillCommand extends BaseCommand {
     }
 
     private FaultInjector faultsOf(LocalCluster cluster, Fault what) {
-        Transfers transfers = Transfers.in(cluster.plan(), serverFlags());
+        LeadershipTransfers transfers = LeadershipTransfers.in(cluster.plan(), serverFlags());
         return what == Fault.BY_HAND
                 ? FaultInjector.byHand(this::askForIt)
                 : new LocalFaults(cluster, transfers::awayFrom);

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class SavedServer {
     private final Profile profile;
     private final Target target;
-    private final TokenStore safe;
+    private final TokenStore tokenStore;
     private final Prompt prompt;
     private final Function<String, RuntimeException> wrong;
     private @Nullable Tokens kept;
@@ -40,9 +40,9 @@ final class SavedServer {
     }
 
     /** @param wrong makes a failure out of a sentence */
-    SavedServer(Profile profile, TokenStore safe, Prompt prompt, Function<String, RuntimeException> wrong) {
+    SavedServer(Profile profile, TokenStore tokenStore, Prompt prompt, Function<String, RuntimeException> wrong) {
         this.profile = profile;
-        this.safe = safe;
+        this.tokenStore = tokenStore;
         this.prompt = prompt;
         this.wrong = wrong;
         this.target = profile.target()
@@ -82,12 +82,12 @@ final class SavedServer {
     }
 
     private Tokens lookUp() {
-        return switch (safe.find(profile.tokens(), profile.client())) {
+        return switch (tokenStore.find(profile.tokens(), profile.client())) {
             case Lookup.Found(Tokens tokens) -> tokens;
             case Lookup.Failed(Problem problem) -> throw noTokens(problem);
             case Lookup.Sealed(boolean isNew) when isNew -> Tokens.NONE;
             case Lookup.Sealed _ -> {
-                safe.open(ask("Passphrase of the file of tokens:")).ifPresent(problem -> {
+                tokenStore.open(ask("Passphrase of the file of tokens:")).ifPresent(problem -> {
                     throw noTokens(problem);
                 });
                 yield lookUp();

@@ -1,5 +1,6 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.words.UnsignedText;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
@@ -7,11 +8,8 @@ import picocli.CommandLine.TypeConversionException;
 final class UnsignedArgument implements ITypeConverter<Long> {
     @Override
     public Long convert(String text) {
-        try {
-            return text.startsWith("0x") ? Long.parseUnsignedLong(text.substring(2), 16) : Long.parseUnsignedLong(text);
-        } catch (NumberFormatException none) {
-            throw new TypeConversionException(
-                    "A number from 0 to 18446744073709551615 is wanted, not \"" + text + "\".");
-        }
+        return UnsignedText.read(text)
+                .orElseThrow(() -> new TypeConversionException(
+                        "A number from 0 to 18446744073709551615 is wanted, not \"" + text + "\"."));
     }
 }

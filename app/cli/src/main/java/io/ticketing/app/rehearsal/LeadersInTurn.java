@@ -5,9 +5,9 @@ import io.ticketing.app.drill.Drill;
 import io.ticketing.app.drill.DrillPlan;
 import io.ticketing.app.drill.Fault;
 import io.ticketing.app.localcluster.ClusterPlan;
+import io.ticketing.app.localcluster.LeadershipTransfers;
 import io.ticketing.app.localcluster.LocalCluster;
 import io.ticketing.app.localcluster.NodeEvents;
-import io.ticketing.app.localcluster.Transfers;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.observer.ObserverToken;
 import java.io.IOException;
@@ -46,7 +46,7 @@ final class LeadersInTurn implements Runnable {
 
     private static void handOver(ClusterPlan plan) throws IOException, InterruptedException {
         ClientOptions clients = plan.clientOptions();
-        ConfirmedTransfer transfer = new ConfirmedTransfer(_ -> true, Transfers.in(plan)::awayFrom);
+        ConfirmedTransfer transfer = new ConfirmedTransfer(_ -> true, LeadershipTransfers.in(plan)::awayFrom);
         var _ = new Drill(clients, plan.observers(), ObserverToken.NONE, transfer, TRANSFER, _ -> {}).run();
     }
 }

@@ -87,7 +87,7 @@ public final class FxBenchmark extends Application {
                 Thread.ofPlatform().daemon().name("console-worker").factory());
         ConnectViewModel servers = new ConnectViewModel(
                 settings,
-                new FakeKeyRing().safe(Path.of("target", "tokens.sealed")),
+                new FakeKeyRing().tokenStore(Path.of("target", "tokens.sealed")),
                 Tokens.NONE,
                 FxBenchmark::ignore,
                 worker,

@@ -157,8 +157,8 @@ class AcquireProcessTest {
         PrintWriter unread = new PrintWriter(new StringWriter());
         // Without a wait it has two seconds to connect, which a busy machine may miss.
         return await().until(
-                () -> CommandLines.run(unread, unread, "acquire", "@k", "-s", address, "--lease", "600"),
-                code -> code != ExitCode.NO_CONNECTION.number());
+                        () -> CommandLines.run(unread, unread, "acquire", "@k", "-s", address, "--lease", "600"),
+                        code -> code != ExitCode.NO_CONNECTION.number());
     }
 
     private static int exitOf(Process process) throws InterruptedException {

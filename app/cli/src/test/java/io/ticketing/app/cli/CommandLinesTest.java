@@ -204,8 +204,8 @@ class CommandLinesTest {
             throws IOException {
         Path busy = Files.createFile(folder.resolve("busy"));
         String work = "while [ -e '" + busy + "' ]; do sleep 0.1; done";
-        try (RunningCommand outlived =
-                new RunningCommand("acquire", "k", "-s", address(), "--wait", "60", "--lease", "1", "--", "sh", "-c", work)) {
+        try (RunningCommand outlived = new RunningCommand(
+                "acquire", "k", "-s", address(), "--wait", "60", "--lease", "1", "--", "sh", "-c", work)) {
             await().untilAsserted(() ->
                     assertThat(outlived.err()).contains("The lease of 1 s has ended while sh still runs"));
             assertThat(onServer("acquire", "k", "--wait", "60")).isZero();

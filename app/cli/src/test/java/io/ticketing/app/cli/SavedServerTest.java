@@ -35,7 +35,7 @@ class SavedServerTest {
         HostPort client = HostPort.parse(SERVER, 0);
         Profile profile = Profile.of(new Target("prod", client, client.observerByConvention()), "", marks, place);
         return new SavedServer(
-                profile, ring.safe(folder.resolve("tokens.sealed")), this::ask, IllegalArgumentException::new);
+                profile, ring.tokenStore(folder.resolve("tokens.sealed")), this::ask, IllegalArgumentException::new);
     }
 
     private Optional<char[]> ask(String question) {
@@ -45,7 +45,7 @@ class SavedServerTest {
 
     @Test
     void tokensComeFromTheKeyRingWithoutAQuestion() {
-        assertThat(ring.safe(folder.resolve("none")).keep(TokenPlace.KEY_RING, SERVER, TOKENS))
+        assertThat(ring.tokenStore(folder.resolve("none")).keep(TokenPlace.KEY_RING, SERVER, TOKENS))
                 .isEmpty();
         SavedServer server = server(TokenPlace.KEY_RING, Marks.NONE);
 
@@ -56,9 +56,9 @@ class SavedServerTest {
 
     @Test
     void thePassphraseOfTheFileIsAskedForOnce() {
-        var safe = ring.safe(folder.resolve("tokens.sealed"));
-        assertThat(safe.open("right".toCharArray())).isEmpty();
-        assertThat(safe.keep(TokenPlace.FILE, SERVER, TOKENS)).isEmpty();
+        var tokenStore = ring.tokenStore(folder.resolve("tokens.sealed"));
+        assertThat(tokenStore.open("right".toCharArray())).isEmpty();
+        assertThat(tokenStore.keep(TokenPlace.FILE, SERVER, TOKENS)).isEmpty();
         answer = Optional.of("right");
         SavedServer server = server(TokenPlace.FILE, Marks.NONE);
 

@@ -7,9 +7,9 @@ import io.ticketing.app.insight.InsightFeed;
 import io.ticketing.app.insight.Marker;
 import io.ticketing.app.intent.Watching;
 import io.ticketing.app.localcluster.ClusterPlan;
+import io.ticketing.app.localcluster.LeadershipTransfers;
 import io.ticketing.app.localcluster.LocalCluster;
 import io.ticketing.app.localcluster.NodeEvents;
-import io.ticketing.app.localcluster.Transfers;
 import io.ticketing.app.past.Backfill;
 import io.ticketing.app.state.EarlierEvents;
 import io.ticketing.app.state.LeaderChange;
@@ -91,7 +91,7 @@ class ClusterPastTest {
                     .until(() -> store.state().nodes().leader(), Optional::isPresent)
                     .orElseThrow()
                     .slot();
-            Transfers.in(plan).awayFrom(leader);
+            LeadershipTransfers.in(plan).awayFrom(leader);
             await().atMost(PATIENCE).until(() -> store.state()
                     .nodes()
                     .leader()

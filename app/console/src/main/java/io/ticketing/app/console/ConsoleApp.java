@@ -23,6 +23,7 @@ import io.ticketing.app.sandbox.EmbeddedSandbox;
 import io.ticketing.app.settings.ProfileLink;
 import io.ticketing.app.settings.SettingsFile;
 import io.ticketing.app.settings.SettingsKeeper;
+import io.ticketing.app.state.SerialExecutor;
 import io.ticketing.app.state.Store;
 import io.ticketing.app.threshold.AlarmFeed;
 import io.ticketing.app.ui.connect.ConnectViewModel;
@@ -45,7 +46,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.LongSupplier;
 import javafx.animation.PauseTransition;
 import javafx.application.Application;
@@ -67,14 +67,11 @@ public final class ConsoleApp extends Application {
     private static final Logger LOG = LoggerFactory.getLogger(ConsoleApp.class);
 
     private final LongSupplier nanoTime = System::nanoTime;
-    private final ExecutorService worker = Executors.newSingleThreadExecutor(
-            Thread.ofPlatform().name("console-worker").daemon().factory());
+    private final ExecutorService worker = new SerialExecutor("console-worker");
     /** Reads drill results and compares recordings, which may take minutes: tables must not wait for that to be sorted. */
-    private final ExecutorService reader = Executors.newSingleThreadExecutor(
-            Thread.ofPlatform().name("console-reader").daemon().factory());
+    private final ExecutorService reader = new SerialExecutor("console-reader");
     /** For what may wait for people or for a key ring. */
-    private final ExecutorService patient = Executors.newSingleThreadExecutor(
-            Thread.ofPlatform().name("console-patient").daemon().factory());
+    private final ExecutorService slowWork = new SerialExecutor("console-slow-work");
 
     private final Store store = new Store(nanoTime);
     private final ConsoleSecrets secrets = ConsoleLauncher.secrets();
@@ -117,7 +114,7 @@ public final class ConsoleApp extends Application {
                 TokenStore.beside(file),
                 secrets.tokens(),
                 this::run,
-                patient,
+                slowWork,
                 FxBridge::later,
                 InstantSource.system());
         audit = new AuditFile(file.auditPath());
@@ -269,7 +266,7 @@ public final class ConsoleApp extends Application {
         alarms.close();
         store.close();
         worker.shutdown();
-        patient.shutdownNow();
+        slowWork.shutdownNow();
         reader.shutdownNow();
         if (settings != null) {
             settings.close();

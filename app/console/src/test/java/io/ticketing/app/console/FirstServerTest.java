@@ -63,7 +63,7 @@ class FirstServerTest {
         settings = new SettingsKeeper(new SettingsFile(folder.resolve("s.json")), Settings.FIRST, _ -> {});
         servers = new ConnectViewModel(
                 settings,
-                new FakeKeyRing().safe(folder.resolve("tokens.sealed")),
+                new FakeKeyRing().tokenStore(folder.resolve("tokens.sealed")),
                 Tokens.NONE,
                 intents::add,
                 Runnable::run,

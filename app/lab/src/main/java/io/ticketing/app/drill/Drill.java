@@ -63,10 +63,10 @@ public final class Drill {
     public DrillResult run(Consumer<History> checked) throws IOException, InterruptedException {
         try (LeaderWatch _ = LeaderWatch.open(observers, observerToken, cluster.tls(), nodes);
                 NettyTicketingClient once = NettyTicketingClient.open(cluster.withoutRetry());
-                NettyTicketingClient patient = NettyTicketingClient.open(cluster)) {
+                NettyTicketingClient queueClient = NettyTicketingClient.open(cluster)) {
             nodes.awaitLeader();
             Random random = new Random();
-            QueueProbe queue = new QueueProbe(patient, QueueProbe.BETWEEN, random);
+            QueueProbe queue = new QueueProbe(queueClient, QueueProbe.BETWEEN, random);
             Load load = new Load(plan, once, random);
             DrillResult result = underLoad(load, queue);
             checked.accept(load.history());

@@ -1,7 +1,7 @@
 package io.ticketing.app.drill;
 
 import io.ticketing.app.localcluster.LeaderWatch;
-import io.ticketing.app.localcluster.Transfers;
+import io.ticketing.app.localcluster.LeadershipTransfers;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.problem.Problem;
 import io.ticketing.problem.ProblemException;
@@ -85,7 +85,8 @@ public final class DrillRunner implements Drills {
     private DrillRecord withOperator(DrillOrder.Cluster cluster, DrillPlan plan, DrillListener listener)
             throws IOException, InterruptedException {
         if (plan.fault() == Fault.TRANSFER) {
-            Transfers transfers = Transfers.among(cluster.clients().addresses());
+            LeadershipTransfers transfers =
+                    LeadershipTransfers.among(cluster.clients().addresses());
             return drill(
                     cluster,
                     new ConfirmedTransfer(leader -> confirm(leader, listener), transfers::awayFrom),

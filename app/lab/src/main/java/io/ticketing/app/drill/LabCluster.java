@@ -2,9 +2,9 @@ package io.ticketing.app.drill;
 
 import io.ticketing.app.localcluster.ClusterPlan;
 import io.ticketing.app.localcluster.LeaderWatch;
+import io.ticketing.app.localcluster.LeadershipTransfers;
 import io.ticketing.app.localcluster.LocalNode;
 import io.ticketing.app.localcluster.TemporaryCluster;
-import io.ticketing.app.localcluster.Transfers;
 import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.problem.Problem;
@@ -36,7 +36,7 @@ final class LabCluster implements FaultInjector, AutoCloseable {
     LabCluster(TemporaryCluster processes, DrillResults results) {
         this.processes = processes;
         this.plan = processes.cluster().plan();
-        this.faults = new LocalFaults(processes.cluster(), Transfers.in(plan)::awayFrom);
+        this.faults = new LocalFaults(processes.cluster(), LeadershipTransfers.in(plan)::awayFrom);
         this.watch = LeaderWatch.open(plan.observers(), ObserverToken.NONE, plan.tls(), nodes);
         DrillRecord.Setup setup = DrillRecord.Setup.of(LocalLab.NAME, plan.size(), SteadyLoad.PLAN);
         this.load = new SteadyLoad(

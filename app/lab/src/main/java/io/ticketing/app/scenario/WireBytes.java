@@ -6,8 +6,10 @@ import io.netty.buffer.Unpooled;
 import io.ticketing.app.state.RequestEntry.Frame;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.WireVersion;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The bytes of requests and replies on either wire. What a wire cannot say is empty there. Source: {@code docs/wire.md}. */
@@ -17,13 +19,24 @@ public final class WireBytes {
 
     private WireBytes() {}
 
+    /** An exchange on each wire in turn: its request, if that is known, and its reply, if it has one. */
+    public static List<Frame> frames(Optional<SentRequest> asked, Optional<StepEffect> answered) {
+        long requestId = asked.map(SentRequest::requestId).orElse(0L);
+        return Stream.of(WireVersion.V0_3, WireVersion.V0_4)
+                .flatMap(wire -> Stream.of(
+                        asked.flatMap(sent -> request(wire, sent)),
+                        answered.flatMap(effect -> reply(wire, effect, requestId))))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
     /** A request as a client sends it. */
-    public static Optional<Frame> request(WireVersion wire, SentRequest asked) {
+    static Optional<Frame> request(WireVersion wire, SentRequest asked) {
         return wire == WireVersion.V0_4 ? request04(asked) : request03(asked);
     }
 
     /** A reply as a server sends it; {@code requestId} is 0 where nobody told it. */
-    public static Optional<Frame> reply(WireVersion wire, StepEffect effect, long requestId) {
+    static Optional<Frame> reply(WireVersion wire, StepEffect effect, long requestId) {
         return wire == WireVersion.V0_4 ? reply04(effect, requestId) : reply03(effect);
     }
 

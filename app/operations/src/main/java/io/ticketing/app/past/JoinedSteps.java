@@ -3,7 +3,6 @@ package io.ticketing.app.past;
 import io.ticketing.app.state.Changes;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.EarlierEvents;
-import io.ticketing.app.state.NodeState;
 import io.ticketing.observer.ObservedEvent;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -35,7 +34,7 @@ final class JoinedSteps {
     void addEarlier(Step step) {
         Changes changes = add(step);
         if (!changes.events().isEmpty()) {
-            listed.add(new EarlierEvents.Batch(sourceOf(step.state()), changes.events()));
+            listed.add(new EarlierEvents.Batch(step.state().nodes().sourceName(), changes.events()));
             listedEvents += changes.events().size();
             while (listedEvents > MOST_LISTED) {
                 listedEvents -= listed.removeFirst().events().size();
@@ -55,7 +54,9 @@ final class JoinedSteps {
     /** A restart is no new server here: the figures of before it stay, and the gap ends what was open. */
     private Changes add(Step step) {
         String id = step.state().facts().welcome().getServerId();
-        String newSource = id.equals(serverId) || !step.state().nodes().isCluster() ? "" : sourceOf(step.state());
+        String newSource = id.equals(serverId) || !step.state().nodes().isCluster()
+                ? ""
+                : step.state().nodes().sourceName();
         serverId = id;
         Changes told = step.changes();
         long last = lastSequences.getOrDefault(id, 0L);
@@ -69,13 +70,5 @@ final class JoinedSteps {
         Changes changes = new Changes(told.replaceAll(), false, told.keys(), told.gone(), events, missed, newSource);
         joined.accept(new Step(step.state(), changes, step.atNanos()));
         return changes;
-    }
-
-    private static String sourceOf(ConsoleState state) {
-        return state.nodes()
-                .source()
-                .flatMap(state.nodes()::node)
-                .map(NodeState::name)
-                .orElse("");
     }
 }

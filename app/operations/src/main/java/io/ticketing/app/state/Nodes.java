@@ -37,6 +37,11 @@ public record Nodes(
         return all.size() > 1 || all.stream().anyMatch(NodeState::isOfCluster);
     }
 
+    /** The name of the node that keys and events come from; empty while there is none. */
+    public String sourceName() {
+        return source().flatMap(this::node).map(NodeState::name).orElse("");
+    }
+
     /** The node that is reached at this observer address. */
     public Optional<NodeState> node(HostPort id) {
         return all.stream().filter(node -> node.id().equals(id)).findFirst();

@@ -153,7 +153,7 @@ final class Reducer {
 
     private static String newSource(Nodes before, Nodes now) {
         boolean same = now.source().equals(before.source()) || !now.isCluster();
-        return same ? "" : now.source().flatMap(now::node).map(NodeState::name).orElse("");
+        return same ? "" : now.sourceName();
     }
 
     /** What a signal of the source says of keys and events; changes count only to what was read. */

@@ -21,7 +21,7 @@ public final class FakeKeyRing implements KeyRing {
     public volatile Optional<Problem> problem = Optional.empty();
 
     /** A safe of this key ring and a file there, which costs nothing to open. */
-    public TokenStore safe(Path file) {
+    public TokenStore tokenStore(Path file) {
         return new TokenStore(this, file(file));
     }
 

@@ -11,13 +11,9 @@ import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import io.ticketing.observer.proto.NodeFigures;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -34,7 +30,6 @@ final class LanesArtist {
     private static final double AXIS = 1.8;
     private static final double FACTS = 26;
 
-    private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
     private static final int BARS = 150;
     private static final int AXIS_STEPS = 6;
 
@@ -119,7 +114,7 @@ final class LanesArtist {
             long heardMillis = now.nowWallMillis()
                     - TimeUnit.NANOSECONDS.toMillis(
                             now.nowNanos() - node.facts().figuresNanos());
-            String heard = CLOCK.format(Instant.ofEpochMilli(heardMillis).atZone(ZoneId.systemDefault()));
+            String heard = Formats.clockTime(heardMillis);
             caption(
                     y,
                     texts.text("facts.silent", node.name(), standing, heard),

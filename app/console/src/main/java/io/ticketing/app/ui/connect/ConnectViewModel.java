@@ -28,10 +28,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ConnectViewModel {
     private final SettingsKeeper settings;
-    private final TokenStore safe;
+    private final TokenStore tokenStore;
     private final Tokens environment;
     private final Consumer<Intent> intents;
-    private final Executor patient;
+    private final Executor slowWork;
     private final Executor fx;
     private final InstantSource clock;
     private final ReadOnlyObjectWrapper<Profiles> profiles;
@@ -87,22 +87,22 @@ public final class ConnectViewModel {
      * Begins with the servers that the settings have.
      *
      * @param environment tokens that count where none are typed and none are kept
-     * @param patient runs what may take long; one thing after the other
+     * @param slowWork runs what may take long; one thing after the other
      * @param fx brings results back to the JavaFX thread
      */
     public ConnectViewModel(
             SettingsKeeper settings,
-            TokenStore safe,
+            TokenStore tokenStore,
             Tokens environment,
             Consumer<Intent> intents,
-            Executor patient,
+            Executor slowWork,
             Executor fx,
             InstantSource clock) {
         this.settings = settings;
-        this.safe = safe;
+        this.tokenStore = tokenStore;
         this.environment = environment;
         this.intents = intents;
-        this.patient = patient;
+        this.slowWork = slowWork;
         this.fx = fx;
         this.clock = clock;
         this.profiles = new ReadOnlyObjectWrapper<>(settings.now().profiles());
@@ -237,12 +237,12 @@ public final class ConnectViewModel {
 
     private void look(Attempt now) {
         prompt.set(new Prompt.Asking(now.target().name()));
-        whileCurrent(now, () -> safe.find(now.place(), now.profile().client()), found -> looked(now, found));
+        whileCurrent(now, () -> tokenStore.find(now.place(), now.profile().client()), found -> looked(now, found));
     }
 
     @SuppressWarnings("ReferenceEquality")
     private <T> void whileCurrent(Attempt now, Supplier<T> work, Consumer<T> then) {
-        patient.execute(() -> {
+        slowWork.execute(() -> {
             T result = work.get();
             fx.execute(() -> {
                 if (attempt == now) {
@@ -284,12 +284,12 @@ public final class ConnectViewModel {
 
     private void keep(TokenPlace place, String server, Tokens typed) {
         if (place.isKept() && !typed.isNone()) {
-            tell(() -> safe.keep(place, server, typed), Prompt.NotKept::new);
+            tell(() -> tokenStore.keep(place, server, typed), Prompt.NotKept::new);
         }
     }
 
     private void tell(Supplier<Optional<Problem>> work, Function<Problem, Prompt> words) {
-        patient.execute(() -> work.get().ifPresent(problem -> fx.execute(() -> prompt.set(words.apply(problem)))));
+        slowWork.execute(() -> work.get().ifPresent(problem -> fx.execute(() -> prompt.set(words.apply(problem)))));
     }
 
     /** Opens the file of tokens and goes on; the passphrase is wiped. */
@@ -299,7 +299,7 @@ public final class ConnectViewModel {
             return;
         }
         prompt.set(new Prompt.Asking(now.target().name()));
-        whileCurrent(now, () -> safe.open(passphrase), problem -> {
+        whileCurrent(now, () -> tokenStore.open(passphrase), problem -> {
             if (problem.isPresent()) {
                 prompt.set(new Prompt.PassphraseWanted(wanted.isNew(), problem));
             } else {
@@ -325,7 +325,7 @@ public final class ConnectViewModel {
     private void forget(Profile profile) {
         change(now -> now.without(profile.client()));
         if (profile.tokens().isKept()) {
-            tell(() -> safe.forget(profile.tokens(), profile.client()), Prompt.NotForgotten::new);
+            tell(() -> tokenStore.forget(profile.tokens(), profile.client()), Prompt.NotForgotten::new);
         }
     }
 

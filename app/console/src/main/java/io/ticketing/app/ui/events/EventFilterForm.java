@@ -2,6 +2,7 @@ package io.ticketing.app.ui.events;
 
 import io.ticketing.app.names.Names;
 import io.ticketing.app.time.TimeText;
+import io.ticketing.app.words.UnsignedText;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.protocol.MatrixRow;
 import java.time.InstantSource;
@@ -138,11 +139,7 @@ final class EventFilterForm {
     }
 
     private OptionalLong number(Field field) {
-        try {
-            return OptionalLong.of(Long.parseUnsignedLong(text(field)));
-        } catch (NumberFormatException none) {
-            return OptionalLong.empty();
-        }
+        return UnsignedText.read(text(field));
     }
 
     private OptionalLong time(Field field) {

@@ -3,7 +3,6 @@ package io.ticketing.app.ui.events;
 import io.ticketing.app.archive.EventLine;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.state.ConsoleState;
-import io.ticketing.app.state.NodeState;
 import io.ticketing.observer.ObservedEvent;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -109,20 +108,14 @@ final class RecentEvents {
         int before = frame.newSource().map(Frame.NewSource::eventsBefore).orElse(0);
         events.subList(0, before).forEach(event -> fresh.add(new EventLine.Happened(event, node)));
         boolean isFirst = lines.isEmpty() && before == 0;
-        node = frame.newSource().map(Frame.NewSource::name).orElseGet(() -> nodeOf(frame.state()));
+        node = frame.newSource()
+                .map(Frame.NewSource::name)
+                .orElseGet(frame.state().nodes()::sourceName);
         if (frame.newSource().isPresent() && !isFirst) {
             fresh.add(new EventLine.Source(node, timeAt(events, before)));
         }
         events.subList(before, events.size()).forEach(event -> fresh.add(new EventLine.Happened(event, node)));
         return fresh;
-    }
-
-    private static String nodeOf(ConsoleState state) {
-        return state.nodes()
-                .source()
-                .flatMap(state.nodes()::node)
-                .map(NodeState::name)
-                .orElse("");
     }
 
     /** Of the event at this place, or where none follows of the last one there was. */

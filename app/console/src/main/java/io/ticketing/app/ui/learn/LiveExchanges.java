@@ -4,16 +4,12 @@ import io.ticketing.app.scenario.SentRequest;
 import io.ticketing.app.scenario.StepEffect;
 import io.ticketing.app.scenario.StepOutcome;
 import io.ticketing.app.scenario.WireBytes;
-import io.ticketing.app.state.RequestEntry.Frame;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.MatrixRow;
-import io.ticketing.protocol.WireVersion;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -60,16 +56,15 @@ final class LiveExchanges {
     Exchange explain(ObservedEvent event, MatrixRow row, @Nullable ObservedEvent request) {
         KeySet keys = new KeySet(event.keys());
         Optional<SentRequest> asked = Optional.ofNullable(request).map(seen -> asked(seen, keys));
+        Optional<StepEffect> answered = outcomeOf(event).map(outcome -> effect(event, row, outcome, keys));
         return new Exchange(
                 row,
                 words.keys(keys),
                 asked.map(words::request).orElse(texts.text("request.unseen")),
                 state("before.", event),
                 state("after.", event),
-                outcomeOf(event)
-                        .map(outcome -> words.reply(effect(event, row, outcome, keys)))
-                        .orElse(texts.text("reply.none")),
-                frames(event, row, keys, asked),
+                answered.map(words::reply).orElse(texts.text("reply.none")),
+                WireBytes.frames(asked, answered),
                 false);
     }
 
@@ -78,17 +73,6 @@ final class LiveExchanges {
                 ? new SentRequest.Release(request.address(), 0, keys, request.fencingToken())
                 : new SentRequest.Acquire(
                         request.address(), 0, keys, request.owner(), request.waitSeconds(), request.leaseSeconds());
-    }
-
-    private List<Frame> frames(ObservedEvent event, MatrixRow row, KeySet keys, Optional<SentRequest> asked) {
-        List<Frame> frames = new ArrayList<>();
-        for (WireVersion wire : List.of(WireVersion.V0_3, WireVersion.V0_4)) {
-            asked.flatMap(request -> WireBytes.request(wire, request)).ifPresent(frames::add);
-            outcomeOf(event)
-                    .flatMap(outcome -> WireBytes.reply(wire, effect(event, row, outcome, keys), 0))
-                    .ifPresent(frames::add);
-        }
-        return List.copyOf(frames);
     }
 
     private static StepEffect effect(ObservedEvent event, MatrixRow row, StepOutcome outcome, KeySet keys) {

@@ -13,15 +13,15 @@ import org.jspecify.annotations.Nullable;
 final class ScenarioBox extends ComboBox<Scenario> {
     private final Texts texts = Texts.beside(ScenarioBox.class);
 
-    ScenarioBox(ScenarioCatalog shelf) {
+    ScenarioBox(ScenarioCatalog catalog) {
         setId("scenario-choice");
         setAccessibleText(texts.text("mode.SCENARIOS"));
         setMaxWidth(Double.MAX_VALUE);
         setMinWidth(0);
-        setItems(shelf.all());
+        setItems(catalog.all());
         setCellFactory(_ -> new Title(true));
         setButtonCell(new Title(false));
-        valueProperty().bindBidirectional(shelf.chosenProperty());
+        valueProperty().bindBidirectional(catalog.chosenProperty());
         Retranslation.whenDone(this, () -> setButtonCell(new Title(false)));
     }
 

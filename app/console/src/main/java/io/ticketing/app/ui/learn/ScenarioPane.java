@@ -19,18 +19,18 @@ import javafx.stage.FileChooser;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 
-/** A story from a shelf of lessons or scenarios, or from a file of one's own. */
+/** A story from a catalog of lessons or scenarios, or from a file of one's own. */
 final class ScenarioPane extends StoryPane {
     private static final int MOST_PROBLEMS = 4;
 
-    private final ScenarioCatalog shelf;
+    private final ScenarioCatalog catalog;
 
     private final Label problems = Labels.note("scenario-problems", "problem");
 
-    ScenarioPane(ScenarioCatalog shelf, BooleanSupplier isStill) {
-        super(shelf.chosenProperty().get(), isStill);
-        this.shelf = shelf;
-        ScenarioBox choice = new ScenarioBox(shelf);
+    ScenarioPane(ScenarioCatalog catalog, BooleanSupplier isStill) {
+        super(catalog.chosenProperty().get(), isStill);
+        this.catalog = catalog;
+        ScenarioBox choice = new ScenarioBox(catalog);
         Button print = Buttons.icon(
                 "scenario-print", texts.text("page.save"), MaterialDesignP.PRINTER_OUTLINE, this::savePage);
         Button open = Buttons.icon(
@@ -38,9 +38,9 @@ final class ScenarioPane extends StoryPane {
         HBox.setHgrow(choice, Priority.ALWAYS);
         BorderPane side = new BorderPane(details());
         side.setTop(Panes.column("scenario-head", 6, Panes.row(6, choice, open, print), problems));
-        shelf.chosenProperty().addListener((_, _, chosen) -> act(() -> model.choose(chosen)));
-        shelf.problemsProperty().addListener(_ -> refresh());
-        Inputs.acceptFiles(this, files -> files.forEach(shelf::open));
+        catalog.chosenProperty().addListener((_, _, chosen) -> act(() -> model.choose(chosen)));
+        catalog.problemsProperty().addListener(_ -> refresh());
+        Inputs.acceptFiles(this, files -> files.forEach(catalog::open));
         layOut(side);
     }
 
@@ -49,7 +49,7 @@ final class ScenarioPane extends StoryPane {
         chooser.setInitialFileName("ticketing-lessons.html");
         File chosen = chooser.showSaveDialog(getScene().getWindow());
         if (chosen != null) {
-            shelf.savePage(chosen.toPath(), () -> Browser.open(chosen.toPath().toUri()));
+            catalog.savePage(chosen.toPath(), () -> Browser.open(chosen.toPath().toUri()));
         }
     }
 
@@ -57,7 +57,7 @@ final class ScenarioPane extends StoryPane {
     @Override
     void forward() {
         if (model.isOver()) {
-            shelf.next().ifPresent(shelf.chosenProperty()::set);
+            catalog.next().ifPresent(catalog.chosenProperty()::set);
         } else {
             super.forward();
         }
@@ -65,7 +65,7 @@ final class ScenarioPane extends StoryPane {
 
     @Override
     boolean canGoForward() {
-        return model.isOver() ? shelf.next().isPresent() : super.canGoForward();
+        return model.isOver() ? catalog.next().isPresent() : super.canGoForward();
     }
 
     private void chooseFile() {
@@ -74,7 +74,7 @@ final class ScenarioPane extends StoryPane {
                 .add(new FileChooser.ExtensionFilter(texts.text("scenario.files"), "*.yaml", "*.yml"));
         File chosen = chooser.showOpenDialog(getScene().getWindow());
         if (chosen != null) {
-            shelf.open(chosen.toPath());
+            catalog.open(chosen.toPath());
         }
     }
 
@@ -84,13 +84,13 @@ final class ScenarioPane extends StoryPane {
         if (model.isPredicting() || (!model.reports().isEmpty() && !model.isOver())) {
             super.clicked(row);
         } else {
-            shelf.chooseFor(row);
+            catalog.chooseFor(row);
         }
     }
 
     @Override
     void refresh() {
-        problems.setText(shelf.problemsProperty().get().stream()
+        problems.setText(catalog.problemsProperty().get().stream()
                 .limit(MOST_PROBLEMS)
                 .map(problem -> problem.place() + ": " + Texts.said(problem.problem()))
                 .collect(Collectors.joining("\n")));

@@ -7,16 +7,13 @@ import io.ticketing.app.scenario.Step;
 import io.ticketing.app.scenario.StepEffect;
 import io.ticketing.app.scenario.StepReport;
 import io.ticketing.app.scenario.WireBytes;
-import io.ticketing.app.state.RequestEntry.Frame;
 import io.ticketing.app.teaching.StageState;
 import io.ticketing.app.teaching.StoryStage;
 import io.ticketing.protocol.MatrixRow;
-import io.ticketing.protocol.WireVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A scenario that is played step by step on a lock table of its own, where time stands still between the steps. While it
@@ -286,19 +283,7 @@ final class ScenarioViewModel {
                 words.state(report.before()),
                 words.state(report.after()),
                 words.reply(effect),
-                frames(effect, asked),
+                WireBytes.frames(Optional.ofNullable(asked), Optional.of(effect)),
                 true));
-    }
-
-    private static List<Frame> frames(StepEffect effect, @Nullable SentRequest asked) {
-        List<Frame> frames = new ArrayList<>();
-        long requestId = asked == null ? 0 : asked.requestId();
-        for (WireVersion wire : List.of(WireVersion.V0_3, WireVersion.V0_4)) {
-            Optional.ofNullable(asked)
-                    .flatMap(request -> WireBytes.request(wire, request))
-                    .ifPresent(frames::add);
-            WireBytes.reply(wire, effect, requestId).ifPresent(frames::add);
-        }
-        return List.copyOf(frames);
     }
 }

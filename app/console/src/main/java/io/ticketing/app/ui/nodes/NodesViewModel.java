@@ -34,14 +34,6 @@ public final class NodesViewModel {
      * Without nodes.
      *
      * @param showReplica told which node's keys are to be held against the leader's, or none
-     */
-    public NodesViewModel(Consumer<Optional<HostPort>> showReplica) {
-        this(showReplica, false);
-    }
-
-    /**
-     * Without nodes.
-     *
      * @param isRecorded whether nothing more can be asked of them than is known
      */
     public NodesViewModel(Consumer<Optional<HostPort>> showReplica, boolean isRecorded) {

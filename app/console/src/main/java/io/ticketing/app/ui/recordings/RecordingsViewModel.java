@@ -28,7 +28,7 @@ public final class RecordingsViewModel {
     private final ReadOnlyBooleanWrapper connected = new ReadOnlyBooleanWrapper();
 
     /**
-     * A model of this desk.
+     * Nothing is recorded or open yet.
      *
      * @param nanoTime the clock by which recordings are played
      * @param show takes a recording that was opened, and closes it in the end; on the JavaFX thread

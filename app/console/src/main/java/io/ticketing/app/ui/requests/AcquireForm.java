@@ -1,6 +1,7 @@
 package io.ticketing.app.ui.requests;
 
 import io.ticketing.app.intent.Intent;
+import io.ticketing.app.words.UnsignedText;
 import io.ticketing.protocol.DurationText;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyProblem;
@@ -32,7 +33,7 @@ public record AcquireForm(String key, String waitSeconds, String leaseSeconds, S
 
     /** Whether the owner is blank, which leaves the choice to the console, or a number. */
     public boolean isOwnerRight() {
-        return owner.isBlank() || TypedNumbers.unsigned(owner).isPresent();
+        return owner.isBlank() || UnsignedText.read(owner).isPresent();
     }
 
     /**
@@ -44,7 +45,7 @@ public record AcquireForm(String key, String waitSeconds, String leaseSeconds, S
         if (keyProblem().isPresent() || waiting().isEmpty() || leasing().isEmpty() || !isOwnerRight()) {
             return Optional.empty();
         }
-        OptionalLong typed = TypedNumbers.unsigned(owner);
+        OptionalLong typed = UnsignedText.read(owner);
         return Optional.of(new Intent.Acquire(
                 Key.of(KeyText.ofField(key)), waiting().getAsInt(), leasing().getAsInt(), typed.orElseGet(owners)));
     }

@@ -1,6 +1,7 @@
 package io.ticketing.app.ui.requests;
 
 import io.ticketing.app.intent.Intent;
+import io.ticketing.app.words.UnsignedText;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyProblem;
 import io.ticketing.protocol.KeyText;
@@ -16,7 +17,7 @@ public record ReleaseForm(String key, String token) {
 
     /** The token, or empty when it is none. */
     public OptionalLong fencingToken() {
-        OptionalLong number = TypedNumbers.unsigned(token);
+        OptionalLong number = UnsignedText.read(token);
         return number.isPresent() && number.getAsLong() == 0 ? OptionalLong.empty() : number;
     }
 

@@ -40,7 +40,7 @@ public final class ConsoleWindow extends BorderPane {
     private final CurrentServer server;
     private final KeyActions actions;
     private final NamesViewModel names;
-    private final KeysRoom workbench;
+    private final KeysRoom keysRoom;
     private final WindowDialogs dialogs;
     private final TopBar topBar;
     private final Footer footer;
@@ -73,7 +73,7 @@ public final class ConsoleWindow extends BorderPane {
                 this::window,
                 services.names(),
                 services.isPast());
-        this.workbench = new KeysRoom(services, navigation, actions, layouts);
+        this.keysRoom = new KeysRoom(services, navigation, actions, layouts);
         this.dialogs = dialogs();
         // A shared folder may hang, and must not hold up the worker.
         this.names = new NamesViewModel(
@@ -85,7 +85,7 @@ public final class ConsoleWindow extends BorderPane {
                 problem -> say(Texts.said(problem)));
         LiveTable.nameWithin(this, services.names());
         views.offer(
-                new FeatureMaker(services, navigation, workbench, dialogs).make(names, this::beginTour, notices::say));
+                new FeatureMaker(services, navigation, keysRoom, dialogs).make(names, this::beginTour, notices::say));
         this.tour = new TourPane(services.isPast() ? List.of() : tourStops().all());
         this.footer = new Footer(tour, dialogs::openExport);
         this.commands = new PaletteCommands(views, actions, navigation.keys(), windowCommands()::all);
@@ -121,7 +121,7 @@ public final class ConsoleWindow extends BorderPane {
     }
 
     private TourStops tourStops() {
-        return new TourStops(navigation, workbench, topBar.bar(), () -> state, services.intents());
+        return new TourStops(navigation, keysRoom, topBar.bar(), () -> state, services.intents());
     }
 
     private WindowCommands windowCommands() {
@@ -145,7 +145,7 @@ public final class ConsoleWindow extends BorderPane {
 
     /** On the scene, which also hears keys while nothing has the focus. */
     private void hearKeys() {
-        Keyboard keyboard = new Keyboard(navigation, workbench, dialogs, this::openPalette, topBar.replay());
+        Keyboard keyboard = new Keyboard(navigation, keysRoom, dialogs, this::openPalette, topBar.replay());
         sceneProperty().addListener((_, _, scene) -> {
             if (scene != null) {
                 keyboard.listenTo(scene);

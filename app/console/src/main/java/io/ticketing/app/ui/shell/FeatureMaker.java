@@ -51,16 +51,16 @@ final class FeatureMaker {
     private final Texts texts = Texts.beside(FeatureMaker.class);
     private final ConsoleServices services;
     private final Navigation navigation;
-    private final KeysRoom workbench;
+    private final KeysRoom keysRoom;
     private final EventsViewModel events;
     private final WindowDialogs dialogs;
     private final List<Feature> made = new ArrayList<>();
 
-    FeatureMaker(ConsoleServices services, Navigation navigation, KeysRoom workbench, WindowDialogs dialogs) {
+    FeatureMaker(ConsoleServices services, Navigation navigation, KeysRoom keysRoom, WindowDialogs dialogs) {
         this.services = services;
         this.navigation = navigation;
-        this.workbench = workbench;
-        this.events = workbench.events();
+        this.keysRoom = keysRoom;
+        this.events = keysRoom.events();
         this.dialogs = dialogs;
     }
 
@@ -69,7 +69,7 @@ final class FeatureMaker {
         Runnable connect = navigation.views()::openConnect;
 
         add(Views.OVERVIEW, MaterialDesignV.VIEW_DASHBOARD_OUTLINE, overview(say));
-        add("keys", MaterialDesignK.KEY_VARIANT, workbench.view(), workbench);
+        add("keys", MaterialDesignK.KEY_VARIANT, keysRoom.view(), keysRoom);
         add("blocking", MaterialDesignL.LOCK_CLOCK, blocking(connect));
 
         add("timeline", MaterialDesignC.CHART_TIMELINE, navigation.timeLine());
@@ -163,7 +163,7 @@ final class FeatureMaker {
         BlockingRoutes routes = new BlockingRoutes(
                 navigation::lead,
                 (key, atNanos) -> navigation.showAt(Optional.of(key), atNanos),
-                services.isPast() ? Optional.empty() : Optional.of(workbench.actions()::forceReleaseOf),
+                services.isPast() ? Optional.empty() : Optional.of(keysRoom.actions()::forceReleaseOf),
                 connect);
         return new BlockingView(services.insights(), services.names(), services.clocks(), services::now, routes);
     }

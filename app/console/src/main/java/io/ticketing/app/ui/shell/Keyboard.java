@@ -18,7 +18,7 @@ import javafx.scene.input.KeyEvent;
  */
 record Keyboard(
         Navigation navigation,
-        KeysRoom workbench,
+        KeysRoom keysRoom,
         WindowDialogs dialogs,
         Runnable openPalette,
         Optional<ReplayBar> replay) {
@@ -99,22 +99,22 @@ record Keyboard(
         }
         if (event.getCode() == KeyCode.SLASH || "/".equals(event.getText())) {
             navigation.views().open(Views.KEYS);
-            workbench.keys().focusFilter();
+            keysRoom.keys().focusFilter();
             return true;
         }
         boolean acts = event.getCode() == KeyCode.SPACE
-                ? workbench.keys().isTableFocused()
+                ? keysRoom.keys().isTableFocused()
                 : navigation.views().isOpen(Views.KEYS);
         return acts && tableLetter(event.getCode());
     }
 
     private boolean tableLetter(KeyCode code) {
         switch (code) {
-            case A -> workbench.actions().acquire();
-            case R -> workbench.actions().release();
-            case F -> workbench.actions().forceRelease();
+            case A -> keysRoom.actions().acquire();
+            case R -> keysRoom.actions().release();
+            case F -> keysRoom.actions().forceRelease();
             case T -> navigation.showTimeLineOfSelectedKey();
-            case SPACE -> replay.ifPresentOrElse(ReplayBar::playOrPause, workbench::pauseEvents);
+            case SPACE -> replay.ifPresentOrElse(ReplayBar::playOrPause, keysRoom::pauseEvents);
             default -> {
                 return false;
             }

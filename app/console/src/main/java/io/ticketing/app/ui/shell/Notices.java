@@ -39,7 +39,7 @@ final class Notices {
     private final RequestStatusWords words;
     private final LongSupplier nanoTime;
     private final BooleanSupplier isStill;
-    private final StillNotice still = new StillNotice();
+    private final UnanimatedNotice still = new UnanimatedNotice();
     private final Map<String, Long> said = new HashMap<>();
     private final Map<Long, Long> heldBack = new HashMap<>();
     private final ConnectionLosses losses = new ConnectionLosses();

@@ -16,15 +16,15 @@ import javafx.scene.Node;
  * @param state the one that is shown
  */
 record TourStops(
-        Navigation navigation, KeysRoom workbench, Node bar, Supplier<ConsoleState> state, Consumer<Intent> intents) {
+        Navigation navigation, KeysRoom keysRoom, Node bar, Supplier<ConsoleState> state, Consumer<Intent> intents) {
     List<TourStep> all() {
         return List.of(
                 new TourStep(
                         "start", view(Views.START), () -> navigation.views().open(Views.START)),
                 new TourStep("bar", bar, this::showSandbox),
                 stopAt(Views.OVERVIEW),
-                new TourStep("keys", workbench.keys(), this::showKeys),
-                new TourStep("details", workbench.details(), this::showBusiestKey),
+                new TourStep("keys", keysRoom.keys(), this::showKeys),
+                new TourStep("details", keysRoom.details(), this::showBusiestKey),
                 stopAt("blocking"),
                 new TourStep("timeline", navigation.timeLine(), this::showTimeLine),
                 stopAt("events"),

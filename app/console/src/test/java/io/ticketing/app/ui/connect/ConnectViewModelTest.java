@@ -59,7 +59,7 @@ class ConnectViewModelTest {
     private ConnectViewModel model(Tokens environment) {
         return new ConnectViewModel(
                 settings,
-                ring.safe(folder.resolve("tokens.sealed")),
+                ring.tokenStore(folder.resolve("tokens.sealed")),
                 environment,
                 intents::add,
                 waiting::add,

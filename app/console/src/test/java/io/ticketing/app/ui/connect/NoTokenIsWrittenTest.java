@@ -94,7 +94,7 @@ class NoTokenIsWrittenTest {
         settings = new SettingsKeeper(new SettingsFile(folder.resolve("console.json")), Settings.FIRST, _ -> {});
         model = new ConnectViewModel(
                 settings,
-                new FakeKeyRing().safe(folder.resolve("tokens.sealed")),
+                new FakeKeyRing().tokenStore(folder.resolve("tokens.sealed")),
                 Tokens.NONE,
                 this::run,
                 Runnable::run,

@@ -19,7 +19,7 @@ class ScenarioCatalogTest {
     @TempDir
     Path folder;
 
-    private final ScenarioCatalog shelf =
+    private final ScenarioCatalog catalog =
             new ScenarioCatalog(ScenarioFiles.ofSpecification(), Runnable::run, Runnable::run);
 
     private Path write(String name, String text) throws IOException {
@@ -28,55 +28,55 @@ class ScenarioCatalogTest {
 
     @Test
     void aFileThatIsOpenedIsChosenAndStaysAmongTheOthers() throws IOException {
-        int before = shelf.all().size();
-        shelf.open(write("mine.yaml", MINE));
+        int before = catalog.all().size();
+        catalog.open(write("mine.yaml", MINE));
 
-        assertThat(shelf.chosenProperty().get().title()).isEqualTo("Mine");
-        assertThat(shelf.all()).hasSize(before + 1);
-        shelf.open(write("mine.yaml", MINE.replace("Mine", "Mine, better")));
-        assertThat(shelf.chosenProperty().get().title()).isEqualTo("Mine, better");
-        assertThat(shelf.all()).hasSize(before + 1);
+        assertThat(catalog.chosenProperty().get().title()).isEqualTo("Mine");
+        assertThat(catalog.all()).hasSize(before + 1);
+        catalog.open(write("mine.yaml", MINE.replace("Mine", "Mine, better")));
+        assertThat(catalog.chosenProperty().get().title()).isEqualTo("Mine, better");
+        assertThat(catalog.all()).hasSize(before + 1);
     }
 
     @Test
     void aFileThatIsOpenedAgainKeepsItsPlace() throws IOException {
         Path mine = write("mine.yaml", MINE);
-        shelf.open(mine);
-        shelf.open(write("other.yaml", MINE.replace("Mine", "Other")));
-        int place = shelf.all().size() - 2;
-        shelf.open(mine);
+        catalog.open(mine);
+        catalog.open(write("other.yaml", MINE.replace("Mine", "Other")));
+        int place = catalog.all().size() - 2;
+        catalog.open(mine);
 
-        assertThat(shelf.all().get(place)).isSameAs(shelf.chosenProperty().get());
-        assertThat(shelf.chosenProperty().get().title()).isEqualTo("Mine");
+        assertThat(catalog.all().get(place)).isSameAs(catalog.chosenProperty().get());
+        assertThat(catalog.chosenProperty().get().title()).isEqualTo("Mine");
     }
 
     @Test
     void aFileThatCannotBeReadIsToldWithItsLineAndChangesNothingElse() throws IOException {
-        Scenario before = shelf.chosenProperty().get();
-        shelf.open(write("mine.yaml", MINE.replace("by: ada", "by: eve")));
+        Scenario before = catalog.chosenProperty().get();
+        catalog.open(write("mine.yaml", MINE.replace("by: ada", "by: eve")));
 
-        assertThat(shelf.problemsProperty().get())
+        assertThat(catalog.problemsProperty().get())
                 .first()
                 .asString()
                 .contains("mine.yaml:5: ", "There is no actor \"eve\"");
-        assertThat(shelf.chosenProperty().get()).isSameAs(before);
-        shelf.open(folder.resolve("none.yaml"));
-        assertThat(shelf.problemsProperty().get()).singleElement().asString().contains("does not exist");
-        shelf.open(write("mine.yaml", MINE));
-        assertThat(shelf.problemsProperty().get()).isEmpty();
+        assertThat(catalog.chosenProperty().get()).isSameAs(before);
+        catalog.open(folder.resolve("none.yaml"));
+        assertThat(catalog.problemsProperty().get()).singleElement().asString().contains("does not exist");
+        catalog.open(write("mine.yaml", MINE));
+        assertThat(catalog.problemsProperty().get()).isEmpty();
     }
 
     @Test
     void aRowLeadsFromOneScenarioThatShowsItToTheNext() {
-        shelf.chooseFor(MatrixRow.A5);
-        String first = shelf.chosenProperty().get().name();
-        shelf.chooseFor(MatrixRow.A5);
-        String second = shelf.chosenProperty().get().name();
-        shelf.chooseFor(MatrixRow.A5);
+        catalog.chooseFor(MatrixRow.A5);
+        String first = catalog.chosenProperty().get().name();
+        catalog.chooseFor(MatrixRow.A5);
+        String second = catalog.chosenProperty().get().name();
+        catalog.chooseFor(MatrixRow.A5);
 
         assertThat(first).isEqualTo("a5-full-queue");
         assertThat(second).isEqualTo("a5-full-table");
-        assertThat(shelf.chosenProperty().get().name()).isEqualTo(first);
+        assertThat(catalog.chosenProperty().get().name()).isEqualTo(first);
     }
 
     @Test
@@ -103,8 +103,8 @@ class ScenarioCatalogTest {
     @Test
     void aPageThatCannotBeSavedIsToldAndNotOpened() throws IOException {
         AtomicBoolean opened = new AtomicBoolean();
-        shelf.savePage(write("file", "").resolve("page.html"), () -> opened.set(true));
-        assertThat(shelf.problemsProperty().get()).singleElement().asString().contains("page.html");
+        catalog.savePage(write("file", "").resolve("page.html"), () -> opened.set(true));
+        assertThat(catalog.problemsProperty().get()).singleElement().asString().contains("page.html");
         assertThat(opened).isFalse();
     }
 }

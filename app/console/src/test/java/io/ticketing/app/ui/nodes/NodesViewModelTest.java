@@ -36,7 +36,7 @@ class NodesViewModelTest {
     private long now = 100 * SECOND;
     private final Steps steps = new Steps(() -> now);
     private final List<Optional<HostPort>> replicas = new ArrayList<>();
-    private final NodesViewModel model = new NodesViewModel(replicas::add);
+    private final NodesViewModel model = new NodesViewModel(replicas::add, false);
     private final NodeColumns columns = new NodeColumns();
 
     @BeforeEach

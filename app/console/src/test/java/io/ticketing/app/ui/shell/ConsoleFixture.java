@@ -96,7 +96,7 @@ final class ConsoleFixture {
                 _ -> {});
         servers = new ConnectViewModel(
                 keeper,
-                ring.safe(settings.resolveSibling("tokens.sealed")),
+                ring.tokenStore(settings.resolveSibling("tokens.sealed")),
                 Tokens.NONE,
                 runner::run,
                 worker,

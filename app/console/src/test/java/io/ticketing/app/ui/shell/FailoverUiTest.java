@@ -65,7 +65,7 @@ class FailoverUiTest {
     void start(Stage stage) {
         DrillViewModel model = new DrillViewModel(drills, Optional.empty(), Runnable::run, Runnable::run);
         room = new ClusterView(
-                new NodesViewModel(_ -> {}),
+                new NodesViewModel(_ -> {}, false),
                 Optional.of(model),
                 () -> new Instants(now.get(), ClusterObservations.NOON_MILLIS + now.get() / 1_000_000),
                 intents::add,

@@ -1,14 +1,14 @@
 package io.ticketing.app.ui.shell;
 
-import io.ticketing.observer.ObserverSignal;
-import io.ticketing.app.EventScript;
 import static io.ticketing.app.Observed.SECOND;
 import static io.ticketing.app.Observed.held;
 import static io.ticketing.app.ui.shell.UiRobot.onFx;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ticketing.app.EventScript;
 import io.ticketing.app.settings.Settings.Theme;
+import io.ticketing.observer.ObserverSignal;
 import io.ticketing.protocol.Key;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -94,7 +94,8 @@ class RecordingScreenshotsTest {
         robot.clickOn("#recordings-record");
         await().until(() -> text(robot, "#recordings-status").startsWith("Recording to "));
         new BusyServer(console.network, System.nanoTime()).tell();
-        console.network.say(new ObserverSignal.Events(new EventScript(System.nanoTime()).busy(6, "user:1").take(), 0));
+        console.network.say(new ObserverSignal.Events(
+                new EventScript(System.nanoTime()).busy(6, "user:1").take(), 0));
         Screenshots.take("recordings-" + suffix, console.window);
         robot.clickOn("#recordings-record");
         await().until(() -> text(robot, "#recordings-status").contains(" is complete: "));

@@ -10,10 +10,10 @@ import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class TransfersTest {
+class LeadershipTransfersTest {
     @Test
     void aFailedHandOverIsExplainedInEitherLanguage(@TempDir Path folder) {
-        Transfers withoutNodes = Transfers.in(FreePorts.planOn(WireVersion.V0_3, folder));
+        LeadershipTransfers withoutNodes = LeadershipTransfers.in(FreePorts.planOn(WireVersion.V0_3, folder));
 
         assertThatThrownBy(() -> withoutNodes.awayFrom(0))
                 .hasMessageStartingWith("No node of this cluster answers.")

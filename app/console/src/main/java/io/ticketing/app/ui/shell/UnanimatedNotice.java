@@ -14,14 +14,14 @@ import javafx.util.Duration;
 import org.controlsfx.control.action.Action;
 
 /** A notice that is there and is gone, for those who do not want it to slide; the newest takes the place of the one before. */
-final class StillNotice {
+final class UnanimatedNotice {
     private static final double WIDTH = 420;
     private static final double FROM_EDGE = 24;
 
     private final Popup popup = new Popup();
     private final PauseTransition stays = new PauseTransition();
 
-    StillNotice() {
+    UnanimatedNotice() {
         stays.setOnFinished(_ -> popup.hide());
     }
 

@@ -22,11 +22,11 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Hands leadership over in a cluster, as an operator does: through its nodes' logs. Used by one thread. */
-public final class Transfers {
+public final class LeadershipTransfers {
     private final ServerFlags flags;
     private final Map<String, String> environment;
 
-    private Transfers(ServerFlags flags, Map<String, String> environment) {
+    private LeadershipTransfers(ServerFlags flags, Map<String, String> environment) {
         this.flags = flags;
         this.environment = Map.copyOf(environment);
     }
@@ -36,27 +36,27 @@ public final class Transfers {
      *
      * @param tls the certificates that its nodes were given, if they were
      */
-    public static Transfers in(ClusterPlan plan, ServerFlags tls) {
+    public static LeadershipTransfers in(ClusterPlan plan, ServerFlags tls) {
         Map<String, String> environment = new HashMap<>(System.getenv());
         environment.keySet().removeAll(Program.NOT_INHERITED);
         environment.put(IdentityFingerprint.VARIABLE, plan.fingerprint().toString());
-        return new Transfers(tls.with(ServerSettings.PEERS, plan.peers()), environment);
+        return new LeadershipTransfers(tls.with(ServerSettings.PEERS, plan.peers()), environment);
     }
 
     /** In a cluster of this machine whose nodes were given no certificate of their own. */
-    public static Transfers in(ClusterPlan plan) {
+    public static LeadershipTransfers in(ClusterPlan plan) {
         return in(plan, ServerFlags.NONE);
     }
 
     /** In the cluster with these client addresses; the rest as the environment says. */
-    public static Transfers among(List<HostPort> clients) {
+    public static LeadershipTransfers among(List<HostPort> clients) {
         return among(clients, ServerFlags.NONE);
     }
 
     /** In the cluster with these client addresses; the rest as the flags and the environment say. */
-    public static Transfers among(List<HostPort> clients, ServerFlags flags) {
+    public static LeadershipTransfers among(List<HostPort> clients, ServerFlags flags) {
         String peers = clients.stream().map(HostPort::toString).collect(Collectors.joining(","));
-        return new Transfers(flags.with(ServerSettings.PEERS, peers), System.getenv());
+        return new LeadershipTransfers(flags.with(ServerSettings.PEERS, peers), System.getenv());
     }
 
     /**

@@ -7,9 +7,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-class RefusalsTest {
+class RefusedPeerLogTest {
     private final AtomicLong nanos = new AtomicLong(-5);
-    private final Refusals refusals = new Refusals(nanos::get);
+    private final RefusedPeerLog refusals = new RefusedPeerLog(nanos::get);
 
     @Test
     void whatIsSaidIsSaidAgainAfterTenMinutesOnly() {

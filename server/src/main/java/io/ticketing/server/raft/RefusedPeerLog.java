@@ -11,8 +11,8 @@ import org.slf4j.LoggerFactory;
  * Says who was refused at the TLS of the nodes' logs, and why. A node that is refused tries again many times a second: the same
  * is said again only after some minutes. Thread-safe.
  */
-final class Refusals {
-    private static final Logger LOG = LoggerFactory.getLogger(Refusals.class);
+final class RefusedPeerLog {
+    private static final Logger LOG = LoggerFactory.getLogger(RefusedPeerLog.class);
     private static final long SAID_AGAIN_NANOS = 600_000_000_000L;
     private static final int REMEMBERED = 64;
 
@@ -27,7 +27,7 @@ final class Refusals {
     };
     private Optional<String> latest = Optional.empty();
 
-    Refusals(LongSupplier nanoTime) {
+    RefusedPeerLog(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
     }
 
