@@ -1,5 +1,6 @@
 package io.ticketing.server.cluster;
 
+import io.ticketing.protocol.MatrixRow;
 import io.ticketing.server.lock.Effect;
 import io.ticketing.server.replica.Decision;
 import io.ticketing.server.replica.Decision.Cause;
@@ -15,6 +16,7 @@ final class Batch {
     private final List<Happened> effects = new ArrayList<>();
     private final List<Decision> decisions = new ArrayList<>();
     private int answers;
+    private int ofWaiters;
     private int decidedKeys;
 
     /** An effect and when it happened at the leader. */
@@ -24,6 +26,23 @@ final class Batch {
         effects.add(new Happened(effect, atNanos));
         decisionOf(effect).ifPresent(this::decide);
         answers += effect instanceof Effect.Reply ? 1 : 0;
+        ofWaiters += isOfWaiter(effect) ? 1 : 0;
+    }
+
+    /** Whether a wait begins by it, or ends without a grant. */
+    static boolean isOfWaiter(Effect effect) {
+        return switch (effect) {
+            case Effect.Queued _, Effect.WaiterDropped _ -> true;
+            case Effect.TimedOut timedOut -> timedOut.row() == MatrixRow.A4;
+            case Effect.Granted _,
+                    Effect.Released _,
+                    Effect.Expired _,
+                    Effect.GrantReturned _,
+                    Effect.Busy _,
+                    Effect.NotCurrent _,
+                    Effect.OtherKeySet _,
+                    Effect.Lapsed _ -> false;
+        };
     }
 
     private void decide(Decision decision) {
@@ -75,6 +94,11 @@ final class Batch {
 
     int size() {
         return effects.size();
+    }
+
+    /** How many of its effects are {@linkplain #isOfWaiter of waiters}. */
+    int ofWaiters() {
+        return ofWaiters;
     }
 
     List<Happened> effects() {

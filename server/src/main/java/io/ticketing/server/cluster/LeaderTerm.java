@@ -21,6 +21,9 @@ final class LeaderTerm {
     static final int MOST_WAITING = 16_384;
 
     private final long takeoverIndex;
+    /** Room for each waiter that there may be to come and to go. */
+    private final long mostOfWaiters;
+
     private final LockTable table;
     private final LeaseExpiry expiry;
     private final DecisionLog log;
@@ -48,6 +51,7 @@ final class LeaderTerm {
             Consumer<DecisionLog.Failure> failed,
             Consumer<Batch> committed) {
         this.takeoverIndex = replica.progress().takeoverIndex();
+        this.mostOfWaiters = MOST_WAITING + 2L * limits.waiters();
         this.table = new LockTable(
                 limits, floor.above(replica.progress().highestToken()), replica.holders(), this::happened);
         this.expiry = new LeaseExpiry(table, unproposed);
@@ -76,12 +80,12 @@ final class LeaderTerm {
 
     /** Whether so much waits for the log that no acquire can be taken. */
     boolean isOverloaded() {
-        return unproposed.size() >= MOST_WAITING;
+        return unproposed.load() >= MOST_WAITING || unproposed.ofWaiters() >= mostOfWaiters;
     }
 
     /** Whether no release can be taken either: each may free a key for others, so they go on for longer. */
     boolean isFull() {
-        return unproposed.size() >= 2 * MOST_WAITING;
+        return unproposed.load() >= 2 * MOST_WAITING;
     }
 
     LeaseExpiry expiry() {

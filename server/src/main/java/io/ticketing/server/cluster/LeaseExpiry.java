@@ -20,7 +20,7 @@ record LeaseExpiry(LockTable table, UnproposedBatches unproposed) {
 
     /** When something is due next; never while half of what may wait for the log is taken, so that requests have the other half. */
     long nextNanos() {
-        return unproposed.size() >= LeaderTerm.MOST_WAITING / 2 ? Long.MAX_VALUE : table.nextDeadlineNanos();
+        return unproposed.load() >= LeaderTerm.MOST_WAITING / 2 ? Long.MAX_VALUE : table.nextDeadlineNanos();
     }
 
     /** A key whose lease has ended goes at once, whether or not somebody waits for it. */

@@ -8,6 +8,7 @@ import java.util.List;
 final class UnproposedBatches {
     private final ArrayDeque<Batch> batches = new ArrayDeque<>(List.of(new Batch()));
     private int size;
+    private int ofWaiters;
 
     void add(Effect effect, long atNanos) {
         if (batches.getLast().isFull()) {
@@ -15,15 +16,21 @@ final class UnproposedBatches {
         }
         batches.getLast().add(effect, atNanos);
         size++;
+        ofWaiters += Batch.isOfWaiter(effect) ? 1 : 0;
     }
 
     boolean isEmpty() {
         return batches.getFirst().isEmpty();
     }
 
-    /** How many effects are in it. */
-    int size() {
-        return size;
+    /** How many effects are in it, but for those of waiters: they take no room in the log, and a failover brings all of them at once. */
+    int load() {
+        return size - ofWaiters;
+    }
+
+    /** How many waits begin in it, or end without a grant. */
+    int ofWaiters() {
+        return ofWaiters;
     }
 
     /** Whether any of it must have its place in the log. */
@@ -40,6 +47,7 @@ final class UnproposedBatches {
     Batch take() {
         Batch oldest = batches.remove();
         size -= oldest.size();
+        ofWaiters -= oldest.ofWaiters();
         if (batches.isEmpty()) {
             batches.add(new Batch());
         }

@@ -13,6 +13,7 @@ import io.ticketing.server.replica.LogEntry;
 import io.ticketing.server.replica.Replica;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ClusterLoopTest {
@@ -37,6 +38,49 @@ class ClusterLoopTest {
         node.loop.connect(new HostPort("127.0.0.1", 2), WireVersion.V0_4, node);
 
         assertThat(node.told).containsExactly("leader 0");
+    }
+
+    // ---- while an entry is on its way
+
+    @Test
+    void moreWaitersThanTheLogHasRoomForDecisionsAreAllQueuedAndMayAllGiveUpWithoutHoldingUpARelease() {
+        int waiters = 3 * LeaderTerm.MOST_WAITING;
+        Bench node = Bench.leading();
+        node.acquire("a", 0, 60);
+        node.commit();
+        node.acquire("on-its-way", 0, 60);
+        IntStream.range(0, waiters).forEach(_ -> node.acquire("a", 1, 60));
+        assertThat(node.loop.state().waiterCount()).isEqualTo(waiters);
+
+        node.thread.advanceSeconds(2);
+        node.release("a", 1);
+        node.commitAll();
+
+        assertThat(node.told).filteredOn(told -> told.endsWith("TimedOut")).hasSize(waiters);
+        assertThat(node.told.getLast()).endsWith("Released");
+    }
+
+    @Test
+    void aLogThatTakesNothingMakesAcquiresBusyWhenItsRoomIsTaken() {
+        Bench node = Bench.leading();
+        IntStream.rangeClosed(0, LeaderTerm.MOST_WAITING).forEach(i -> node.acquire("k" + i, 0, 60));
+        assertThat(node.told).isEmpty();
+
+        node.acquire("one-more", 0, 60);
+
+        assertThat(node.told).singleElement().asString().endsWith("Busy");
+    }
+
+    @Test
+    void waitersThatComeAndGoForEverWhileTheLogTakesNothingAreBoundedToo() {
+        Bench node = Bench.leading();
+        node.acquire("a", 0, 60);
+        for (int i = 0; i < 200_000 && node.told.isEmpty(); i++) {
+            node.acquire("a", 1, 60);
+            node.loop.apply(new Command.Disconnect(node.client.number()));
+        }
+
+        assertThat(node.told).singleElement().asString().endsWith("Busy");
     }
 
     // ---- becoming leader
