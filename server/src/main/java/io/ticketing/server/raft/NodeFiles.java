@@ -1,7 +1,9 @@
 package io.ticketing.server.raft;
 
 import io.ticketing.server.config.ClusterConfig;
+import java.io.IOException;
 import java.nio.file.Path;
+import org.apache.ratis.util.FileUtils;
 
 /**
  * Where a node keeps what. Ratis has {@link #log} and {@link #snapshots}, and passes over the files beside them, as do releases that
@@ -21,6 +23,11 @@ record NodeFiles(Path directory) {
 
     Path snapshots() {
         return directory.resolve("sm");
+    }
+
+    /** Ratis gives each transfer a folder here, and leaves that of one which breaks off for good. */
+    void deleteIncomingSnapshots() throws IOException {
+        FileUtils.deleteFully(directory.resolve("tmp"));
     }
 
     /** Is there from a start without data until {@link Admission} lets the node vote. */

@@ -99,6 +99,11 @@ final class Participation implements PeerRules {
     }
 
     @Override
+    public void beforeReceivingSnapshot() throws IOException {
+        files.deleteIncomingSnapshots();
+    }
+
+    @Override
     public void leaderDisconnected() {
         doubtLeader.run();
     }

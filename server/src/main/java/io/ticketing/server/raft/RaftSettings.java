@@ -21,6 +21,9 @@ final class RaftSettings {
     /** Each new leader begins a new segment, and its clients wait while so much is written to it on every node. */
     private static final SizeInBytes ALLOCATED_AHEAD = SizeInBytes.valueOf("512KB");
 
+    /** Only the reply to a part tells the leader that its follower is there: over a slow link a larger one would cost it its majority. */
+    private static final SizeInBytes SNAPSHOT_PART = SizeInBytes.valueOf("512KB");
+
     private static final TimeDuration NEVER = TimeDuration.valueOf(365, TimeUnit.DAYS);
     private static final TimeDuration RETRIES_KNOWN_FOR = TimeDuration.valueOf(5, TimeUnit.SECONDS);
 
@@ -73,6 +76,7 @@ final class RaftSettings {
         RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
         RaftServerConfigKeys.Log.Appender.setWaitTimeMin(properties, millis(0));
         RaftServerConfigKeys.Log.Appender.setInstallSnapshotEnabled(properties, true);
+        RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(properties, SNAPSHOT_PART);
     }
 
     private static void snapshots(RaftProperties properties) {

@@ -33,6 +33,7 @@ public final class RaftStart {
         NodeFiles files = NodeFiles.of(cluster);
         NodeEnd.checkNotRemoved(files);
         Files.createDirectories(files.directory());
+        files.deleteIncomingSnapshots();
         Disk disk = new Disk(files, files.directory().toFile()::getUsableSpace, nanoTime);
         checkRoom(cluster, disk);
         try {

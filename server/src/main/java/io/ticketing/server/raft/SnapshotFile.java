@@ -1,13 +1,16 @@
 package io.ticketing.server.raft;
 
+import io.ticketing.file.WholeFile;
 import io.ticketing.server.replica.NewerFormat;
 import io.ticketing.server.replica.Replica;
 import io.ticketing.server.replica.SnapshotCodec;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import org.apache.ratis.io.MD5Hash;
@@ -43,6 +46,15 @@ record SnapshotFile(Path path, long index) {
         } catch (IOException | RuntimeException unreadable) {
             throw new DamagedData(path, "cannot be read (" + unreadable.getMessage() + ")");
         }
+    }
+
+    /** Makes it last through a power cut. */
+    void flush() throws IOException {
+        try (FileChannel file = FileChannel.open(path, StandardOpenOption.WRITE)) {
+            file.force(true);
+        }
+        WholeFile.flushDirectory(path.resolveSibling("."));
+        WholeFile.flushDirectory(path.resolveSibling(".."));
     }
 
     /** Reads it for its own checksum. The digest beside it is for others, and is made anew where it is missing or wrong. */

@@ -172,6 +172,8 @@ final class Snapshots {
 
     private Loaded read(SingleFileSnapshotInfo info) throws IOException {
         SnapshotFile file = new SnapshotFile(info.getFile().getPath(), info.getIndex());
+        // Ratis does not flush one that came from the leader, and drops the log that it stands for.
+        file.flush();
         return new Loaded(info.getTermIndex(), file.read(nanoTime.getAsLong()));
     }
 }

@@ -123,6 +123,17 @@ class SnapshotsTest {
     }
 
     @Test
+    void whatATransferLeftThatBrokeOffIsDeleted() throws IOException {
+        Path left =
+                Files.createDirectories(NodeFiles.of(configOf(0)).directory().resolve("tmp/snapshot-1"));
+        Files.copy(snapshot, left.resolve("half"));
+
+        try (RaftNode _ = start(0, new Replica())) {
+            assertThat(left).doesNotExist();
+        }
+    }
+
+    @Test
     void aDamagedSnapshotIsNamedWithTheNextMoveAndStaysAsItIs() throws IOException {
         byte[] bytes = Files.readAllBytes(snapshot);
         bytes[bytes.length / 2] ^= 1;

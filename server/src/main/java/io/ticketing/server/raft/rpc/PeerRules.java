@@ -18,6 +18,9 @@ public interface PeerRules {
     /** Entries, a heartbeat or a snapshot have come from the leader of this term. */
     void beforeFollowing(long term) throws IOException;
 
+    /** The first part of a snapshot has come from the leader. */
+    void beforeReceivingSnapshot() throws IOException;
+
     /** This node is about to tell the leader that it has what was sent. */
     void beforeAcknowledging(AppendEntriesRequestProto request) throws IOException;
 

@@ -115,6 +115,9 @@ final class RpcHandler {
     private InstallSnapshotReplyProto install(InstallSnapshotRequestProto request) throws IOException {
         checkAddressee(request.getServerRequest());
         rules.beforeFollowing(request.getLeaderTerm());
+        if (request.getSnapshotChunk().getRequestIndex() == 0) {
+            rules.beforeReceivingSnapshot();
+        }
         return server.installSnapshot(request);
     }
 

@@ -35,6 +35,9 @@ final class SocketRpc implements RaftServerRpc {
     /** The last part of a snapshot is answered when all of it is in place. */
     private static final int SNAPSHOT_TIMEOUT_MILLIS = (int) TimeUnit.MINUTES.toMillis(1);
 
+    /** Ratis would send a snapshot again without any pause, for as long as its follower is gone. */
+    private static final long SNAPSHOT_AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
     /** Peers speak several times a second. One that is silent for so long is gone, and comes again if it is not. */
     private static final int LONGEST_SILENCE_MILLIS = (int) TimeUnit.MINUTES.toMillis(1);
 
@@ -144,11 +147,16 @@ final class SocketRpc implements RaftServerRpc {
 
     @Override
     public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto part) throws IOException {
-        return ask(
-                        part.getServerRequest().getReplyId(),
-                        request().setInstallSnapshotRequest(part),
-                        SNAPSHOT_TIMEOUT_MILLIS)
-                .getInstallSnapshotReply();
+        try {
+            return ask(
+                            part.getServerRequest().getReplyId(),
+                            request().setInstallSnapshotRequest(part),
+                            SNAPSHOT_TIMEOUT_MILLIS)
+                    .getInstallSnapshotReply();
+        } catch (IOException failed) {
+            LockSupport.parkNanos(SNAPSHOT_AGAIN_NANOS);
+            throw failed;
+        }
     }
 
     @Override
