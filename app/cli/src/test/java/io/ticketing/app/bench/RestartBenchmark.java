@@ -1,6 +1,7 @@
 package io.ticketing.app.bench;
 
 import io.ticketing.app.localcluster.ClusterPlan;
+import io.ticketing.app.localcluster.LeaderWatch;
 import io.ticketing.app.localcluster.LocalCluster;
 import io.ticketing.app.localcluster.LocalNode;
 import io.ticketing.app.localcluster.NodeEvents;
@@ -8,6 +9,8 @@ import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.client.NettyTicketingClient;
+import io.ticketing.client.ReleaseOutcome;
+import io.ticketing.client.ReleaseRequest;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.protocol.IdentityFingerprint;
 import io.ticketing.protocol.Key;
@@ -19,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 
@@ -31,6 +35,7 @@ final class RestartBenchmark {
     private static final int FIRST_PORT = 23_325;
     private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final int RESTARTS = 5;
+    private static final int FAILOVERS = 3;
     private static final int AT_ONCE = 1_000;
     private static final int LONGEST_LEASE_SECONDS = 250;
     private static final long MILLION = 1_000_000;
@@ -64,6 +69,8 @@ final class RestartBenchmark {
                 load(OPERATIONS_FOR_A_SNAPSHOT);
                 hold(MILLION - AT_ONCE, MILLION);
                 report("with 1,000,000 held keys");
+                failOver();
+                refill(cluster.node(0));
                 if (System.nanoTime() > firstLeaseEnds) {
                     throw new IllegalStateException(
                             "Leases ended during the run, which does not count. Try a quieter machine.");
@@ -114,11 +121,53 @@ final class RestartBenchmark {
                 when, millis, millis.stream().sorted().toList().get(RESTARTS / 2));
     }
 
-    private long restart(LocalNode node) throws IOException, InterruptedException {
+    /** A new leader builds its table first. A release of what nobody holds is answered through the log, and needs no free key. */
+    private void failOver() throws IOException, InterruptedException {
+        List<Long> millis = new ArrayList<>();
+        ReleaseRequest probe = new ReleaseRequest(KeySet.of(Key.of("probe")), 1);
+        try (NettyTicketingClient open = NettyTicketingClient.open(client)) {
+            for (int i = 0; i < FAILOVERS; i++) {
+                LocalNode leader = leader();
+                long start = System.nanoTime();
+                kill(leader);
+                while (!(open.release(probe).join() instanceof ReleaseOutcome.NotCurrent)) {
+                    Thread.sleep(1);
+                }
+                millis.add((System.nanoTime() - start) / 1_000_000);
+                var _ = restart(leader);
+            }
+        }
+        System.out.printf("after a killed leader the next answered in %s ms%n", millis);
+    }
+
+    private LocalNode leader() {
+        CompletableFuture<Integer> slot = new CompletableFuture<>();
+        try (LeaderWatch _ = LeaderWatch.open(
+                cluster.plan().observers(),
+                ObserverToken.NONE,
+                cluster.plan().tls(),
+                (leads, _, _) -> slot.complete(leads))) {
+            return cluster.node(slot.join());
+        }
+    }
+
+    /** It gets the leader's snapshot. */
+    private void refill(LocalNode node) throws IOException, InterruptedException {
+        kill(node);
+        Path directory = cluster.plan().directory();
+        Files.move(directory.resolve("node-" + node.slot()), directory.resolve("lost"));
+        System.out.printf("a node without its data had caught up in %,d ms%n", restart(node));
+    }
+
+    private static void kill(LocalNode node) throws InterruptedException {
         node.kill();
         while (node.isRunning()) {
             Thread.sleep(1);
         }
+    }
+
+    private long restart(LocalNode node) throws IOException, InterruptedException {
+        kill(node);
         long start = System.nanoTime();
         node.start();
         cluster.awaitWhole(ObserverToken.NONE, PATIENCE);
