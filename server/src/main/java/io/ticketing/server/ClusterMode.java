@@ -59,6 +59,7 @@ final class ClusterMode implements ServingMode {
         TokenFloor floor = cluster.consecutiveTokens() ? TokenFloor.NONE : TokenFloor.byTimeOfDay(clocks);
         this.loop = new ClusterLoop(limits, floor, cluster.slot(), replica, this::propose, thread, clocks.nanoTime());
         this.facts = new ClusterFacts(loop, replica, () -> Optional.ofNullable(raft));
+        var _ = loop.broken().thenAccept(broken::complete);
     }
 
     private void propose(LogEntry entry, Consumer<DecisionLog.Failure> failed) {

@@ -17,7 +17,6 @@ import io.ticketing.server.wire04.Identity;
 import io.ticketing.server.wire04.ServerWire04;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** A server on its own. */
@@ -72,9 +71,8 @@ final class SingleMode implements ServingMode {
     @Override
     public void close() {}
 
-    /** Never: nothing that could break stands behind a single server. */
     @Override
     public CompletionStage<String> broken() {
-        return new CompletableFuture<>();
+        return loop.broken();
     }
 }

@@ -14,6 +14,7 @@ import io.ticketing.server.frontend.FrontEndContext;
 import io.ticketing.server.loop.Clocks;
 import io.ticketing.server.loop.ConnectionLog;
 import io.ticketing.server.loop.FrontEndFigures;
+import io.ticketing.server.loop.HeapRoom;
 import io.ticketing.server.loop.LockService;
 import io.ticketing.server.loop.LoopThread;
 import io.ticketing.server.loop.NettyLoopThread;
@@ -89,6 +90,7 @@ public final class TicketingServer implements AutoCloseable {
             tls.ifPresent(open -> open.watch(expiry::logDue));
             FileHandles handles = FileHandles.ofThisProcess();
             handles.shortageFor(config.limits()).ifPresent(LOG::warn);
+            HeapRoom.ofThisProcess().shortageFor(config).ifPresent(LOG::warn);
             ServerConfig fitted = config.withLimits(handles.fit(config.limits()));
             return new TicketingServer(fitted, tls, expiry, clocks).open(clocks, random);
         } catch (IOException unusable) {
@@ -102,6 +104,8 @@ public final class TicketingServer implements AutoCloseable {
      */
     private StartOutcome open(Clocks clocks, SecureRandom random) throws IOException {
         loop().execute(() -> List.of(rows(), new ConnectionLog()).forEach(loop()::watch));
+        loop().keepReserve();
+        loop().execute(() -> breakAtTheEndOf(Thread.currentThread()));
         String serverId = Long.toUnsignedString(random.nextLong(), 36);
         try {
             if (metricsPort.isPresent()) {
@@ -120,6 +124,20 @@ public final class TicketingServer implements AutoCloseable {
         }
         metricsPort.ifPresent(MetricsPort::serving);
         return new StartOutcome.Started(this);
+    }
+
+    /** Netty ends a loop whose own work finds no memory. Only a thread that waits for that already needs none to notice it. */
+    private void breakAtTheEndOf(Thread loopThread) {
+        Thread.ofPlatform().daemon().name("ticketing-loop-end").start(() -> {
+            try {
+                loopThread.join();
+                if (!closed.get()) {
+                    loop().ranOutOfMemory();
+                }
+            } catch (InterruptedException ending) {
+                Thread.currentThread().interrupt();
+            }
+        });
     }
 
     private void openListeners(RateLimitedLog log, SecureRandom random) throws IOException {
@@ -198,7 +216,7 @@ public final class TicketingServer implements AutoCloseable {
     }
 
     /**
-     * Completes, with a sentence for people, if this server cannot go on: a node whose log cannot be written or read. The
+     * Completes, with a sentence for people, if this server cannot go on: one out of memory, or a node whose log cannot be written or read. The
      * owner closes it then.
      */
     public CompletionStage<String> broken() {

@@ -2,6 +2,7 @@ package io.ticketing.server.check;
 
 import io.ticketing.server.config.ServerConfig;
 import io.ticketing.server.config.ServerSettings;
+import io.ticketing.server.loop.HeapRoom;
 import io.ticketing.server.net.FileHandles;
 import io.ticketing.server.past.PastDirectory;
 import java.nio.file.Path;
@@ -26,6 +27,9 @@ public final class StartCheck {
         all.addAll(new CertificateCheck(config, wall).check());
         all.addAll(new PortsCheck(config).check());
         all.add(fileHandles());
+        HeapRoom.ofThisProcess()
+                .shortageFor(config)
+                .ifPresent(shortage -> all.add(Checked.warning("memory", shortage)));
         config.settings().find(ServerSettings.HISTORY).map(StartCheck::history).ifPresent(all::add);
         config.cluster().ifPresent(cluster -> all.addAll(new NodeCheck(cluster).check()));
         return all;

@@ -32,7 +32,9 @@ public record FrontEndContext(
 
     /** A reset and the like are an everyday end, which the figures tell; anything else is a bug and is logged as one. */
     void closeAfter(Throwable cause, Channel channel) {
-        if (!(cause instanceof IOException)) {
+        if (cause instanceof OutOfMemoryError) {
+            loop.ranOutOfMemory();
+        } else if (!(cause instanceof IOException)) {
             LOG.error("{}: connection closed after an unexpected failure", Ports.remoteOf(channel), cause);
         }
         var _ = channel.close();

@@ -6,27 +6,37 @@ import io.ticketing.server.lock.Command;
 import io.ticketing.server.lock.Effect;
 import io.ticketing.server.lock.LockState;
 import java.util.ArrayDeque;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The loop that decides over locks, alone or in a cluster: it takes commands in the order in which they come, and brings each effect
- * to the watchers and to the connection that it answers. Only {@link #execute} and {@link #nowNanos} may be called from any thread;
+ * to the watchers and to the connection that it answers. Only {@link #execute}, {@link #nowNanos} and those that say so may be called from any thread;
  * everything else on the loop's own.
  */
 public abstract class LockService implements Executor {
+    private static final int RESERVE_BYTES = 4 << 20;
+
     protected final LoopThread thread;
     protected final ReplyRouter replies;
     protected final LockWatchers watchers = new LockWatchers();
     private final LongSupplier nanoTime;
     private final ConnectionDirectory connections;
     private final ArrayDeque<Command> arrived = new ArrayDeque<>();
+    private final CompletableFuture<String> broken = new CompletableFuture<>();
+
+    @SuppressWarnings("UnusedVariable") // It is there to be let go.
+    private volatile byte @Nullable [] reserve;
+
     private boolean applying;
 
     /** With a clock that never goes back. */
     @SuppressWarnings("this-escape") // the directory asks for the state only when connections close
     protected LockService(LoopThread thread, LongSupplier nanoTime) {
-        this.thread = thread;
+        this.thread = new WatchedThread(thread);
         this.nanoTime = nanoTime;
         this.connections = new ConnectionDirectory(number -> state().holdsAny(number));
         this.replies = new ReplyRouter(connections);
@@ -54,6 +64,49 @@ public abstract class LockService implements Executor {
             task.run();
             flush();
         });
+    }
+
+    /** Holds some heap until it has run out, so that the server can say so then, and end. From any thread. */
+    public final void keepReserve() {
+        reserve = new byte[RESERVE_BYTES];
+    }
+
+    /** The heap ran out on the loop, outside its tasks. The table may be half changed, and takes no command any more. From any thread. */
+    public final void ranOutOfMemory() {
+        reserve = null;
+        broken.complete(HeapRoom.exhausted());
+    }
+
+    /** Completes, with a sentence for people, when the heap has run out on the loop. From any thread. */
+    public final CompletionStage<String> broken() {
+        return broken;
+    }
+
+    /** Netty would log the error and go on: a new leader without its table would keep all others from leading. */
+    private final class WatchedThread implements LoopThread {
+        private final LoopThread real;
+
+        WatchedThread(LoopThread real) {
+            this.real = real;
+        }
+
+        @Override
+        public void execute(Runnable task) {
+            real.execute(() -> run(task));
+        }
+
+        @Override
+        public Scheduled schedule(Runnable task, long delayNanos) {
+            return real.schedule(() -> run(task), delayNanos);
+        }
+
+        private void run(Runnable task) {
+            try {
+                task.run();
+            } catch (OutOfMemoryError exhausted) {
+                ranOutOfMemory();
+            }
+        }
     }
 
     /** From now on the watcher sees every command and effect. */
@@ -93,6 +146,9 @@ public abstract class LockService implements Executor {
      * replies are being written, as the return of a grant that could not be written does, is applied right after it.
      */
     public final void apply(Command command) {
+        if (broken.isDone()) {
+            return;
+        }
         arrived.add(command);
         if (applying) {
             return;

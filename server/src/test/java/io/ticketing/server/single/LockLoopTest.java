@@ -50,6 +50,20 @@ class LockLoopTest {
     }
 
     @Test
+    void aHeapThatRunsOutInATaskBreaksTheServer() {
+        loop.execute(() -> {
+            throw new OutOfMemoryError("Java heap space");
+        });
+        assertThat(loop.broken()).isNotDone();
+
+        thread.runTasks();
+
+        assertThat(loop.broken().toCompletableFuture().getNow("")).contains("out of memory", "-Xmx");
+        acquire(firstConnection, 1, 0, 30);
+        assertThat(loop.state().keyCount()).isZero();
+    }
+
+    @Test
     void aWaiterIsGrantedAtTheInstantOfExpiryWithoutAnyTraffic() {
         acquire(firstConnection, 1, 0, 2);
         acquire(secondConnection, 2, 60, 30);

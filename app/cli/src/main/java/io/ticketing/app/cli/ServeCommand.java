@@ -138,8 +138,13 @@ final class ServeCommand extends BaseCommand {
             Thread.ofPlatform().daemon().name("ticketing-stdin").start(ServeCommand::stopWhenStdinEnds);
         }
         String problem = server.broken().toCompletableFuture().join();
-        complain(problem);
-        stop(server, ExitCode.BROKEN, "stopped: " + problem);
+        try {
+            complain(problem);
+            stop(server, ExitCode.BROKEN, "stopped: " + problem);
+        } finally {
+            // Without memory even that may fail, and the other threads would keep the process alive.
+            Runtime.getRuntime().halt(ExitCode.BROKEN.number());
+        }
         return ExitCode.BROKEN;
     }
 

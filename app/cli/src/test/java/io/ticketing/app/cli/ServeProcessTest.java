@@ -14,9 +14,13 @@ import java.io.BufferedReader;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -40,6 +44,31 @@ class ServeProcessTest {
             assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
             assertThat(process.exitValue()).isZero();
             assertThat(lines.readLine()).isEqualTo("stopped");
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    @Test
+    @Tag("clusters")
+    void aHeapThatIsTooSmallIsWarnedOfAndEndsTheServerWhenItIsFull(@TempDir Path folder) throws Exception {
+        HostPort address = TestPorts.next();
+        Path log = folder.resolve("log");
+        ProcessBuilder serve = TicketingProcess.of("serve", "--listen=0.3=" + address, "--observer=off");
+        serve.command().add(1, "-Xmx32m");
+        Process process = serve.redirectError(log.toFile()).start();
+        try (NettyTicketingClient client = Servers.client(address)) {
+            for (int first = 0; first < 1_000_000 && process.isAlive(); first += 1_000) {
+                IntStream.range(first, first + 1_000)
+                        .mapToObj(i ->
+                                client.acquire(new AcquireRequest(KeySet.of(Key.of("%0128d".formatted(i))), 0, 600, i)))
+                        .toList()
+                        .forEach(CompletableFuture::join);
+            }
+
+            assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
+            assertThat(process.exitValue()).isEqualTo(ExitCode.BROKEN.number());
+            assertThat(log).content().contains("keys that are allowed need", "run out of memory");
         } finally {
             process.destroyForcibly();
         }
