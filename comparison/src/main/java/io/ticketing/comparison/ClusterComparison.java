@@ -12,11 +12,12 @@ import java.util.stream.IntStream;
 
 /**
  * Runs {@link ContendedLoad} on ours and on theirs in turn; the ratios within each round are the figures. Wants a directory for data,
- * and takes whose the others are (hazelcast, zookeeper or etcd) and the number of rounds, which follow a minute of warming up for each side.
+ * and takes whose the others are (hazelcast, zookeeper or etcd) and the number of rounds, which follow the warming up of each side.
  */
 final class ClusterComparison {
     private static final String ROUNDS = "9";
-    private static final long WARM_UP_NANOS = 60_000_000_000L;
+    /** On two cores the compilers of three nodes and a client need some two minutes of load. */
+    private static final long WARM_UP_NANOS = 150_000_000_000L;
 
     private ClusterComparison() {}
 
