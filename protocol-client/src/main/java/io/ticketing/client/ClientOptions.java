@@ -22,7 +22,7 @@ import java.util.function.Consumer;
  * @param releasePatience how long a release is tried
  * @param replyGrace how long after its wait an acquire without a reply becomes unknown; for a release, from sending
  * @param handshakeTimeout for connecting and for the handshake, each
- * @param maxInFlight requests of this client without an outcome; one more is refused
+ * @param maxInFlight acquires of this client without an outcome; one more is refused, but never a release
  * @param onConnection told each change of the connection, on the session's thread; must return at once
  */
 public record ClientOptions(

@@ -20,6 +20,7 @@ interface Dialer {
     static Dialer tcp() {
         Bootstrap any = new Bootstrap()
                 .channel(NioSocketChannel.class)
+                .resolver(new BackgroundResolver())
                 .option(ChannelOption.TCP_NODELAY, true)
                 .option(ChannelOption.SO_KEEPALIVE, true);
         PeerProbes.times().forEach(any::option);

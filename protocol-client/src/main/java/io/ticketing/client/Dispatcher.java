@@ -72,7 +72,7 @@ final class Dispatcher implements SessionEvents {
 
     private void park(Pending pending) {
         parked.add(pending);
-        endAfter(pending.deadlineNanos - runtime.now(), pending, () -> giveUpOn(pending));
+        after(pending.deadlineNanos - runtime.now(), pending, () -> giveUpOn(pending));
     }
 
     private void giveUpOn(Pending pending) {
@@ -109,7 +109,7 @@ final class Dispatcher implements SessionEvents {
     private void expectReply(Session session, Pending pending, long now) {
         long nanos = pending.replyWaitNanos(now) + options.replyGrace().toNanos();
         long reads = reconnector.reads();
-        endAfter(nanos, pending, () -> noReply(session, pending, nanos, reads));
+        after(nanos, pending, () -> noReply(session, pending, nanos, reads));
     }
 
     /** A server that has said nothing at all since the request was sent may be out of reach, which TCP tells only much later. */
@@ -125,10 +125,8 @@ final class Dispatcher implements SessionEvents {
         }
     }
 
-    /** The timer goes with the request, so that a long wait leaves none behind. */
-    private void endAfter(long nanos, Pending pending, Runnable ending) {
-        var timer = runtime.loop().schedule(ending, Math.max(0, nanos), TimeUnit.NANOSECONDS);
-        var unused = pending.future().whenComplete((outcome, failure) -> timer.cancel(false));
+    private void after(long nanos, Pending pending, Runnable next) {
+        pending.setTimer(runtime.loop().schedule(next, Math.max(0, nanos), TimeUnit.NANOSECONDS));
     }
 
     @Override
@@ -143,7 +141,7 @@ final class Dispatcher implements SessionEvents {
     public void notServed(Pending pending, Refusal refusal) {
         if (options.retry() && !reconnector.isClosed() && pending.deadlineNanos - runtime.now() > 0) {
             pausing.add(pending);
-            var unused = runtime.loop().schedule(() -> resume(pending), PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+            after(TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS), pending, () -> resume(pending));
         } else {
             pending.decline(refusal);
         }

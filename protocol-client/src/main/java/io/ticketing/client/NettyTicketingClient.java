@@ -24,7 +24,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * <table>
  * <caption>Transitions</caption>
  * <tr><th>request</th><th>situation</th><th>then</th></tr>
- * <tr><td>any</td><td>breaks a rule of the wire, too many in flight, or the owner is in use</td><td>refused</td></tr>
+ * <tr><td>any</td><td>breaks a rule of the wire, is one acquire too many, or the owner is in use</td><td>refused</td></tr>
  * <tr><td>any</td><td>no connection, time left</td><td>waits for one</td></tr>
  * <tr><td>any</td><td>no connection, time over</td><td>refused*: no connection, not active or no leader</td></tr>
  * <tr><td>acquire</td><td>A</td><td>granted</td></tr>
@@ -111,34 +111,39 @@ public final class NettyTicketingClient implements TicketingClient {
         long waitNanos = request.waitSeconds() * NANOS_PER_SECOND;
         long timeoutNanos = Math.max(waitNanos, options.connectPatience().toNanos());
         PendingAcquire acquire = new PendingAcquire(request, tap, now + waitNanos, now + timeoutNanos);
-        submit(acquire, RequestRules.problemOf(request));
-        return acquire.future.copy();
+        Optional<Refusal> problem = RequestRules.problemOf(request).or(this::takePlaceInFlight);
+        if (problem.isPresent()) {
+            acquire.refuse(problem.get());
+            return acquire.future.copy();
+        }
+        // The place is free before the caller hears of the outcome, and so for what it asks next.
+        CompletableFuture<AcquireOutcome> outcome =
+                acquire.future.whenComplete((ended, failure) -> withoutOutcome.decrementAndGet());
+        submit(acquire);
+        return outcome.copy();
     }
 
+    private Optional<Refusal> takePlaceInFlight() {
+        if (withoutOutcome.incrementAndGet() <= options.maxInFlight()) {
+            return Optional.empty();
+        }
+        withoutOutcome.decrementAndGet();
+        return Optional.of(
+                new Refusal(Refusal.Reason.TOO_MANY_IN_FLIGHT, Problem.of("inflight", options.maxInFlight())));
+    }
+
+    /** Whatever else is in flight: those requests may be waiting for just this key. */
     @Override
     public CompletableFuture<ReleaseOutcome> release(ReleaseRequest request, WireTap tap) {
         PendingRelease release = new PendingRelease(
                 request, tap, runtime.now() + options.releasePatience().toNanos());
-        submit(release, Optional.empty());
+        submit(release);
         return release.future.copy();
     }
 
-    private void submit(Pending pending, Optional<Refusal> problem) {
-        if (problem.isPresent()) {
-            pending.refuse(problem.get());
-        } else if (withoutOutcome.incrementAndGet() > options.maxInFlight()) {
-            withoutOutcome.decrementAndGet();
-            pending.refuse(
-                    new Refusal(Refusal.Reason.TOO_MANY_IN_FLIGHT, Problem.of("inflight", options.maxInFlight())));
-        } else {
-            var unused = pending.future().whenComplete((outcome, failure) -> withoutOutcome.decrementAndGet());
-            runOnLoop(() -> dispatcher.dispatch(pending), pending);
-        }
-    }
-
-    private void runOnLoop(Runnable task, Pending pending) {
+    private void submit(Pending pending) {
         try {
-            runtime.loop().execute(task);
+            runtime.loop().execute(() -> dispatcher.dispatch(pending));
         } catch (RejectedExecutionException loopHasEnded) {
             pending.refuse(Dispatcher.closed());
         }

@@ -4,8 +4,11 @@ import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
 
 /** A request without an outcome yet. Touched on the client's loop only. The first ending counts, later ones do nothing. */
 abstract sealed class Pending permits PendingAcquire, PendingRelease {
@@ -14,10 +17,23 @@ abstract sealed class Pending permits PendingAcquire, PendingRelease {
     final long deadlineNanos;
 
     private boolean replyLost;
+    private @Nullable Future<?> timer;
 
     Pending(WireTap tap, long deadlineNanos) {
         this.tap = tap;
         this.deadlineNanos = deadlineNanos;
+    }
+
+    /** In place of the one before: a request may be tried thousands of times. The last goes with the request. */
+    void setTimer(Future<?> next) {
+        Future<?> before = timer;
+        timer = next;
+        if (before == null) {
+            var unused = future().whenComplete(
+                            (outcome, failure) -> Objects.requireNonNull(timer).cancel(false));
+        } else {
+            before.cancel(false);
+        }
     }
 
     /** A try ended without its reply and may have been carried out: from now on only a success is certain. */

@@ -18,9 +18,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Keeps one connection up: connects, and connects again when it is lost. All on the client's loop. */
 final class Reconnector implements SessionEvents {
+    private static final Logger LOG = LoggerFactory.getLogger(Reconnector.class);
     private static final Problem CIRCLE = Problem.of("leader.circle");
 
     private final ClientRuntime runtime;
@@ -240,7 +243,12 @@ final class Reconnector implements SessionEvents {
 
     private void become(ConnectionState next) {
         state = next;
-        options.onConnection().accept(next);
+        try {
+            options.onConnection().accept(next);
+        } catch (RuntimeException ofListener) {
+            // Otherwise no next attempt would be planned, and no request would end.
+            LOG.warn("The listener for connection changes failed at {}.", next, ofListener);
+        }
     }
 
     /** A new channel begins with the handshake. */

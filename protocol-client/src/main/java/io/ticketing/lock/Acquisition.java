@@ -89,19 +89,19 @@ final class Acquisition implements WireTap {
         isSent = false;
         var unused = connection
                 .acquire(key, waitSeconds, leaseSeconds, this)
-                .thenAccept(outcome -> answered(outcome, waitSeconds > 0, isLast))
+                .thenAccept(outcome -> answered(outcome, waitSeconds, isLast))
                 .exceptionally(bug -> {
                     result.completeExceptionally(bug);
                     return null;
                 });
     }
 
-    private void answered(AcquireOutcome outcome, boolean mayHaveQueued, boolean isLast) {
+    private void answered(AcquireOutcome outcome, int waitSeconds, boolean isLast) {
         long leftNanos = waitNanos - (scheduler.nanoTime() - startNanos);
         boolean isTimedOut = outcome instanceof AcquireOutcome.TimedOut;
         boolean isWorthAnother = (isTimedOut && !isLast) || outcome instanceof AcquireOutcome.Unknown;
         if (outcome instanceof AcquireOutcome.Granted granted) {
-            granted(granted.fencingToken(), mayHaveQueued);
+            granted(granted.fencingToken(), waitSeconds);
         } else if (isWorthAnother && leftNanos > 0 && !result.isDone()) {
             queue(leftNanos);
         } else if (isTimedOut) {
@@ -111,8 +111,10 @@ final class Acquisition implements WireTap {
         }
     }
 
-    private void granted(long fencingToken, boolean mayHaveQueued) {
-        long queuedNanos = mayHaveQueued ? Math.max(0, scheduler.nanoTime() - sentNanos - TRANSIT_NANOS) : 0;
+    /** It was not granted after its wait had ended, however late this program, which may have been paused, hears of it. */
+    private void granted(long fencingToken, int waitSeconds) {
+        long queuedNanos =
+                Math.min(Math.max(0, scheduler.nanoTime() - sentNanos - TRANSIT_NANOS), waitSeconds * SECOND_NANOS);
         HeldLock held = new HeldLock(
                 connection, scheduler, key, fencingToken, Duration.ofSeconds(leaseSeconds), sentNanos + queuedNanos);
         if (!result.complete(Optional.of(held))) {

@@ -30,6 +30,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -67,6 +68,20 @@ class Nodes04Test {
         assertThat(requests(0)).containsExactly(asked(1, "k", 5), asked(2, "k", 5));
         reply(0, new Granted(2, 9));
         assertThat(acquire).isCompletedWithValue(new AcquireOutcome.Granted(9));
+    }
+
+    @Test
+    void aRequestThatIsTriedAgainAndAgainLeavesNothingBehindForEachTry() {
+        var acquire = new PendingAcquire(Stage.acquire("k", 5, 1), WireTap.NONE, 0, 0);
+        List<CompletableFuture<Void>> timers =
+                Stream.generate(CompletableFuture<Void>::new).limit(3).toList();
+
+        timers.forEach(acquire::setTimer);
+
+        assertThat(timers).extracting(CompletableFuture::isCancelled).containsExactly(true, true, false);
+        assertThat(acquire.future.getNumberOfDependents()).isOne();
+        acquire.timeOut();
+        assertThat(timers.getLast()).isCancelled();
     }
 
     @Test

@@ -38,6 +38,24 @@ class ReconnectTest {
     }
 
     @Test
+    void aListenerThatThrowsKeepsNoRequestFromEndingAndNoAttemptFromBeingMade() {
+        ScriptedServer server = stage.serve(a);
+        NettyTicketingClient client = stage.open(ClientOptions.to(a).withOnConnection(state -> {
+            if (state instanceof ConnectionState.Waiting) {
+                throw new IllegalStateException("of the listener");
+            }
+        }));
+        var cut = client.acquire(acquire("k", 0, 1));
+        stage.settle();
+
+        server.peer().close();
+        stage.pass(Duration.ofSeconds(1));
+
+        assertThat(cut).isDone();
+        assertThat(client.connection()).isInstanceOf(ConnectionState.Connected.class);
+    }
+
+    @Test
     void aSessionUnderASecondCountsAsFailedAndALongerOneStartsAfresh() {
         ScriptedServer server = stage.serve(a);
         stage.open(ClientOptions.to(a));

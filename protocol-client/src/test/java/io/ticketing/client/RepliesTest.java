@@ -102,6 +102,34 @@ class RepliesTest {
     }
 
     @Test
+    void aReleaseGoesOutThoughAllPlacesAreTakenByThoseWhoWaitForIt() {
+        for (int owner = 1; owner <= 1_024; owner++) {
+            var _ = client.acquire(acquire("k", 5, owner));
+        }
+        var release = client.release(release("k", 7));
+        stage.settle();
+
+        server.peer().reply(new Released(7, K));
+
+        assertThat(release).isCompletedWithValue(new ReleaseOutcome.Released());
+    }
+
+    @Test
+    void whoHearsOfAnOutcomeHasItsPlaceForTheNextRequest() {
+        var next = client.acquire(acquire("k", 5, 1)).thenCompose(_ -> client.acquire(acquire("k", 5, 2_000)));
+        for (int owner = 2; owner <= 1_024; owner++) {
+            var _ = client.acquire(acquire("k", 5, owner));
+        }
+        stage.settle();
+
+        server.peer().reply(new TimedOut(1, K));
+        stage.settle();
+        server.peer().reply(new Granted(9, 2_000, K));
+
+        assertThat(next).isCompletedWithValue(new AcquireOutcome.Granted(9));
+    }
+
+    @Test
     void aPlaceInFlightIsFreeAgainAfterAnOutcome() {
         for (int owner = 1; owner <= 3_000; owner++) {
             var granted = client.acquire(acquire("k", 5, owner));

@@ -53,8 +53,8 @@ final class Stage implements AutoCloseable {
                         .handler(conversation)
                         .connect(new LocalAddress(address.toString())),
                 ticker::nanoTime);
-        NettyTicketingClient client =
-                NettyTicketingClient.open(options.withOnConnection(this::note), runtime, this::settle);
+        NettyTicketingClient client = NettyTicketingClient.open(
+                options.withOnConnection(options.onConnection().andThen(this::note)), runtime, this::settle);
         clients.add(client);
         settle();
         return client;

@@ -111,6 +111,13 @@ class LocksTest {
     }
 
     @Test
+    void aGrantThatCameDuringALongPauseCountsFromTheEndOfItsWait() {
+        var paused = locks.acquireAsync("k", ofSeconds(10), LEASE);
+        answerAfter(ofSeconds(60), new AcquireOutcome.Granted(1));
+        assertThat(paused.resultNow().isHeld()).isFalse();
+    }
+
+    @Test
     void aGrantAfterAnInterruptionIsReleased() {
         client.meanwhile = Thread.currentThread()::interrupt;
         assertThatThrownBy(() -> locks.acquire("k", LEASE, LEASE)).isInstanceOf(InterruptedException.class);
