@@ -8,11 +8,13 @@ import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import java.time.InstantSource;
+import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +28,8 @@ public final class AuditTrail implements AutoCloseable {
     private final String run;
     private final Consumer<Problem> problems;
     private final Map<Long, Followed> followed = new HashMap<>();
+    /** Outcomes that found no room; few, since no request is followed whose beginning found none. */
+    private final Queue<AuditLine> unwritten = new ArrayDeque<>();
 
     /** A request that is not forgotten yet. */
     private static final class Followed {
@@ -68,6 +72,7 @@ public final class AuditTrail implements AutoCloseable {
      * @return empty when it stands on the disk; otherwise why it must not be sent
      */
     public Optional<Problem> begin(Target target, String node, RequestEntry entry, KeySet keys) {
+        var _ = writeOutcomes();
         AuditLine line = intent(target, node, entry, keys);
         Optional<Problem> problem = log.append(line);
         if (problem.isEmpty()) {
@@ -135,8 +140,21 @@ public final class AuditTrail implements AutoCloseable {
     private void write(Followed known, AuditOutcome outcome) {
         if (!outcome.equals(known.written)) {
             known.written = outcome;
-            log.append(known.intent.ended(clock.instant().toString(), outcome)).ifPresent(problems);
+            unwritten.add(known.intent.ended(clock.instant().toString(), outcome));
+            writeOutcomes().ifPresent(problems);
         }
+    }
+
+    /** Empty, or why some are left for the next time that anything is written. */
+    private Optional<Problem> writeOutcomes() {
+        while (!unwritten.isEmpty()) {
+            Optional<Problem> problem = log.append(unwritten.element());
+            if (problem.isPresent()) {
+                return problem;
+            }
+            unwritten.remove();
+        }
+        return Optional.empty();
     }
 
     /** Nothing is heard any more: what has no outcome by now is unknown. */
@@ -144,5 +162,6 @@ public final class AuditTrail implements AutoCloseable {
     public void close() {
         followed.values().forEach(known -> unknownUnlessWritten(known, AppProblem.of("audit.ended")));
         followed.clear();
+        var _ = writeOutcomes();
     }
 }

@@ -72,7 +72,7 @@ public final class SettingsKeeper implements AutoCloseable {
         return written;
     }
 
-    /** What could not be written is tried again with the next change. */
+    /** What could not be written is tried again with the next change, and at the end. */
     private void save() {
         Settings before;
         Settings after;
@@ -121,7 +121,8 @@ public final class SettingsKeeper implements AutoCloseable {
     /** Writes what is not yet written. */
     @Override
     public void close() {
-        if (write != null && write.cancel(false)) {
+        if (write != null && !disk.isShutdown()) {
+            write.cancel(false);
             disk.execute(this::save);
         }
         disk.close();

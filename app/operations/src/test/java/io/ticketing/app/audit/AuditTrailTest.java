@@ -123,11 +123,16 @@ class AuditTrailTest {
     }
 
     @Test
-    void anOutcomeThatCannotBeWrittenIsTold() {
+    void anOutcomeThatCannotBeWrittenIsToldAndWrittenWhenThereIsRoom() {
         begin();
         disk = Optional.of("The disk is full.");
         trail.follow(List.of(forced(new RequestStatus.Released(new After.Nobody()))));
 
         assertThat(problems).containsExactly("The disk is full.");
+
+        disk = Optional.empty();
+        trail.close();
+
+        assertThat(written).extracting(AuditLine::outcome).containsExactly("", "released");
     }
 }
