@@ -75,6 +75,11 @@ final class LockStateMachine extends BaseStateMachine {
     /** Before the leader's snapshot replaces the directory of ours. */
     @Override
     public void pause() {
+        try {
+            snapshots.flushIncoming();
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
         snapshots.awaitWriter();
         getLifeCycle().transition(LifeCycle.State.PAUSING);
         getLifeCycle().transition(LifeCycle.State.PAUSED);

@@ -4,7 +4,9 @@ import io.ticketing.file.WholeFile;
 import io.ticketing.server.replica.Replica;
 import io.ticketing.server.replica.SnapshotCodec;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -12,6 +14,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -38,6 +41,7 @@ final class Snapshots {
     private final Executor writer;
     private final LongSupplier nanoTime;
     private @Nullable Metadata metadata;
+    private volatile @Nullable Path incoming;
     private volatile @Nullable LogEntryProto members;
     /** The storage's own may be one that it has found on the disk before its digest was there. */
     private volatile @Nullable SingleFileSnapshotInfo latest;
@@ -57,6 +61,7 @@ final class Snapshots {
     void open(RaftStorage raftStorage) throws IOException {
         storage.init(raftStorage);
         metadata = new Metadata(raftStorage.getStorageDir().getCurrentDir().toPath());
+        incoming = raftStorage.getStorageDir().getTmpDir().toPath();
         WholeFile.tidy(storage.getSnapshotFile(0, 0).toPath().resolveSibling("."));
     }
 
@@ -161,6 +166,16 @@ final class Snapshots {
         }
     }
 
+    /** Ratis does not flush one that has come from the leader, and drops the log that it stands for. From any thread. */
+    void flushIncoming() throws IOException {
+        try (Stream<Path> files = Files.walk(Objects.requireNonNull(incoming))) {
+            for (SnapshotFile file :
+                    files.flatMap(path -> SnapshotFile.of(path).stream()).toList()) {
+                file.flush();
+            }
+        }
+    }
+
     /** The newest on the disk, or empty when there is none. One that was begun is given up. */
     Optional<Loaded> load() throws IOException {
         awaitWriter();
@@ -172,7 +187,7 @@ final class Snapshots {
 
     private Loaded read(SingleFileSnapshotInfo info) throws IOException {
         SnapshotFile file = new SnapshotFile(info.getFile().getPath(), info.getIndex());
-        // Ratis does not flush one that came from the leader, and drops the log that it stands for.
+        // One that came from the leader has just got this name.
         file.flush();
         return new Loaded(info.getTermIndex(), file.read(nanoTime.getAsLong()));
     }

@@ -116,9 +116,24 @@ final class RpcHandler {
         checkAddressee(request.getServerRequest());
         rules.beforeFollowing(request.getLeaderTerm());
         if (request.getSnapshotChunk().getRequestIndex() == 0) {
-            rules.beforeReceivingSnapshot();
+            beginReceiving(request);
         }
         return server.installSnapshot(request);
+    }
+
+    /** Under the monitor that Ratis receives under, and not for a deposed leader: the parts of its successor may be there. */
+    private void beginReceiving(InstallSnapshotRequestProto first) throws IOException {
+        RaftServer.Division division = divisionOf(first.getServerRequest());
+        synchronized (division) {
+            if (first.getLeaderTerm() >= division.getInfo().getCurrentTerm()) {
+                rules.beforeReceivingSnapshot();
+            }
+        }
+    }
+
+    /** Throws for a node of another cluster, whose terms mean nothing here. */
+    private RaftServer.Division divisionOf(RaftRpcRequestProto request) throws IOException {
+        return server.getDivision(RaftGroupId.valueOf(request.getRaftGroupId().getId()));
     }
 
     private StartLeaderElectionReplyProto standForElection(StartLeaderElectionRequestProto request) throws IOException {
@@ -129,10 +144,7 @@ final class RpcHandler {
 
     /** Ratis answers under any name, so that by a wrong address one node would count as two. */
     private void checkAddressee(RaftRpcRequestProto request) throws IOException {
-        // Throws for a node of another cluster, whose terms mean nothing here.
-        RaftPeerId self = server.getDivision(
-                        RaftGroupId.valueOf(request.getRaftGroupId().getId()))
-                .getId();
+        RaftPeerId self = divisionOf(request).getId();
         if (!request.getReplyId().equals(self.toByteString())) {
             throw new IOException(
                     "This is node " + self + ", not " + request.getReplyId().toStringUtf8() + ".");
