@@ -132,7 +132,7 @@ public final class TicketingServer implements AutoCloseable {
             try {
                 loopThread.join();
                 if (!closed.get()) {
-                    loop().ranOutOfMemory();
+                    loop().ranOutOfMemory(null);
                 }
             } catch (InterruptedException ending) {
                 Thread.currentThread().interrupt();
@@ -240,6 +240,7 @@ public final class TicketingServer implements AutoCloseable {
                 // Its table ends with it, and the loop that reads the table ends with the ports.
                 observerPort.sendFinalState();
             }
+            loop().dropReserve();
             ports.drain();
             ports.close();
             observerPort.close();

@@ -75,8 +75,8 @@ public final class ClusterLoop extends LockService {
         this.slot = slot;
         this.replica = replica;
         this.log = log;
-        this.deadline = new DeadlineTimer(thread, nanoTime, this::expire);
-        this.batchTimer = new DeadlineTimer(thread, nanoTime, this::flush);
+        this.deadline = new DeadlineTimer(this.thread, nanoTime, this::expire);
+        this.batchTimer = new DeadlineTimer(this.thread, nanoTime, this::flush);
     }
 
     @Override
@@ -367,7 +367,7 @@ public final class ClusterLoop extends LockService {
     @Override
     public void flush() {
         LeaderTerm current = term;
-        if (current != null) {
+        if (current != null && !isBroken()) {
             current.flush(nowNanos());
             batchTimer.armAt(current.flushAgainNanos());
             deadline.armAt(current.expiry().nextNanos());

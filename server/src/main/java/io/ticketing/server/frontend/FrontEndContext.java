@@ -32,8 +32,8 @@ public record FrontEndContext(
 
     /** A reset and the like are an everyday end, which the figures tell; anything else is a bug and is logged as one. */
     void closeAfter(Throwable cause, Channel channel) {
-        if (cause instanceof OutOfMemoryError) {
-            loop.ranOutOfMemory();
+        if (cause instanceof OutOfMemoryError exhausted) {
+            loop.ranOutOfMemory(exhausted);
         } else if (!(cause instanceof IOException)) {
             LOG.error("{}: connection closed after an unexpected failure", Ports.remoteOf(channel), cause);
         }

@@ -2,6 +2,7 @@ package io.ticketing.server.loop;
 
 import io.ticketing.server.config.ServerConfig;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The heap of this process, held against the keys that it may be given. Source: {@code docs/service.md}, memory.
@@ -17,8 +18,9 @@ public record HeapRoom(long bytes) {
     private static final long BYTES_A_KEY_IN_A_CLUSTER = 400;
 
     /** The last words of a server whose heap has run out. */
-    static String exhausted() {
-        return "The server has run out of memory and cannot go on. " + NEXT_MOVE;
+    static String exhausted(@Nullable OutOfMemoryError error) {
+        String which = error == null ? "" : " (" + error.getMessage() + ")";
+        return "The server has run out of memory" + which + " and cannot go on. " + NEXT_MOVE;
     }
 
     /** As it is now. */

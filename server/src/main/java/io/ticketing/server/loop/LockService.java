@@ -71,10 +71,26 @@ public abstract class LockService implements Executor {
         reserve = new byte[RESERVE_BYTES];
     }
 
-    /** The heap ran out on the loop, outside its tasks. The table may be half changed, and takes no command any more. From any thread. */
-    public final void ranOutOfMemory() {
+    /**
+     * Memory ran out on the loop, outside its tasks. The table may be half changed, so it {@linkplain #stop stops}. From any thread.
+     *
+     * @param error null if it is lost, with the loop's thread
+     */
+    public final void ranOutOfMemory(@Nullable OutOfMemoryError error) {
+        dropReserve();
+        if (broken.complete(HeapRoom.exhausted(error)) && error != null) {
+            execute(this::stop);
+        }
+    }
+
+    /** For a server that has ended. From any thread. */
+    public final void dropReserve() {
         reserve = null;
-        broken.complete(HeapRoom.exhausted());
+    }
+
+    /** Whether nothing that it has decided may leave any more. */
+    protected final boolean isBroken() {
+        return broken.isDone();
     }
 
     /** Completes, with a sentence for people, when the heap has run out on the loop. From any thread. */
@@ -104,7 +120,7 @@ public abstract class LockService implements Executor {
             try {
                 task.run();
             } catch (OutOfMemoryError exhausted) {
-                ranOutOfMemory();
+                ranOutOfMemory(exhausted);
             }
         }
     }
@@ -146,7 +162,8 @@ public abstract class LockService implements Executor {
      * replies are being written, as the return of a grant that could not be written does, is applied right after it.
      */
     public final void apply(Command command) {
-        if (broken.isDone()) {
+        if (isBroken()) {
+            decline(command);
             return;
         }
         arrived.add(command);

@@ -33,7 +33,7 @@ public final class LockLoop extends LockService {
     public LockLoop(LockLimits limits, LoopThread thread, LongSupplier nanoTime) {
         super(thread, nanoTime);
         this.table = new LockTable(limits, 0, effect -> publish(effect, appliedAtNanos));
-        this.deadline = new DeadlineTimer(thread, nanoTime, this::advance);
+        this.deadline = new DeadlineTimer(this.thread, nanoTime, this::advance);
     }
 
     /** Starts the sweep. */
@@ -43,6 +43,9 @@ public final class LockLoop extends LockService {
 
     @Override
     public void stop() {
+        if (stopped) {
+            return;
+        }
         stopped = true;
         table.forEachWaiting(this::decline);
         deadline.cancel();

@@ -83,6 +83,20 @@ class ClusterLoopTest {
         assertThat(node.told).singleElement().asString().endsWith("Busy");
     }
 
+    @Test
+    void aLeaderThatRanOutOfMemoryProposesNothingOfWhatItWasDecidingAndSendsItsClientsElsewhere() {
+        Bench node = Bench.leading();
+        node.loop.apply(node.acquire(node.client, "a", 0, 60));
+
+        node.loop.ranOutOfMemory(new OutOfMemoryError("Java heap space"));
+        node.loop.flush();
+        node.thread.runTasks();
+
+        assertThat(node.proposed).isEmpty();
+        assertThat(node.loop.isLeading()).isFalse();
+        assertThat(node.told).containsExactly("1 Stopping");
+    }
+
     // ---- becoming leader
 
     @Test

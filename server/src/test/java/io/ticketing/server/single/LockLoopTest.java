@@ -64,6 +64,22 @@ class LockLoopTest {
     }
 
     @Test
+    void soDoesOneThatRunsOutAtTheEndOfALease() {
+        acquire(firstConnection, 1, 0, 2);
+        loop.flush();
+        loop.watch(new LockWatcher() {
+            @Override
+            public void onCommand(Command command, long nowNanos) {
+                throw new OutOfMemoryError("Java heap space");
+            }
+        });
+
+        thread.advanceSeconds(3);
+
+        assertThat(loop.broken()).isDone();
+    }
+
+    @Test
     void aWaiterIsGrantedAtTheInstantOfExpiryWithoutAnyTraffic() {
         acquire(firstConnection, 1, 0, 2);
         acquire(secondConnection, 2, 60, 30);
