@@ -40,6 +40,9 @@ final class ObservedTable implements AutoCloseable {
     private static final long QUIET_MILLIS = 10;
     private static final long CATCH_UP_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    /** A command waits so many times longer while the server is heard and its table, which may have a million keys, is under way. */
+    private static final int PATIENCES_FOR_A_TABLE = 8;
+
     /** Longer than an election takes. */
     private static final long LEADER_PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -128,6 +131,9 @@ final class ObservedTable implements AutoCloseable {
     /** The keys as they stand, once they are known; empty, with a {@link #problem}, when they are not in time. */
     Optional<List<ObservedKey>> snapshot(long seconds) throws InterruptedException {
         await(seconds, () -> currentKeys().isPresent());
+        await(
+                PATIENCES_FOR_A_TABLE * seconds,
+                () -> currentKeys().isPresent() || !nodes().link().isReading());
         if (currentKeys().isEmpty() && problem.isEmpty()) {
             problem = "The server did not answer within " + seconds + " s.";
         }

@@ -46,9 +46,11 @@ class ObservedClusterTest {
     private final StringWriter err = new StringWriter();
     private final LinkNotices notices = new LinkNotices(new Printer(new PrintWriter(err), false));
     private long nowNanos = 1;
+    private long stepNanos;
 
     @AutoClose
-    private final ObservedTable observed = new ObservedTable(cluster(), ORDERS, this::observe, () -> nowNanos);
+    private final ObservedTable observed =
+            new ObservedTable(cluster(), ORDERS, this::observe, () -> nowNanos += stepNanos);
 
     private ObserverSession observe(HostPort node, ObserverSubscription first, Consumer<ObserverSignal> signals) {
         asked.put(node, first);
@@ -84,6 +86,19 @@ class ObservedClusterTest {
     private void answerWith(int slot, ObservedKey key) throws InterruptedException {
         await().until(() -> Objects.requireNonNull(asked.get(observer(slot))).keys());
         report(slot, Observations.snapshot(key));
+    }
+
+    @Test
+    void aTableThatIsUnderWayIsWaitedForLongerThanAServerThatSaysNothing() throws InterruptedException {
+        stepNanos = 1_000_000_000L;
+        assertThat(observed.snapshot(2)).isEmpty();
+        assertThat(nowNanos).isLessThan(10 * stepNanos);
+
+        join(1, leads(1, 1, 5));
+        long askedNanos = nowNanos;
+
+        assertThat(observed.snapshot(2)).isEmpty();
+        assertThat(nowNanos - askedNanos).isGreaterThan(16 * stepNanos);
     }
 
     @Test
