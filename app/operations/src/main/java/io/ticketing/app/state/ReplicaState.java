@@ -12,7 +12,7 @@ import java.util.List;
  * @param alike how many of them the leader has with the same token
  * @param lagging differences that may be lag alone
  * @param differing differences that are none of lag
- * @param rows what differs first, then the rest by key; a bounded number
+ * @param rows what differs first, then the rest, or a sample of it, by key; a bounded number
  * @param leftOut how many rows are not among them
  */
 public record ReplicaState(

@@ -9,7 +9,7 @@ public final class UnsignedText {
     /** 64 bits, unsigned, in decimal or in hex behind 0x; empty if it is no such number. */
     public static OptionalLong read(String text) {
         String typed = text.strip();
-        boolean isHex = typed.startsWith("0x") || typed.startsWith("0X");
+        boolean isHex = typed.matches("0[xX]\\p{XDigit}+");
         try {
             return OptionalLong.of(
                     isHex ? Long.parseUnsignedLong(typed.substring(2), 16) : Long.parseUnsignedLong(typed));

@@ -14,7 +14,7 @@ class UnsignedTextTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "0x", "-1", "1f", "18446744073709551616"})
+    @ValueSource(strings = {"", "0x", "0x+1", "-1", "1f", "18446744073709551616"})
     void anythingElseIsNoNumber(String typed) {
         assertThat(UnsignedText.read(typed)).isEmpty();
     }
