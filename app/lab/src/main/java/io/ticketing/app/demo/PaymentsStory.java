@@ -3,6 +3,7 @@ package io.ticketing.app.demo;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.ClientOptions;
+import io.ticketing.client.ConnectionState;
 import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.client.ReleaseRequest;
 import io.ticketing.client.TicketingClient;
@@ -61,7 +62,7 @@ public final class PaymentsStory implements AutoCloseable {
     public void playSecond() {
         takeOrders();
         if (second == HANGS_AT_SECOND) {
-            new Worker().take(SETTLE);
+            new Worker().hold(SETTLE);
         } else if (second == DIES_AT_SECOND) {
             dieWhileHolding();
         } else if (second == CYCLE_AT_SECOND) {
@@ -86,14 +87,14 @@ public final class PaymentsStory implements AutoCloseable {
     private void getStuck(int place) {
         Worker worker = new Worker();
         if (place == 0) {
-            worker.take(INVOICE);
+            worker.hold(INVOICE);
         }
         worker.waitFor(place % 10 == 5 ? INVOICE : SETTLE);
     }
 
     private void dieWhileHolding() {
         Worker dying = new Worker();
-        dying.take(REFUNDS);
+        dying.hold(REFUNDS);
         dying.client.close();
         for (int i = 0; i < 3; i++) {
             new Worker().waitFor(REFUNDS);
@@ -103,8 +104,8 @@ public final class PaymentsStory implements AutoCloseable {
     private void waitForEachOther() {
         Worker one = new Worker();
         Worker other = new Worker();
-        one.take("account:alice");
-        other.take("account:bob");
+        one.hold("account:alice");
+        other.hold("account:bob");
         one.waitFor("account:bob");
         other.waitFor("account:alice");
     }
@@ -117,22 +118,25 @@ public final class PaymentsStory implements AutoCloseable {
 
     /** A process with a connection and an owner of its own. */
     private final class Worker {
-        private final TicketingClient client = NettyTicketingClient.open(ClientOptions.to(server));
+        private final TicketingClient client;
         private final long owner = random.nextLong();
         private final List<ReleaseRequest> held = new CopyOnWriteArrayList<>();
 
+        /** Waits for its first attempt to connect, which on a busy machine may take longer than a request without a wait allows. */
         Worker() {
+            CompletableFuture<ConnectionState> attempted = new CompletableFuture<>();
+            client = NettyTicketingClient.open(ClientOptions.to(server).withOnConnection(state -> {
+                if (!(state instanceof ConnectionState.Connecting)) {
+                    attempted.complete(state);
+                }
+            }));
             clients.add(client);
+            var _ = attempted.join();
         }
 
         /** Whether the key was free. */
         boolean hold(String key) {
             return acquire(key, 0).join();
-        }
-
-        /** A key that is free; the wait is for the connection, which is new. */
-        void take(String key) {
-            var _ = acquire(key, WAIT_SECONDS).join();
         }
 
         void waitFor(String key) {
