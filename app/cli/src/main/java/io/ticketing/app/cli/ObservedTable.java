@@ -135,7 +135,10 @@ final class ObservedTable implements AutoCloseable {
                 PATIENCES_FOR_A_TABLE * seconds,
                 () -> currentKeys().isPresent() || !nodes().link().isReading());
         if (currentKeys().isEmpty() && problem.isEmpty()) {
-            problem = "The server did not answer within " + seconds + " s.";
+            problem = nodes().link().isReading()
+                    ? "The server answers, but its keys have not all come within "
+                            + (1 + PATIENCES_FOR_A_TABLE) * seconds + " s. Try again when it is less busy."
+                    : "The server did not answer within " + seconds + " s.";
         }
         return currentKeys().map(_ -> keys());
     }

@@ -89,16 +89,21 @@ class ObservedClusterTest {
     }
 
     @Test
-    void aTableThatIsUnderWayIsWaitedForLongerThanAServerThatSaysNothing() throws InterruptedException {
+    void aServerThatSaysNothingIsWaitedForAsLongAsWasAsked() throws InterruptedException {
         stepNanos = 1_000_000_000L;
         assertThat(observed.snapshot(2)).isEmpty();
         assertThat(nowNanos).isLessThan(10 * stepNanos);
+    }
 
+    @Test
+    void aTableThatIsUnderWayIsWaitedForLonger() throws InterruptedException {
+        stepNanos = 1_000_000_000L;
         join(1, leads(1, 1, 5));
         long askedNanos = nowNanos;
 
         assertThat(observed.snapshot(2)).isEmpty();
         assertThat(nowNanos - askedNanos).isGreaterThan(16 * stepNanos);
+        assertThat(observed.problem()).contains("have not all come within 18 s");
     }
 
     @Test
