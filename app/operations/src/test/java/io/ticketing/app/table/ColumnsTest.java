@@ -44,6 +44,12 @@ class ColumnsTest {
     }
 
     @Test
+    void keysThatCannotBeSeenAreShownEscaped() {
+        assertThat(KeyColumns.ALL.get("KEY").text(Observed.held("a\tb\u202E", 1, 40 * Observed.SECOND), 0))
+                .isEqualTo("a\\tb\\u{202E}");
+    }
+
+    @Test
     void aKeyInJsonHasTextsForNumbersOf64BitsAndTimesInUtc() {
         assertThat(KeyColumns.ALL.json(Observed.held("a", -1, 40 * Observed.SECOND), NOW, NameTable.EMPTY))
                 .containsEntry("key", "a")

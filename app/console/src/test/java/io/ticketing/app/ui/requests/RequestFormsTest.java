@@ -43,7 +43,7 @@ class RequestFormsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"-1", "18446744073709551616", "0x", "0x-1", "0x1FFFFFFFFFFFFFFFF", "ten", "1.5"})
+    @ValueSource(strings = {"-1", "18446744073709551616", "0x", "0x-1", "0x1FFFFFFFFFFFFFFFF", "ten", "1.5", "0x+1"})
     void anOwnerThatIsNoUnsignedNumberIsSaidToBeNone(String typed) {
         AcquireForm form = acquire("job", "0", "1", typed);
         assertThat(form.isOwnerRight()).isFalse();
