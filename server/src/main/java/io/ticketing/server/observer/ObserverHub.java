@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -216,9 +216,9 @@ final class ObserverHub {
             return;
         }
         askedForHistory = true;
-        ask(sampler.feed(), (batch, read) -> {
+        ask(sampler.feed(), reading -> {
             askedForHistory = false;
-            sampler.accept(batch, read.setClock(clock()).build());
+            sampler.accept(reading.batch(), reading.figures().build(), reading.newestEvent());
             askForHistory();
         });
     }
@@ -235,11 +235,11 @@ final class ObserverHub {
         }
         boolean frozen = onFinalStateSent != null;
         long askedEpoch = epoch;
-        ask(feed, (batch, read) -> {
+        ask(feed, reading -> {
             asked = false;
             // Otherwise it was read before the feed began anew, for a mirror that is no more.
             if (askedEpoch == epoch) {
-                serve(batch, read, frozen);
+                serve(reading.batch(), reading.figures(), frozen);
             }
         });
     }
@@ -252,13 +252,18 @@ final class ObserverHub {
         return limits;
     }
 
+    /** All of one instant of the lock loop, which the figures' clock tells. */
+    private record Reading(RowBatch batch, NodeFigures.Builder figures, long newestEvent) {}
+
     /** Reads on the lock loop, and answers on the observers'. */
-    private void ask(StateFeed from, BiConsumer<RowBatch, NodeFigures.Builder> answer) {
+    private void ask(StateFeed from, Consumer<Reading> answer) {
         lockLoop.execute(() -> {
             RowBatch batch = from.take();
-            NodeFigures.Builder read = figures.read().setChanges(batch.changes());
+            NodeFigures.Builder read =
+                    figures.read().setChanges(batch.changes()).setClock(clock());
+            long published = ring.published();
             try {
-                observersLoop.execute(() -> answer.accept(batch, withOwnFigures(read)));
+                observersLoop.execute(() -> answer.accept(new Reading(batch, withOwnFigures(read), published)));
             } catch (RejectedExecutionException _) {
                 // The port was closed while the state was read for it: nobody is left to be served.
             }

@@ -66,8 +66,12 @@ final class PastSampler {
         return nowNanos >= dueNanos;
     }
 
-    /** Takes what its feed has read at the time of these figures, and a sample if that was all. */
-    void accept(RowBatch batch, NodeFigures figures) {
+    /**
+     * Takes what its feed has read at the time of these figures, and a sample if that was all.
+     *
+     * @param newestEvent at that time. A reader would take a later wait for ended, since the sample's keys do not show it.
+     */
+    void accept(RowBatch batch, NodeFigures figures, long newestEvent) {
         mirror.apply(batch);
         isMirrorRecent =
                 batch.complete() && (!batch.isStale() || !batch.shards().isEmpty());
@@ -78,7 +82,7 @@ final class PastSampler {
                     limits.mostKeys());
         }
         if (batch.complete()) {
-            sample(figures);
+            sample(figures, newestEvent);
         }
     }
 
@@ -90,10 +94,10 @@ final class PastSampler {
         }
     }
 
-    private void sample(NodeFigures figures) {
+    private void sample(NodeFigures figures, long newestEvent) {
         dueNanos = figures.getClock().getMonotonicNanos() + EVERY_NANOS;
         if (!writer.isBehind()) {
-            writer.write(collect(figures, Math.ceilDiv(limits.perSecond(), 2)));
+            writer.write(collect(figures, newestEvent, Math.ceilDiv(limits.perSecond(), 2)));
         }
     }
 
@@ -101,17 +105,17 @@ final class PastSampler {
     void finish(Clock clock) {
         if (last != null) {
             keysDueNanos = 0;
-            writer.write(collect(last.toBuilder().setClock(clock).build(), ObserverHub.RING_EVENTS));
+            writer.write(collect(last.toBuilder().setClock(clock).build(), ring.published(), ObserverHub.RING_EVENTS));
         }
     }
 
-    private PastSample collect(NodeFigures figures, int mostEvents) {
+    private PastSample collect(NodeFigures figures, long newestEvent, int mostEvents) {
         long nowNanos = figures.getClock().getMonotonicNanos();
         boolean decides = PastSample.decides(figures);
         boolean tookOver = decides && (last == null || !PastSample.decides(last));
         last = figures;
         long firstWanted = nextEvent;
-        List<RingEntry> events = takeEvents(mostEvents);
+        List<RingEntry> events = takeEvents(newestEvent, mostEvents);
         long missed = nextEvent - firstWanted - events.size();
         if ((nowNanos < keysDueNanos || !isMirrorRecent) && !tookOver) {
             return new PastSample(figures, events, missed, null, List.of(), null);
@@ -129,8 +133,7 @@ final class PastSampler {
                 writer.takeWishForWhole() || tookOver ? all.toList() : null);
     }
 
-    private List<RingEntry> takeEvents(int most) {
-        long newest = ring.published();
+    private List<RingEntry> takeEvents(long newest, int most) {
         if (nextEvent < ring.oldest()) {
             // Overrun. The server needs its processors now, and a larger share of the events would tell no more.
             nextEvent = Math.max(ring.oldest(), newest - most / 50);

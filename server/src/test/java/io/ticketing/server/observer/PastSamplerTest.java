@@ -1,8 +1,10 @@
 package io.ticketing.server.observer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import com.google.protobuf.ByteString;
+import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.ObserverToken;
@@ -121,6 +123,29 @@ class PastSamplerTest {
                 .extracting(key -> Objects.requireNonNull(key.holder()).connection())
                 .containsExactly(1L, 0L);
         assertThat(deltas).flatMap(ObserverSignal.Delta::gone).containsExactly(Key.of("k"));
+    }
+
+    @Test
+    void aSampleIsOfTheInstantWhenItsKeysWereReadAndHasNoLaterEvent() throws IOException {
+        keep(Runnable::run);
+        hold(1);
+        bench.holdAnswers();
+        bench.pass(1);
+        long waitsSinceNanos = bench.loop.nowNanos();
+        bench.acquire(2, 2, 30, 30, "k0");
+        bench.pass(3);
+        bench.letAnswersArrive();
+        bench.pass(1);
+
+        assertThat(kept(ObserverSignal.Delta.class))
+                .filteredOn(delta -> !delta.changed().isEmpty())
+                .extracting(delta -> delta.changed().getFirst().waiters(), delta -> delta.asOfNanos() > waitsSinceNanos)
+                .containsExactly(tuple(0, false), tuple(1, true));
+        assertThat(kept(ObserverSignal.Events.class))
+                .flatMap(ObserverSignal.Events::events)
+                .filteredOn(event -> event.kind() == ObservedEvent.Kind.QUEUED)
+                .extracting(ObservedEvent::atNanos)
+                .containsExactly(waitsSinceNanos);
     }
 
     @Test
