@@ -9,7 +9,7 @@ final class SnapshotSchedule {
     static final long LOG_BYTES = 4L << 20;
     /** However small an entry is, Ratis takes as long to hand it over as the replica takes for so many bytes. */
     private static final long LEAST_ENTRY_BYTES = 1_024;
-    /** A byte of the log costs a node more than two of a snapshot, both when it is written and at a start. */
+    /** A start applies a log of half its snapshot's size, and what came while that was written. */
     static final int SNAPSHOT_PER_LOG = 2;
 
     private long logBytes;

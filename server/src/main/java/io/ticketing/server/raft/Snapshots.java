@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Snapshots of the replica as files, one for each, whole or not there at all. One at a time is written, beside the thread that applies
- * entries: a million holders take a second, in which nobody would be answered. Used on that thread unless a method says otherwise.
+ * entries: nobody would be answered while that one wrote a million holders. Used on that thread unless a method says otherwise.
  */
 final class Snapshots {
     private static final Logger LOG = LoggerFactory.getLogger(Snapshots.class);

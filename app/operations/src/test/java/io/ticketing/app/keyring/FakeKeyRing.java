@@ -20,7 +20,7 @@ public final class FakeKeyRing implements KeyRing {
     /** Why it does nothing; empty while all is well. */
     public volatile Optional<Problem> problem = Optional.empty();
 
-    /** A safe of this key ring and a file there, which costs nothing to open. */
+    /** A store of this key ring and a file there, which costs nothing to open. */
     public TokenStore tokenStore(Path file) {
         return new TokenStore(this, file(file));
     }
