@@ -171,6 +171,7 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
             case REFUSAL_REASON_TOO_MANY_OBSERVERS -> end = Problem.of("observer.many", message.getText());
             case REFUSAL_REASON_TOKEN -> refusal = unlessReworded(Problem.of("token.observer"), message);
             case REFUSAL_REASON_VERSION -> refusal = Problem.of("observer.version", message.getText());
+            case REFUSAL_REASON_NO_MEMORY -> refusal = Problem.of("observer.memory", message.getText());
             case REFUSAL_REASON_MALFORMED, REFUSAL_REASON_UNSPECIFIED, UNRECOGNIZED ->
                 refusal = Problem.verbatim(message.getText());
         }

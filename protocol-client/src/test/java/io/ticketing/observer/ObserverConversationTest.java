@@ -402,7 +402,14 @@ class ObserverConversationTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"TOKEN, true", "VERSION, true", "MALFORMED, true", "TOO_MANY_OBSERVERS, false", "STOPPING, false"})
+    @CsvSource({
+        "TOKEN, true",
+        "VERSION, true",
+        "NO_MEMORY, true",
+        "MALFORMED, true",
+        "TOO_MANY_OBSERVERS, false",
+        "STOPPING, false"
+    })
     void aRefusalIsFinalUnlessItIsForNow(String reason, boolean isFinal) {
         Conversation it = new Conversation();
         it.say(ObserverReply.newBuilder()

@@ -63,7 +63,7 @@ public final class TicketingServer implements AutoCloseable {
                 .<ServingMode>map(place -> new ClusterMode(place, config.limits(), thread, clocks))
                 .orElseGet(() -> new SingleMode(config.limits(), thread, clocks));
         figures = new FiguresSource(mode.loop(), new FrontEndFigures(), new RowCounts(), mode.facts());
-        observerPort = new ObserverPort(figures, clocks, config.observerToken(), tls);
+        observerPort = new ObserverPort(figures, clocks, HeapRoom.of(config), config.observerToken(), tls);
         metricsPort = config.metrics()
                 .map(_ -> new ServerReport(figures, observerPort::observerCount, mode::log, expiry, clocks, version()))
                 .map(report -> new MetricsPort(report, clocks));
@@ -90,7 +90,7 @@ public final class TicketingServer implements AutoCloseable {
             tls.ifPresent(open -> open.watch(expiry::logDue));
             FileHandles handles = FileHandles.ofThisProcess();
             handles.shortageFor(config.limits()).ifPresent(LOG::warn);
-            HeapRoom.ofThisProcess().shortageFor(config).ifPresent(LOG::warn);
+            HeapRoom.of(config).shortageToHold(config.limits().keys()).ifPresent(LOG::warn);
             ServerConfig fitted = config.withLimits(handles.fit(config.limits()));
             return new TicketingServer(fitted, tls, expiry, clocks).open(clocks, random);
         } catch (IOException unusable) {

@@ -27,8 +27,8 @@ public final class StartCheck {
         all.addAll(new CertificateCheck(config, wall).check());
         all.addAll(new PortsCheck(config).check());
         all.add(fileHandles());
-        HeapRoom.ofThisProcess()
-                .shortageFor(config)
+        HeapRoom.of(config)
+                .shortageToHold(config.limits().keys())
                 .ifPresent(shortage -> all.add(Checked.warning("memory", shortage)));
         config.settings().find(ServerSettings.HISTORY).map(StartCheck::history).ifPresent(all::add);
         config.cluster().ifPresent(cluster -> all.addAll(new NodeCheck(cluster).check()));

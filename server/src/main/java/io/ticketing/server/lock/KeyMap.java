@@ -26,19 +26,19 @@ public final class KeyMap<V> {
 
     /** The value of this key, or null. */
     public @Nullable V get(Key key) {
-        return shardOf(key).get(key);
+        return mapOf(key).get(key);
     }
 
     /** Returns the value before, or null. */
     public @Nullable V put(Key key, V value) {
-        V before = shardOf(key).put(key, value);
+        V before = mapOf(key).put(key, value);
         size += before == null ? 1 : 0;
         return before;
     }
 
     /** Returns the value before, or null. */
     public @Nullable V remove(Key key) {
-        V before = shardOf(key).remove(key);
+        V before = mapOf(key).remove(key);
         size -= before == null ? 0 : 1;
         return before;
     }
@@ -53,6 +53,11 @@ public final class KeyMap<V> {
         return List.copyOf(shards.get(shard).keySet());
     }
 
+    /** Of one shard, in no order; the map must not change meanwhile. */
+    public Stream<V> values(int shard) {
+        return shards.get(shard).values().stream();
+    }
+
     /** In no order; the map must not change meanwhile. */
     public Stream<V> values() {
         return shards.stream().flatMap(shard -> shard.values().stream());
@@ -63,7 +68,12 @@ public final class KeyMap<V> {
         shards.forEach(shard -> shard.forEach(visitor));
     }
 
-    private Map<Key, V> shardOf(Key key) {
-        return shards.get(KeyHash.bucketOf(key, IGNORED_LAST_BYTES, SHARDS));
+    /** The shard that this key is in, or would be. */
+    public static int shardOf(Key key) {
+        return KeyHash.bucketOf(key, IGNORED_LAST_BYTES, SHARDS);
+    }
+
+    private Map<Key, V> mapOf(Key key) {
+        return shards.get(shardOf(key));
     }
 }

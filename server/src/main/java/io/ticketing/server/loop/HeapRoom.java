@@ -8,14 +8,20 @@ import org.jspecify.annotations.Nullable;
  * The heap of this process, held against the keys that it may be given. Source: {@code docs/service.md}, memory.
  *
  * @param bytes the most that Java will take
+ * @param isNode whether the server is one of a cluster
  */
-public record HeapRoom(long bytes) {
-    private static final String NEXT_MOVE = "Give Java more, as with JAVA_TOOL_OPTIONS=-Xmx2g, or lower limits.keys.";
+public record HeapRoom(long bytes, boolean isNode) {
+    private static final String MORE_HEAP = "Give Java more, as with JAVA_TOOL_OPTIONS=-Xmx2g";
+    private static final String NEXT_MOVE = MORE_HEAP + ", or lower limits.keys.";
 
     /** For short keys, without observers. */
     private static final long BYTES_A_KEY = 250;
     /** A leader has its table beside its replica. */
     private static final long BYTES_A_KEY_IN_A_CLUSTER = 400;
+    /** The copy of the table that all observers of keys share, with its index by holder. */
+    private static final long BYTES_AN_OBSERVED_KEY = 300;
+    /** To know which keys an observer has been sent. */
+    private static final long BYTES_A_SENT_KEY = 45;
 
     /** The last words of a server whose heap has run out. */
     static String exhausted(@Nullable OutOfMemoryError error) {
@@ -23,18 +29,36 @@ public record HeapRoom(long bytes) {
         return "The server has run out of memory" + which + " and cannot go on. " + NEXT_MOVE;
     }
 
-    /** As it is now. */
-    public static HeapRoom ofThisProcess() {
-        return new HeapRoom(Runtime.getRuntime().maxMemory());
+    /** For a server with this configuration in this process. */
+    public static HeapRoom of(ServerConfig config) {
+        return new HeapRoom(Runtime.getRuntime().maxMemory(), config.cluster().isPresent());
     }
 
     /** A sentence for people, if it cannot hold as many keys as the limit allows. */
-    public Optional<String> shortageFor(ServerConfig config) {
-        int keys = config.limits().keys();
-        long needed = keys * (config.cluster().isPresent() ? BYTES_A_KEY_IN_A_CLUSTER : BYTES_A_KEY);
+    public Optional<String> shortageToHold(int allowedKeys) {
+        long needed = allowedKeys * bytesAKey();
         return bytes >= needed
                 ? Optional.empty()
-                : Optional.of("The heap has " + (bytes >> 20) + " MiB, and the " + keys + " keys that are allowed need "
-                        + (needed >> 20) + " MiB or more; a server that runs out of memory stops. " + NEXT_MOVE);
+                : Optional.of("The heap has " + (bytes >> 20) + " MiB, and the " + allowedKeys
+                        + " keys that are allowed need " + (needed >> 20)
+                        + " MiB or more; a server that runs out of memory stops. " + NEXT_MOVE);
+    }
+
+    /**
+     * A sentence for people, if it cannot show so many keys to observers as well as hold them.
+     *
+     * @param sentKeys how many of them the observers have been sent, all added up
+     */
+    public Optional<String> shortageToShow(int keys, long sentKeys) {
+        long needed = keys * (bytesAKey() + BYTES_AN_OBSERVED_KEY) + sentKeys * BYTES_A_SENT_KEY;
+        return bytes >= needed
+                ? Optional.empty()
+                : Optional.of("To show its " + keys + " keys the server would need " + Math.ceilDiv(needed, 1 << 20)
+                        + " MiB of heap, and it has " + (bytes >> 20) + " MiB. Its locks are not affected. "
+                        + MORE_HEAP + ".");
+    }
+
+    private long bytesAKey() {
+        return isNode ? BYTES_A_KEY_IN_A_CLUSTER : BYTES_A_KEY;
     }
 }

@@ -13,6 +13,7 @@ final class Mirror {
     /** Made when it is first needed, which spares a first table its cost. */
     private @Nullable KeysByHolder byHolder;
 
+    private int shardsRead;
     private boolean complete;
     private int keysInAll;
     private long changes;
@@ -37,6 +38,9 @@ final class Mirror {
         batch.gone().forEach(this::remove);
         batch.rows().forEach(this::put);
         batch.closed().forEach(connection -> holderChanged(byHolder().ofConnection(connection)));
+        if (!batch.shards().isEmpty()) {
+            shardsRead = Math.max(shardsRead, batch.shards().getLast() + 1);
+        }
         complete |= batch.complete();
         keysInAll = batch.keysInAll();
         changes = batch.changes();
@@ -86,12 +90,18 @@ final class Mirror {
     void clear() {
         rows = new KeyMap<>();
         byHolder = null;
+        shardsRead = 0;
         complete = false;
     }
 
     /** Whether all of the table has been read once; since then it follows. */
     boolean isComplete() {
         return complete;
+    }
+
+    /** The shards below this one have been read, and follow. */
+    int shardsRead() {
+        return shardsRead;
     }
 
     @Nullable
@@ -101,6 +111,10 @@ final class Mirror {
 
     Stream<KeySnapshot> rows() {
         return rows.values();
+    }
+
+    Stream<KeySnapshot> rows(int shard) {
+        return rows.values(shard);
     }
 
     int keysInAll() {

@@ -164,16 +164,24 @@ final class ObserverConnection extends SimpleChannelInboundHandler<ObserverReque
         end(context, reason, sentence);
     }
 
-    /** Tells a welcomed observer that the server stops, so that it comes back instead of wondering. */
+    /** Tells a welcomed observer why it is served no more, so that it knows whether to come back. */
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
-        if (event == ServerStops.EVENT && welcomed && !ended) {
+        if (!welcomed || ended) {
+            return;
+        }
+        if (event instanceof NoMemory(String sentence)) {
+            refuse(context, RefusalReason.REFUSAL_REASON_NO_MEMORY, sentence);
+        } else if (event == ServerStops.EVENT) {
             end(
                     context,
                     RefusalReason.REFUSAL_REASON_STOPPING,
                     Problem.of("closed.stopping").toString());
         }
     }
+
+    /** Fired on a connection whose keys the heap has no room for. */
+    record NoMemory(String sentence) {}
 
     /** Fired on each connection when the port closes. */
     enum ServerStops {

@@ -9,13 +9,16 @@ import io.ticketing.observer.proto.Subscribe;
 import io.ticketing.observer.proto.WatchQueues;
 import io.ticketing.protocol.Key;
 import io.ticketing.server.loop.Clocks;
+import io.ticketing.server.loop.HeapRoom;
 import io.ticketing.server.loop.LockService;
 import io.ticketing.server.past.PastLimits;
 import io.ticketing.server.past.ServerPast;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -45,6 +48,7 @@ final class ObserverHub {
     private final LockService lockLoop;
     private final Clocks clocks;
     private final FiguresSource figures;
+    private final HeapRoom heap;
     private final EventRing ring;
     private final ConnectionNames names = new ConnectionNames();
     private final StateFeed feed;
@@ -64,11 +68,18 @@ final class ObserverHub {
     private @Nullable Runnable onFinalStateSent;
     private @Nullable PastSampler past;
 
-    ObserverHub(Executor observersLoop, LockService lockLoop, Clocks clocks, FiguresSource figures, int ringEvents) {
+    ObserverHub(
+            Executor observersLoop,
+            LockService lockLoop,
+            Clocks clocks,
+            FiguresSource figures,
+            HeapRoom heap,
+            int ringEvents) {
         this.observersLoop = observersLoop;
         this.lockLoop = lockLoop;
         this.clocks = clocks;
         this.figures = figures;
+        this.heap = heap;
         this.ring = new EventRing(ringEvents);
         this.feed = new StateFeed(lockLoop);
     }
@@ -160,7 +171,6 @@ final class ObserverHub {
     }
 
     void welcome(Channel channel) {
-
         if (subscribers.isEmpty()) {
             servedNanos = lockLoop.nowNanos();
         }
@@ -273,17 +283,36 @@ final class ObserverHub {
     private void serve(RowBatch batch, NodeFigures.Builder read, boolean frozen) {
         servedNanos = lockLoop.nowNanos();
         mirror.apply(batch);
+        refuseBeyondHeap(batch.keysInAll());
+        if (!batch.complete()) {
+            // The lock loop reads the next while this one is sent.
+            askForSubscribers();
+        }
         if (!frozen) {
             sendFigures(read, servedNanos);
         }
         EventRound events = areEventsDue ? nextEventRound() : null;
         areEventsDue = false;
         subscribers.values().forEach(subscriber -> subscriber.tick(events, servedNanos, HEARTBEAT_NANOS * 3 / 4));
-        if (!batch.complete()) {
-            askForSubscribers();
-        } else if (frozen && !batch.isStale()) {
+        if (frozen && batch.complete() && !batch.isStale()) {
             subscribers.values().forEach(subscriber -> subscriber.confirmFinalState(read));
             reportFinalStateSent();
+        }
+    }
+
+    /** To look at a server must not end it. Those who came first stay. */
+    private void refuseBeyondHeap(int keys) {
+        long sentKeys = 0;
+        for (Channel channel : List.copyOf(subscribers.keySet())) {
+            StateStream state = Objects.requireNonNull(subscribers.get(channel)).state;
+            long withIt = sentKeys + state.sentKeysOf(keys);
+            Optional<String> shortage = state.isSubscribed() ? heap.shortageToShow(keys, withIt) : Optional.empty();
+            if (shortage.isPresent()) {
+                leave(channel);
+                channel.pipeline().fireUserEventTriggered(new ObserverConnection.NoMemory(shortage.get()));
+            } else {
+                sentKeys = withIt;
+            }
         }
     }
 

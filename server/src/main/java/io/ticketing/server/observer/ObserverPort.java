@@ -11,6 +11,7 @@ import io.ticketing.observer.proto.ObserverRequest;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.server.loop.Clocks;
+import io.ticketing.server.loop.HeapRoom;
 import io.ticketing.server.net.Ports;
 import io.ticketing.server.net.RateLimitedLog;
 import io.ticketing.server.net.ServerTls;
@@ -57,8 +58,9 @@ public final class ObserverPort implements AutoCloseable {
     private final ChannelGroup channels = ports.connections();
 
     /** A port that is not open yet. */
-    public ObserverPort(FiguresSource figures, Clocks clocks, ObserverToken token, Optional<ServerTls> tls) {
-        this.hub = new ObserverHub(thread, figures.loop(), clocks, figures, ObserverHub.RING_EVENTS);
+    public ObserverPort(
+            FiguresSource figures, Clocks clocks, HeapRoom heap, ObserverToken token, Optional<ServerTls> tls) {
+        this.hub = new ObserverHub(thread, figures.loop(), clocks, figures, heap, ObserverHub.RING_EVENTS);
         this.token = token;
         this.tls = tls;
         this.log = new RateLimitedLog(LoggerFactory.getLogger(ObserverPort.class), clocks.nanoTime());

@@ -30,6 +30,10 @@ final class Selection {
         return firstCount > 0;
     }
 
+    boolean isAll() {
+        return !isWindow() && prefix.length == 0 && !contendedOnly && !expiredOnly;
+    }
+
     boolean passes(KeySnapshot row, long nowNanos) {
         return startsWith(row.key(), prefix)
                 && (!contendedOnly || row.view().waiters() > 0)

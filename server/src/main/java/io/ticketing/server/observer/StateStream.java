@@ -8,6 +8,7 @@ import io.ticketing.observer.proto.ObserverReply;
 import io.ticketing.observer.proto.SnapshotPart;
 import io.ticketing.observer.proto.StateFilter;
 import io.ticketing.protocol.Key;
+import io.ticketing.server.lock.KeyMap;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -18,7 +19,8 @@ import java.util.function.Supplier;
 /**
  * One subscriber's key state: a snapshot in parts, then deltas. Keys that changed wait in a set, each once, for as long as
  * the subscriber does not read, and only while they are in the table or on the subscriber's screen; so a slow one costs a
- * bounded set and sees the newest state when it comes back.
+ * bounded set and sees the newest state when it comes back. The snapshot is taken shard by shard, as far as the mirror has been read:
+ * the subscriber takes the first keys of a large table while the last are still being read for it.
  */
 final class StateStream {
     private static final int FRAME_KEYS = 1_000;
@@ -34,7 +36,10 @@ final class StateStream {
     private final Supplier<Clock> clock;
     private final LinkedHashSet<Key> pending = new LinkedHashSet<>();
     private final Set<Key> shown = new HashSet<>();
+    /** Taken from the shards below {@link #nextShard}, and not yet sent. */
     private final ArrayDeque<Key> snapshot = new ArrayDeque<>();
+
+    private int nextShard;
     private Selection selection = new Selection(StateFilter.getDefaultInstance());
     private Map<Key, Integer> watchedQueues = Map.of();
     private Set<Key> windowKeys = Set.of();
@@ -72,6 +77,7 @@ final class StateStream {
         snapshotRunning = false;
         windowDue = false;
         snapshot.clear();
+        nextShard = 0;
         shown.clear();
         pending.clear();
     }
@@ -87,13 +93,16 @@ final class StateStream {
 
     /** A key that came and went unseen is not worth a word, and not an entry; nor is one that the snapshot will have. */
     void changed(Key key) {
-        if (snapshotDue) {
+        if (!subscribed || snapshotDue) {
             return;
         }
         windowDue |= selection.isWindow();
+        if (snapshotRunning && KeyMap.shardOf(key) >= nextShard) {
+            return;
+        }
         if (mirror.find(key) == null && !shown.contains(key)) {
             pending.remove(key);
-        } else if (subscribed) {
+        } else {
             pending.add(key);
         }
     }
@@ -114,6 +123,11 @@ final class StateStream {
         return snapshotDue || snapshotRunning;
     }
 
+    /** How many keys of a table of this size it is sent: with a filter as many as have passed, since few do as a rule. */
+    int sentKeysOf(int keysInAll) {
+        return subscribed && selection.isAll() ? keysInAll : shown.size();
+    }
+
     /** Keys that wait to be sent. */
     int pendingCount() {
         return pending.size();
@@ -130,7 +144,7 @@ final class StateStream {
 
     /** Sends what is due, as far as the subscriber reads. True if something was sent. */
     boolean send(long nowNanos) {
-        if (!subscribed || !mirror.isComplete()) {
+        if (!subscribed || (selection.isWindow() && !mirror.isComplete())) {
             return false;
         }
         if (snapshotDue) {
@@ -146,10 +160,6 @@ final class StateStream {
         if (selection.isWindow()) {
             chooseWindow(nowNanos);
         }
-        mirror.rows()
-                .filter(row -> belongs(row, nowNanos))
-                .map(KeySnapshot::key)
-                .forEach(snapshot::add);
     }
 
     private boolean belongs(KeySnapshot row, long nowNanos) {
@@ -159,11 +169,22 @@ final class StateStream {
 
     private boolean sendSnapshot(long nowNanos) {
         int frames = 0;
-        while (snapshotRunning && frames < FRAMES_A_TICK && channel.isWritable()) {
+        while (snapshotRunning && frames < FRAMES_A_TICK && channel.isWritable() && fillPart(nowNanos)) {
             sendPart(nowNanos);
             frames++;
         }
         return frames > 0;
+    }
+
+    /** Whether the next part can go: it is full and not the last, or there is no more to come. */
+    private boolean fillPart(long nowNanos) {
+        while (snapshot.size() <= FRAME_KEYS && nextShard < mirror.shardsRead()) {
+            mirror.rows(nextShard++)
+                    .filter(row -> belongs(row, nowNanos))
+                    .map(KeySnapshot::key)
+                    .forEach(snapshot::add);
+        }
+        return snapshot.size() > FRAME_KEYS || mirror.isComplete();
     }
 
     private void sendPart(long nowNanos) {

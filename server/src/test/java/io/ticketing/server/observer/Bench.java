@@ -13,6 +13,7 @@ import io.ticketing.server.lock.Requester;
 import io.ticketing.server.loop.Clocks;
 import io.ticketing.server.loop.ConnectionInfo;
 import io.ticketing.server.loop.FrontEndFigures;
+import io.ticketing.server.loop.HeapRoom;
 import io.ticketing.server.loop.ManualLoopThread;
 import io.ticketing.server.loop.NotServed;
 import io.ticketing.server.loop.ReplySink;
@@ -50,6 +51,10 @@ final class Bench implements AutoCloseable {
     }
 
     Bench(int ringEvents, ObserverToken token) {
+        this(ringEvents, token, Long.MAX_VALUE);
+    }
+
+    Bench(int ringEvents, ObserverToken token, long heapBytes) {
         this.token = token;
         this.loop = new LockLoop(new LockLimits(100, 1_000, 1_000_000, 100, 100), time, time);
         RowCounts rows = new RowCounts();
@@ -59,6 +64,7 @@ final class Bench implements AutoCloseable {
                 loop,
                 clocks,
                 new FiguresSource(loop, new FrontEndFigures(), rows, NodeFacts.SINGLE),
+                new HeapRoom(heapBytes, false),
                 ringEvents);
         loop.execute(() -> loop.watch(rows));
         loop.start();
@@ -94,6 +100,13 @@ final class Bench implements AutoCloseable {
     /** The observers' loop takes nothing any more. */
     void closePort() {
         portClosed = true;
+    }
+
+    /** What was under way arrives, and what is read after it stays under way. */
+    void letOneAnswerArrive() {
+        letAnswersArrive();
+        holdAnswers();
+        time.runTasks();
     }
 
     /** What was under way arrives. */

@@ -10,6 +10,9 @@ import io.ticketing.observer.proto.Row;
 import io.ticketing.observer.proto.StateFilter;
 import io.ticketing.observer.proto.Subscribe;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -156,6 +159,52 @@ class StateStreamTest {
 
         assertThat(observer.snapshots).isEqualTo(1);
         assertThat(observer.keys).hasSize(3 * StateFeed.SLICE_KEYS + 1);
+    }
+
+    @Test
+    void theFirstKeysOfABigTableAreSentWhileTheLastAreStillBeingRead() {
+        for (int i = 0; i < 3 * StateFeed.SLICE_KEYS; i++) {
+            bench.hold(i, 30, "key-" + i);
+        }
+        observer.subscribe(StateFilter.newBuilder());
+        bench.holdAnswers();
+        bench.tick();
+
+        bench.letOneAnswerArrive();
+        observer.read();
+
+        assertThat(observer.keys).isNotEmpty();
+        assertThat(observer.snapshots).isZero();
+    }
+
+    @Test
+    void keysThatComeGoAndChangeWhileTheSnapshotIsUnderWayAreShownAsTheyAre() {
+        Map<String, Long> tokens = new TreeMap<>();
+        for (int i = 0; i < 5 * StateFeed.SLICE_KEYS; i++) {
+            tokens.put(i + "-key", bench.hold(1, 30, i + "-key"));
+        }
+        observer.subscribe(StateFilter.newBuilder());
+        bench.holdAnswers();
+        bench.tick();
+
+        for (int slice = 0; slice < 4; slice++) {
+            bench.letOneAnswerArrive();
+            for (int i = 200 * slice; i < 200 * (slice + 1); i++) {
+                bench.release(Objects.requireNonNull(tokens.remove(i + "-key")), i + "-key");
+                String next = i + (i % 2 == 0 ? "-key" : "-new");
+                tokens.put(next, bench.hold(1, 30, next));
+            }
+        }
+        observer.read();
+        assertThat(observer.snapshots).isZero();
+        bench.letAnswersArrive();
+        settle();
+
+        Map<String, Long> shown = new TreeMap<>();
+        observer.keys.forEach(
+                (key, state) -> shown.put(key.text(), state.getHolder().getFencingToken()));
+        assertThat(shown).isEqualTo(tokens);
+        assertThat(observer.snapshots).isEqualTo(1);
     }
 
     @Test

@@ -1,0 +1,93 @@
+package io.ticketing.server.observer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.observer.ObserverToken;
+import io.ticketing.observer.proto.EventFilter;
+import io.ticketing.observer.proto.RefusalReason;
+import io.ticketing.observer.proto.StateFilter;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/** To look at a server must not end it. */
+class SmallHeapTest {
+    /** Room to show 100 keys to one observer, and not to two. */
+    private static final long HEAP_BYTES = 60_000;
+
+    @AutoClose
+    private final Bench bench = new Bench(ObserverHub.RING_EVENTS, ObserverToken.NONE, HEAP_BYTES);
+
+    @Test
+    void aTableThatCannotBeShownIsRefusedBeforeAKeyIsSent() {
+        hold(0, 200);
+
+        Observer observer = observing(StateFilter.newBuilder());
+
+        assertRefused(observer);
+        assertThat(observer.keys).isEmpty();
+    }
+
+    @Test
+    void anObserverIsRefusedWhenTheTableOutgrowsTheRoomAndServedAgainWhenItHasShrunk() {
+        hold(0, 100);
+        Observer first = observing(StateFilter.newBuilder());
+        assertThat(first.keys).hasSize(100);
+
+        long token = bench.hold(1, 60, "one-too-many");
+        bench.tick();
+        assertRefused(first);
+
+        bench.release(token, "one-too-many");
+        assertThat(observing(StateFilter.newBuilder()).keys).hasSize(100);
+    }
+
+    @Test
+    void whoCameFirstStaysAndWhoWantsFewKeysStillGetsIn() {
+        hold(0, 100);
+        Observer first = observing(StateFilter.newBuilder());
+
+        assertRefused(observing(StateFilter.newBuilder()));
+        Observer ofFew = observing(StateFilter.newBuilder().setFirstCount(3));
+        bench.pass(1);
+
+        assertThat(ofFew.keys).hasSize(3);
+        assertThat(ofFew.channel.isOpen()).isTrue();
+        assertThat(first.channel.isOpen()).isTrue();
+    }
+
+    @Test
+    void eventsNeedNoRoom() {
+        hold(0, 200);
+        Observer observer = bench.observer();
+        observer.subscribeToEvents(EventFilter.newBuilder());
+        bench.tick();
+
+        hold(200, 201);
+        bench.tick();
+        observer.read();
+
+        assertThat(observer.events).isNotEmpty();
+        assertThat(observer.channel.isOpen()).isTrue();
+    }
+
+    private void hold(int from, int until) {
+        for (int i = from; i < until; i++) {
+            bench.hold(1, 60, "key-" + i);
+        }
+    }
+
+    private Observer observing(StateFilter.Builder filter) {
+        Observer observer = bench.observer();
+        observer.subscribe(filter);
+        bench.tick();
+        observer.read();
+        return observer;
+    }
+
+    private static void assertRefused(Observer observer) {
+        observer.read();
+        assertThat(observer.replies.getLast().getRefused().getReason())
+                .isEqualTo(RefusalReason.REFUSAL_REASON_NO_MEMORY);
+        assertThat(observer.channel.isOpen()).isFalse();
+    }
+}
