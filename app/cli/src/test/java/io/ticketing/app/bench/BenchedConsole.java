@@ -45,7 +45,10 @@ record BenchedConsole(ConsoleWindow window, String client, String observer) {
                 System.exit(1);
             }
         });
-        ConsoleLauncher.launch(List.of("--settings=" + settings), new ConsoleSecrets(Tokens.NONE, Optional.empty()));
+        ConsoleSecrets none = new ConsoleSecrets(Tokens.NONE, Optional.empty());
+        if (!ConsoleLauncher.launch(List.of("--settings=" + settings), none)) {
+            throw new IOException("The display cannot be opened. Check DISPLAY, or install xvfb.");
+        }
     }
 
     /** Types the server's addresses. */
