@@ -55,7 +55,7 @@ public record HeapRoom(long bytes, boolean isNode) {
                 ? Optional.empty()
                 : Optional.of("To show its " + keys + " keys the server would need " + Math.ceilDiv(needed, 1 << 20)
                         + " MiB of heap, and it has " + (bytes >> 20) + " MiB. Its locks are not affected. "
-                        + MORE_HEAP + ".");
+                        + MORE_HEAP + ", or look at less: ticketing keys --contended.");
     }
 
     private long bytesAKey() {

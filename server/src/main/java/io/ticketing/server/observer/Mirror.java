@@ -37,7 +37,7 @@ final class Mirror {
         }
         batch.gone().forEach(this::remove);
         batch.rows().forEach(this::put);
-        batch.closed().forEach(connection -> holderChanged(byHolder().ofConnection(connection)));
+        connectionsClosed(batch.closed());
         if (!batch.shards().isEmpty()) {
             shardsRead = Math.max(shardsRead, batch.shards().getLast() + 1);
         }
@@ -68,6 +68,10 @@ final class Mirror {
         listener.changed(key, before != null);
     }
 
+    void connectionsClosed(Set<Long> connections) {
+        connections.forEach(connection -> holderChanged(byHolder().ofConnection(connection)));
+    }
+
     /** These {@link OwnerSeries} got or lost their connection, and with them what an earlier leader granted them. */
     void seriesChanged(Set<Long> series) {
         series.forEach(each -> holderChanged(byHolder().ofSeries(each)));
@@ -90,6 +94,11 @@ final class Mirror {
     void clear() {
         rows = new KeyMap<>();
         byHolder = null;
+        expectRereading();
+    }
+
+    /** Its rows stay and follow, but there may be others. */
+    void expectRereading() {
         shardsRead = 0;
         complete = false;
     }

@@ -58,6 +58,7 @@ final class ObserverHub {
     private boolean asked;
     private boolean askedForHistory;
     private boolean mirrors;
+    private boolean mirrorsAll;
     private boolean areEventsDue;
     private boolean queuesChanged;
     private boolean stopped;
@@ -99,7 +100,7 @@ final class ObserverHub {
         StateFeed itsFeed = past.feed();
         lockLoop.execute(() -> {
             lockLoop.watch(itsFeed);
-            itsFeed.activate();
+            itsFeed.activate(true);
         });
         askForHistory();
     }
@@ -112,14 +113,23 @@ final class ObserverHub {
         Objects.requireNonNull(past).writer().send(wanted, channel, lockLoop.nowNanos());
     }
 
+    /** Who watches contention alone, as alarms do, costs no copy of a million keys. */
     private void mirrorIfWanted() {
-        if (mirrors != subscribers.values().stream().anyMatch(subscriber -> subscriber.state.isSubscribed())) {
-            mirrors = !mirrors;
-            epoch++;
-            queuesChanged = true;
-            mirror.clear();
-            lockLoop.execute(mirrors ? feed::activate : feed::deactivate);
+        boolean any = subscribers.values().stream().anyMatch(subscriber -> subscriber.state.isSubscribed());
+        boolean all = subscribers.values().stream().anyMatch(subscriber -> subscriber.state.needsAllKeys());
+        if (any == mirrors && all == mirrorsAll) {
+            return;
         }
+        if (any == mirrors) {
+            mirror.expectRereading();
+        } else {
+            mirror.clear();
+        }
+        mirrors = any;
+        mirrorsAll = all;
+        epoch++;
+        queuesChanged = true;
+        lockLoop.execute(any ? () -> feed.activate(all) : feed::deactivate);
     }
 
     /** The table is frozen before the lock loop takes another task from here. {@code sent} runs once or more, when nobody lacks it. */
@@ -200,6 +210,7 @@ final class ObserverHub {
         if (subscriber != null) {
             subscriber.watchQueues(wanted);
             queuesChanged = true;
+            mirrorIfWanted();
         }
     }
 
@@ -247,9 +258,11 @@ final class ObserverHub {
         long askedEpoch = epoch;
         ask(feed, reading -> {
             asked = false;
-            // Otherwise it was read before the feed began anew, for a mirror that is no more.
             if (askedEpoch == epoch) {
                 serve(reading.batch(), reading.figures(), frozen);
+            } else {
+                // The feed has begun anew, and will tell all else again.
+                mirror.connectionsClosed(reading.batch().closed());
             }
         });
     }
@@ -306,7 +319,7 @@ final class ObserverHub {
         for (Channel channel : List.copyOf(subscribers.keySet())) {
             StateStream state = Objects.requireNonNull(subscribers.get(channel)).state;
             long withIt = sentKeys + state.sentKeysOf(keys);
-            Optional<String> shortage = state.isSubscribed() ? heap.shortageToShow(keys, withIt) : Optional.empty();
+            Optional<String> shortage = state.needsAllKeys() ? heap.shortageToShow(keys, withIt) : Optional.empty();
             if (shortage.isPresent()) {
                 leave(channel);
                 channel.pipeline().fireUserEventTriggered(new ObserverConnection.NoMemory(shortage.get()));

@@ -9,7 +9,7 @@ import java.util.Set;
  * What a feed has read since the last batch.
  *
  * @param rows keys that may have changed
- * @param gone keys that are not in the table
+ * @param gone keys that are not in the table, or no longer wanted
  * @param shards that were read anew: their keys that are not among the rows are gone too
  * @param closed connections that closed, whose held keys are to be shown so
  * @param complete whether nothing more was waiting, so that the mirror equals the table at this instant

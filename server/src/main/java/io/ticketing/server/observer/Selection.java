@@ -34,6 +34,10 @@ final class Selection {
         return !isWindow() && prefix.length == 0 && !contendedOnly && !expiredOnly;
     }
 
+    boolean isContendedOnly() {
+        return contendedOnly;
+    }
+
     boolean passes(KeySnapshot row, long nowNanos) {
         return startsWith(row.key(), prefix)
                 && (!contendedOnly || row.view().waiters() > 0)

@@ -44,7 +44,11 @@ final class StateFeed implements LockWatcher {
     private Set<Long> closed = new HashSet<>();
     private Map<Key, Integer> watchedQueues = Map.of();
     private boolean active;
-    private boolean contendedOnly;
+    /** Whether anybody wants keys without waiters. */
+    private boolean wantsAll;
+    /** Whether the table is beyond {@link #mostKeys}. */
+    private boolean isTooLarge;
+
     private long changes;
     private long notesLeft;
     private boolean hasLostTrack;
@@ -91,7 +95,7 @@ final class StateFeed implements LockWatcher {
     private void note(KeySet keys) {
         changes++;
         if (active && !hasLostTrack) {
-            hasLostTrack = contendedOnly || --notesLeft < 0 || dirty.size() >= MOST_DIRTY;
+            hasLostTrack = isTooLarge || --notesLeft < 0 || dirty.size() >= MOST_DIRTY;
             if (hasLostTrack) {
                 dirty.clear();
             } else {
@@ -122,9 +126,10 @@ final class StateFeed implements LockWatcher {
         }
     }
 
-    /** Begins to take notes; every key that is there now will be read once. */
-    void activate() {
+    /** Takes notes from now on; every key that is there will be read once, or every one that somebody waits for. */
+    void activate(boolean all) {
         active = true;
+        wantsAll = all;
         beginRereading();
     }
 
@@ -171,12 +176,12 @@ final class StateFeed implements LockWatcher {
     private void plan(int keyCount, long nowNanos) {
         notesLeft = Math.min(perSecond / 2, KeyMap.SHARDS + (long) NOTES_FOR_A_READ * keyCount);
         // A table that stays near the limit must not be read anew at each look.
-        boolean isTooLarge = keyCount > (contendedOnly ? mostKeys - mostKeys / 10 : mostKeys);
+        boolean isTooLargeNow = keyCount > (isTooLarge ? mostKeys - mostKeys / 10 : mostKeys);
         boolean isRereadDue = hasLostTrack
                 && !isRereading()
                 && nowNanos - rereadNanos >= TimeUnit.SECONDS.toNanos(1) / perSecond * rereadKeys;
-        if (isRereadDue || isTooLarge != contendedOnly) {
-            contendedOnly = isTooLarge;
+        if (isRereadDue || isTooLargeNow != isTooLarge) {
+            isTooLarge = isTooLargeNow;
             beginRereading();
         }
     }
@@ -194,18 +199,18 @@ final class StateFeed implements LockWatcher {
     }
 
     private List<Key> takeShard() {
-        List<Key> keys = contendedOnly
+        List<Key> keys = isTooLarge || !wantsAll
                 ? loop.state().contendedKeys(nextShard)
                 : loop.state().keys(nextShard);
-        int taken = contendedOnly ? Math.min(keys.size(), mostKeys - rereadKeys) : keys.size();
+        int taken = isTooLarge ? Math.min(keys.size(), mostKeys - rereadKeys) : keys.size();
         nextShard++;
         rereadKeys += taken;
         return keys.subList(0, taken);
     }
 
-    /** False if the key is not in the table. */
+    /** False if the key is not in the table, or not wanted. */
     private boolean read(Key key, Map<Key, KeySnapshot> rows, long nowNanos) {
-        Optional<KeyView> found = loop.state().view(key);
+        Optional<KeyView> found = loop.state().view(key).filter(view -> wantsAll || view.waiters() > 0);
         found.ifPresent(view -> rows.put(view.key(), row(view, nowNanos)));
         return found.isPresent();
     }

@@ -118,6 +118,11 @@ final class StateStream {
         return subscribed;
     }
 
+    /** Whether it may be due keys that nobody waits for. */
+    boolean needsAllKeys() {
+        return subscribed && (!selection.isContendedOnly() || !watchedQueues.isEmpty());
+    }
+
     /** Whether some of its snapshot is still to be sent. */
     boolean lacksSnapshot() {
         return snapshotDue || snapshotRunning;
@@ -144,7 +149,7 @@ final class StateStream {
 
     /** Sends what is due, as far as the subscriber reads. True if something was sent. */
     boolean send(long nowNanos) {
-        if (!subscribed || (selection.isWindow() && !mirror.isComplete())) {
+        if (!subscribed || (snapshotDue && selection.isWindow() && !mirror.isComplete())) {
             return false;
         }
         if (snapshotDue) {

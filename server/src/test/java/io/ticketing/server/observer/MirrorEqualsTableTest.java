@@ -63,6 +63,37 @@ class MirrorEqualsTableTest {
     }
 
     @Test
+    void soTheyAreForEachWhileAnotherObserverChangesWhatIsReadForBoth() {
+        Seeds.each(600, random -> {
+            StateFilter filter =
+                    filter(random).toBuilder().setContendedOnly(true).build();
+            StateFilter others = filter(random);
+            try (Bench bench = new Bench()) {
+                Observer observer = bench.observer();
+                observer.subscribe(filter.toBuilder());
+                Observer other = bench.observer();
+                other.subscribe(others.toBuilder());
+
+                for (Step step : steps(random)) {
+                    bench.holdAnswers();
+                    take(step, bench, observer);
+                    if (random.nextInt(4) == 0) {
+                        others = filter(random);
+                        other.subscribe(others.toBuilder());
+                        other.forget();
+                    }
+                    bench.letAnswersArrive();
+                }
+                quieten(bench, observer);
+                other.read();
+
+                assertThat(shown(observer)).isEqualTo(expected(bench, filter));
+                assertThat(shown(other)).isEqualTo(expected(bench, others));
+            }
+        });
+    }
+
+    @Test
     void everyEventIsSeenOrCountedAsMissed() {
         Seeds.each(300, random -> {
             try (Bench bench = new Bench(8, ObserverToken.NONE)) {

@@ -56,6 +56,20 @@ class SmallHeapTest {
     }
 
     @Test
+    void contendedKeysAreShownOfAnyTableAlsoWhileOthersAreRefused() {
+        hold(0, 200);
+        bench.acquire(2, 2, 60, 60, "key-7");
+        Observer observer = observing(StateFilter.newBuilder().setContendedOnly(true));
+
+        assertRefused(observing(StateFilter.newBuilder()));
+        bench.acquire(2, 3, 60, 60, "key-8");
+        bench.pass(0.1);
+        observer.read();
+
+        assertThat(observer.keyTexts()).containsExactly("key-7", "key-8");
+    }
+
+    @Test
     void eventsNeedNoRoom() {
         hold(0, 200);
         Observer observer = bench.observer();

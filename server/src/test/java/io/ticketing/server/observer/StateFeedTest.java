@@ -17,7 +17,7 @@ class StateFeedTest {
 
     private StateFeed watching(StateFeed feed) {
         bench.loop.watch(feed);
-        feed.activate();
+        feed.activate(true);
         return feed;
     }
 
@@ -41,7 +41,7 @@ class StateFeedTest {
     void aReplacedStateIsReadInSlicesAndOnlyItsDifferencesAreTold() {
         hold(0, 20_000);
         StateFeed feed = new StateFeed(bench.loop);
-        feed.activate();
+        feed.activate(true);
         catchUp(feed);
         changed.clear();
         bench.release(1, "k0");
@@ -52,6 +52,23 @@ class StateFeedTest {
         assertThat(catchUp(feed)).isLessThan(2 * StateFeed.SLICE_KEYS);
         assertThat(changed).containsExactlyInAnyOrder(Key.of("k0"), Key.of("new"));
         assertThat(mirror.find(Key.of("k0"))).isNull();
+    }
+
+    @Test
+    void keysThatNobodyWaitsForAreNotCopiedUnlessTheyAreWanted() {
+        hold(0, 100);
+        bench.acquire(2, 2, 60, 60, "k0");
+        StateFeed feed = watching(new StateFeed(bench.loop));
+        feed.activate(false);
+        catchUp(feed);
+        assertThat(mirror.rows().map(KeySnapshot::key)).containsExactly(Key.of("k0"));
+
+        bench.release(1, "k0");
+        bench.acquire(2, 3, 60, 60, "k1");
+        hold(100, 101);
+        catchUp(feed);
+
+        assertThat(mirror.rows().map(KeySnapshot::key)).containsExactly(Key.of("k1"));
     }
 
     @Test

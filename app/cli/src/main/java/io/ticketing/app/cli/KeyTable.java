@@ -39,7 +39,7 @@ final class KeyTable {
         table.fit(KEY, keys, KEY_COLUMNS, MOST_KEY_COLUMNS);
         table.addNames(keys, names, Integer.MAX_VALUE);
         out.line(table.header());
-        keys.forEach(key -> out.line(table.line(key, nowNanos)));
+        out.lines(keys.stream().map(key -> table.line(key, nowNanos)));
     }
 
     /**

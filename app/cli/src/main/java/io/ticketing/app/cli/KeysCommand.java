@@ -63,9 +63,7 @@ final class KeysCommand extends BaseCommand {
             return;
         }
         if (json) {
-            words().document(keys.stream()
-                    .map(key -> KeyColumns.ALL.json(key, now, names))
-                    .toList());
+            words().list(keys.stream().map(key -> KeyColumns.ALL.json(key, now, names)));
             return;
         }
         KeyTable.print(words(), keys, now.nowNanos(), names);

@@ -1,8 +1,10 @@
 package io.ticketing.app.cli;
 
 import java.io.PrintWriter;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
@@ -33,6 +35,12 @@ final class Printer {
         out.flush();
     }
 
+    /** Many lines, with one flush. */
+    void lines(Stream<String> lines) {
+        lines.forEachOrdered(line -> out.print(line + System.lineSeparator()));
+        out.flush();
+    }
+
     /** Whether the reader has gone, such as a closed pipe. */
     boolean isClosed() {
         return out.checkError();
@@ -49,6 +57,16 @@ final class Printer {
     void document(Object document) {
         out.println(JsonMapper.shared().writeValueAsString(document));
         out.flush();
+    }
+
+    /** A document that is a list, an element at a time: that of a million keys would take gigabytes. */
+    void list(Stream<?> elements) {
+        out.print('[');
+        for (Iterator<?> each = elements.iterator(); each.hasNext(); ) {
+            out.print(JsonMapper.shared().writeValueAsString(each.next()));
+            out.print(each.hasNext() ? "," : "");
+        }
+        line("]");
     }
 
     /** The components of a record, by their names. */

@@ -164,9 +164,7 @@ final class ReplayCommand extends BaseCommand {
                 .filter(key -> !key.differences().isEmpty())
                 .toList();
         if (json) {
-            words().document(keys.stream()
-                    .map(key -> ComparisonReport.json(then, key, names))
-                    .toList());
+            words().list(keys.stream().map(key -> ComparisonReport.json(then, key, names)));
         } else {
             ComparisonReport.print(words(), then, keys, names);
         }
@@ -248,9 +246,7 @@ final class ReplayCommand extends BaseCommand {
             return;
         }
         if (json) {
-            words().document(keys.stream()
-                    .map(key -> KeyColumns.ALL.json(key, then, names))
-                    .toList());
+            words().list(keys.stream().map(key -> KeyColumns.ALL.json(key, then, names)));
             return;
         }
         KeyTable.print(words(), keys, atNanos, names);
