@@ -22,7 +22,6 @@ public record ObservedHolder(
         long leaseEndsNanos,
         long grantedNanos,
         WireVersion wire) {
-
     /** What a server knows of a holder's client. */
     public enum Presence {
         /** Its connection is open. */

@@ -64,7 +64,6 @@ public final class PemFile {
      * @throws IOException if it cannot be read, is over 8 MiB or is cut off
      */
     public static PemFile read(Path file) throws IOException {
-
         try {
             return new PemFile(file, TextFile.bytes(file, LARGEST_BYTES));
         } catch (UnreadableText unreadable) {

@@ -63,7 +63,6 @@ public final class Bundles {
     }
 
     private static Pattern expression(String text) {
-
         StringBuilder expression = new StringBuilder();
         int at = 0;
         var places = PLACE.matcher(text);

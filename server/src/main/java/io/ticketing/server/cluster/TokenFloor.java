@@ -20,7 +20,6 @@ public interface TokenFloor {
      * nothing else.
      */
     static TokenFloor byTimeOfDay(Clocks clocks) {
-
         return highestInLog -> {
             long micros = 1_000 * clocks.since2026().toMillis();
             return Long.compareUnsigned(micros, highestInLog) > 0 ? micros : highestInLog;

@@ -29,7 +29,6 @@ public final class BindProblem {
     }
 
     private static String reason(HostPort address, String option, Throwable failure) {
-
         if (failure instanceof UnknownHostException || failure instanceof UnresolvedAddressException) {
             return "the host name " + address.host() + " is not known here; name an address of this machine with "
                     + option + ".";

@@ -60,7 +60,6 @@ final class TestServer implements AutoCloseable {
     }
 
     private static ServerConfig bothWires(LockLimits limits) {
-
         return new ServerConfig(
                 List.of(
                         new Listener(WireVersion.V0_3, TestPorts.next()),

@@ -49,7 +49,6 @@ abstract class ExampleFixture {
 
     @BeforeEach
     void furnishTheFolder() throws Exception {
-
         shell = new Shell(directory);
         shell.program("backup.sh", "test -n \"$TICKETING_FENCING_TOKEN\"");
         X509Bundle bundle = new CertificateBuilder()

@@ -85,7 +85,6 @@ public final class Drill {
     }
 
     private DrillResult underLoad(Load load, QueueProbe queue) throws IOException, InterruptedException {
-
         Injection injection;
         QueueProbe.Order order;
         long undoneNanos;

@@ -12,7 +12,6 @@ final class AddressReading {
 
     /** The address, or empty after a step that failed. */
     static Optional<HostPort> read(String text, DiagnosisBuilder diagnosis) {
-
         try {
             return usable(text, AddressText.toConnect(text, HostPort.DEFAULT), diagnosis);
         } catch (IllegalArgumentException unreadable) {
@@ -22,7 +21,6 @@ final class AddressReading {
     }
 
     private static Optional<HostPort> usable(String text, HostPort address, DiagnosisBuilder diagnosis) {
-
         boolean isBare = address.host().indexOf(':') >= 0 && !text.contains("[");
         if (isBare) {
             diagnosis.warned(

@@ -39,7 +39,6 @@ public final class Doctor {
     }
 
     private List<ExaminedServer> examineEach() throws InterruptedException {
-
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<ExaminedServer>> running = IntStream.range(
                             0, request.addresses().size())

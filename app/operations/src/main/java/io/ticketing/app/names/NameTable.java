@@ -24,7 +24,6 @@ public final class NameTable implements Names {
 
     /** Of these rows. */
     public NameTable(List<NameRow> rows) {
-
         for (NameRow row : rows) {
             if (!row.prefix().isEmpty()) {
                 byPrefix.putIfAbsent(row.prefix(), row.service());

@@ -68,7 +68,6 @@ public record ConnectForm(String address, String observer, String name) {
     }
 
     private static Optional<Problem> problemOf(List<HostPort> read) {
-
         Set<HostPort> seen = new HashSet<>();
         return read.stream()
                 .filter(one -> !seen.add(one))

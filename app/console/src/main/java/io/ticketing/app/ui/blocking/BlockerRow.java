@@ -18,7 +18,6 @@ import java.util.List;
  */
 record BlockerRow(
         Kind kind, int depth, Blocker blocker, Party party, Key key, int waiting, long causedNanos, long sinceNanos) {
-
     /** The last stands for the waiters of a key that have no line of their own. */
     enum Kind {
         HOLDER,

@@ -84,7 +84,6 @@ public final class ContentionViewModel {
 
     /** Takes the newest figures, if they answer what is wanted. */
     public void tick(long nowNanos) {
-
         InsightSnapshot next = insights.newest();
         boolean answers =
                 next.query().grouping() == grouping.get() && next.query().window() == window.get();

@@ -35,7 +35,6 @@ final class ArchivePane extends BorderPane {
     private final EmptyView empty = new EmptyView(MaterialDesignH.HARDDISK, texts, "disk.none");
 
     ArchivePane(ArchiveViewModel model, EventsViewModel events) {
-
         this.model = model;
         this.table = new EventTable(EventColumns.ARCHIVED, model.shown());
         table.setId("archive-table");

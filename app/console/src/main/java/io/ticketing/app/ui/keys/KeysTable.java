@@ -75,7 +75,6 @@ final class KeysTable extends LiveTable<KeyRow> {
         });
         getSelectionModel().selectedItemProperty().addListener((_, _, row) -> {
             if (!restoring && !restoreDue && !model.shown().isSwapping() && row != null) {
-
                 model.selectedKeyProperty().set(row.key());
             }
         });

@@ -154,7 +154,6 @@ public final class KeysViewModel {
 
     /** Takes what happened since the last frame. */
     public void accept(Frame frame) {
-
         ourTokens = frame.state().ourTokens();
         int cost = rows.cost(frame);
         if (cost == 0 && !frame.replaceAll()) {
@@ -253,7 +252,6 @@ public final class KeysViewModel {
     }
 
     private void ordered(List<KeyRow> order, int all, boolean isAfresh) {
-
         total.set(all);
         passing.set(order.size());
         shown.swap(next -> {

@@ -124,7 +124,6 @@ public final class ActivityCharts {
 
     /** With the markers. */
     public LineChart chart(Metric metric) {
-
         Instants now = situation.now();
 
         return new LineChart(

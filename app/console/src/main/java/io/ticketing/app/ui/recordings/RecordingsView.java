@@ -63,7 +63,6 @@ public final class RecordingsView extends VBox implements View {
     }
 
     private Node recording() {
-
         limit.setMinWidth(Region.USE_PREF_SIZE);
         record.setId("recordings-record");
         record.setMinWidth(Region.USE_PREF_SIZE);

@@ -28,7 +28,6 @@ public record Feature(
         Consumer<Frame> accept,
         LongConsumer tick,
         Supplier<List<Exportable>> exports) {
-
     /** What can be exported; a hidden view takes what is new just before, since it does not by itself. */
     Stream<Exportable> exportsAt(LongSupplier nanoTime) {
         return exports.get().stream().map(one -> one.after(() -> tick.accept(nanoTime.getAsLong())));

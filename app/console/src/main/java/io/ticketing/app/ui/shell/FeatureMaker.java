@@ -110,7 +110,6 @@ final class FeatureMaker {
     }
 
     private void addThoseOfThePresent(RecordingsViewModel recordings, NamesViewModel names, Runnable beginTour) {
-
         add("recordings", MaterialDesignR.RECORD_REC, new RecordingsView(recordings));
         ConnectView connect = new ConnectView(services.servers(), services.intents(), services.worker(), services.fx());
 

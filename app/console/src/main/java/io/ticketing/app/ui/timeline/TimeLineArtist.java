@@ -273,7 +273,6 @@ final class TimeLineArtist {
 
     /** What is drawn at this place. */
     Optional<Bar> at(double x, double y) {
-
         return model.lanes().bars().stream()
                 .filter(placed -> isInSight(placed.lane())
                         && y >= y(placed.lane())

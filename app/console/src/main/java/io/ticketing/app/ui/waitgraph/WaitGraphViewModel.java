@@ -87,7 +87,6 @@ public final class WaitGraphViewModel {
     /** Takes what is new. */
     @SuppressWarnings("ReferenceEquality") // An unchanged value is the same object, and a large one.
     public void tick(long nowNanos) {
-
         InsightSnapshot next = insights.newest();
         if (next == newest) {
             return;

@@ -68,7 +68,6 @@ class BlockingUiTest {
 
     @Test
     void theHeatMapThePictureAndTheCycleCanBeClicked() {
-
         open("waitgraph");
         robot.clickOn("#waits-picture");
         clickAt("#wait-picture", 300, 18);

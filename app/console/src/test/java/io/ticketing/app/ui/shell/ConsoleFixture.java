@@ -78,7 +78,6 @@ final class ConsoleFixture {
 
     /** On the JavaFX thread. */
     ConsoleFixture(Stage stage, Path settings, Settings.Theme theme, double width, double height) {
-
         AuditFile audit = new AuditFile(settings.resolveSibling("audit.jsonl"));
         AuditTrail trail = new AuditTrail(audit, InstantSource.system(), "operator", "run", _ -> {});
         archive = new DiskArchive(

@@ -74,7 +74,6 @@ class LearnUiTest {
 
     @Test
     void aRowLightsUpWhenItFiresAndAClickShowsItsEventsAlone(FxRobot robot) {
-
         console.connectAndAwaitKeys();
         robot.interact(() -> console.window.open("rows"));
         UiRobot.settle();
