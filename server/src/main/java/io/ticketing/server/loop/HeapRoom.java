@@ -11,8 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param isNode whether the server is one of a cluster
  */
 public record HeapRoom(long bytes, boolean isNode) {
-    private static final String MORE_HEAP = "Give Java more, as with JAVA_TOOL_OPTIONS=-Xmx2g";
-    private static final String NEXT_MOVE = MORE_HEAP + ", or lower limits.keys.";
+    private static final String NEXT_MOVE = "Give Java more, as with JAVA_TOOL_OPTIONS=-Xmx2g, or lower limits.keys.";
 
     /** For short keys, without observers. */
     private static final long BYTES_A_KEY = 250;
@@ -55,7 +54,8 @@ public record HeapRoom(long bytes, boolean isNode) {
                 ? Optional.empty()
                 : Optional.of("To show its " + keys + " keys the server would need " + Math.ceilDiv(needed, 1 << 20)
                         + " MiB of heap, and it has " + (bytes >> 20) + " MiB. Its locks are not affected. "
-                        + MORE_HEAP + ", or look at less: ticketing keys --contended.");
+                        + "Look at less, as with ticketing keys --contended, or give the server more at its next start: "
+                        + "JAVA_TOOL_OPTIONS=-Xmx2g.");
     }
 
     private long bytesAKey() {
