@@ -1,6 +1,7 @@
 package io.ticketing.server.loop;
 
 import io.ticketing.server.config.ServerConfig;
+import io.ticketing.server.config.ServerSettings;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -8,9 +9,10 @@ import org.jspecify.annotations.Nullable;
  * The heap of this process, held against the keys that it may be given. Source: {@code docs/service.md}, memory.
  *
  * @param bytes the most that Java will take
+ * @param historyBytes the most that the history takes of it
  * @param isNode whether the server is one of a cluster
  */
-public record HeapRoom(long bytes, boolean isNode) {
+public record HeapRoom(long bytes, long historyBytes, boolean isNode) {
     private static final String NEXT_MOVE = "Give Java more, as with JAVA_TOOL_OPTIONS=-Xmx2g, or lower limits.keys.";
 
     /** For short keys, without observers. */
@@ -30,7 +32,10 @@ public record HeapRoom(long bytes, boolean isNode) {
 
     /** For a server with this configuration in this process. */
     public static HeapRoom of(ServerConfig config) {
-        return new HeapRoom(Runtime.getRuntime().maxMemory(), config.cluster().isPresent());
+        return new HeapRoom(
+                Runtime.getRuntime().maxMemory(),
+                (long) config.settings().get(ServerSettings.HISTORY_MEMORY) << 20,
+                config.cluster().isPresent());
     }
 
     /** A sentence for people, if it cannot hold as many keys as the limit allows. */
@@ -49,7 +54,10 @@ public record HeapRoom(long bytes, boolean isNode) {
      * @param sentKeys how many of them the observers have been sent, all added up
      */
     public Optional<String> shortageToShow(int keys, long sentKeys) {
-        long needed = keys * (bytesAKey() + BYTES_AN_OBSERVED_KEY) + sentKeys * BYTES_A_SENT_KEY;
+        // A heap that is too small for a full history may still show a few keys.
+        long needed = Math.min(historyBytes, bytes / 4)
+                + keys * (bytesAKey() + BYTES_AN_OBSERVED_KEY)
+                + sentKeys * BYTES_A_SENT_KEY;
         return bytes >= needed
                 ? Optional.empty()
                 : Optional.of("To show its " + keys + " keys the server would need " + Math.ceilDiv(needed, 1 << 20)

@@ -64,7 +64,7 @@ final class Bench implements AutoCloseable {
                 loop,
                 clocks,
                 new FiguresSource(loop, new FrontEndFigures(), rows, NodeFacts.SINGLE),
-                new HeapRoom(heapBytes, false),
+                new HeapRoom(heapBytes, 0, false),
                 ringEvents);
         loop.execute(() -> loop.watch(rows));
         loop.start();

@@ -222,6 +222,45 @@ class StateStreamTest {
     }
 
     @Test
+    void anObserverOfContendedKeysGetsAWatchedKeyThatNobodyWaitsFor() {
+        bench.hold(1, 30, "a");
+        subscribe(StateFilter.newBuilder().setContendedOnly(true));
+
+        observer.watchQueues(1, "a");
+        settle();
+
+        assertThat(observer.keyTexts()).containsExactly("a");
+    }
+
+    @Test
+    void aBigTableIsWholeForWhoComesAfterAnotherLeftItHalfRead() {
+        for (int i = 0; i < 4 * StateFeed.SLICE_KEYS; i++) {
+            bench.hold(i, 30, i + "-key");
+        }
+        bench.acquire(2, 2, 30, 30, "7-key");
+        subscribe(StateFilter.newBuilder().setContendedOnly(true));
+        Observer leaving = bench.observer();
+        leaving.subscribe(StateFilter.newBuilder());
+        bench.holdAnswers();
+        bench.tick();
+        bench.letOneAnswerArrive();
+
+        var _ = leaving.channel.close();
+        bench.letOneAnswerArrive();
+        bench.tick();
+        Observer next = bench.observer();
+        next.subscribe(StateFilter.newBuilder());
+        bench.letAnswersArrive();
+        settle();
+        next.read();
+
+        assertThat(observer.keyTexts()).containsExactly("7-key");
+        assertThat(next.snapshots).isEqualTo(1);
+        assertThat(next.keys).hasSize(4 * StateFeed.SLICE_KEYS);
+        assertThat(next.replies).noneMatch(reply -> reply.getDelta().getChangedCount() > 0);
+    }
+
+    @Test
     void filtersArePrefixContendedAndExpired() {
         bench.hold(1, 30, "job/1");
         bench.hold(2, 30, "job/2");

@@ -24,9 +24,9 @@ final class LinkProblem {
         };
     }
 
-    /** Whether every node has refused, so that no attempt follows. */
+    /** Whether the server, the leader or every node has refused, so that no attempt follows. */
     static boolean isFinal(Nodes nodes) {
-        return !nodes.all().isEmpty() && nodes.all().stream().allMatch(NodeState::isRefused);
+        return nodes.link() instanceof Link.Refused;
     }
 
     private static Optional<String> ofElection(Nodes nodes) {

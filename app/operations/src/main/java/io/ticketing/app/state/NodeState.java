@@ -62,6 +62,11 @@ public record NodeState(Endpoint endpoint, int slot, boolean told, Link link, Se
         return link instanceof Link.Refused;
     }
 
+    /** It has answered and serves its clients, but has no room to show its keys. */
+    boolean isRefusedForMemory() {
+        return link instanceof Link.Refused refused && refused.problem().code().equals("observer.memory");
+    }
+
     /** Whether it says, now, that it leads. */
     public boolean leads() {
         return isLive() && hasFigures() && facts.figures().getRole() == Role.ROLE_LEADER;

@@ -71,7 +71,15 @@ public record Nodes(
             return isRead ? new Link.Live() : new Link.Reading(leader.get().name());
         }
         boolean anyLive = all.stream().anyMatch(NodeState::isLive);
-        return anyLive ? new Link.NoLeader(leadership.withoutSinceNanos(), claimedLeader()) : linkToNobody();
+        if (!anyLive) {
+            return linkToNobody();
+        }
+        String claimed = claimedLeader();
+        return all.stream()
+                .filter(node -> node.name().equals(claimed) && node.isRefusedForMemory())
+                .map(NodeState::link)
+                .findFirst()
+                .orElseGet(() -> new Link.NoLeader(leadership.withoutSinceNanos(), claimed));
     }
 
     /** The leader that the live node of the highest term names, if that is none of the live ones itself. */

@@ -90,6 +90,16 @@ class ClusterReducerTest {
     }
 
     @Test
+    void aLeaderWithoutMemoryToShowItsKeysIsNotTakenForAClusterWithoutALeader() {
+        Problem noMemory = Problem.of("observer.memory", "No room.");
+        clusterLedBy(0);
+
+        observe(0, new ObserverSignal.Refused(observer(0), noMemory));
+
+        assertThat(state.link()).isEqualTo(new Link.Refused(noMemory));
+    }
+
+    @Test
     void aLeaderWhoseLinkIsSilentLeadsNoMoreHereAndIsSaidToByTheOthers() {
         clusterLedBy(0);
         observe(0, snapshot(held("a", 5, SECOND)));
