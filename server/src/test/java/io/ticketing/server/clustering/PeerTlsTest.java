@@ -77,7 +77,9 @@ final class PeerTlsTest {
                 assertThat(members.list()).isEmpty();
                 assertThat(members.whyNobodyAnswers().toString()).contains("--raft-tls-ca");
             }
-            assertThat(refusals("comes without TLS")).hasSize(TestCluster.SIZE);
+            // A node closes the connection before it says why.
+            await().atMost(TestCluster.PATIENCE).untilAsserted(() -> assertThat(refusals("comes without TLS"))
+                    .hasSize(TestCluster.SIZE));
             try (ClusterAdmin members = ClusterAdmin.of(
                     ClusterConfigs.withPeerTls(cluster.placeOf(0), Optional.of(ofAnotherAuthority())))) {
                 assertThat(members.list()).isEmpty();
