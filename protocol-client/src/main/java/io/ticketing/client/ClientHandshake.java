@@ -40,7 +40,7 @@ final class ClientHandshake extends ChannelInboundHandlerAdapter {
     private boolean isSecured;
     private @Nullable ScheduledFuture<?> timer;
     private String heard = "";
-    private Object peer = "The server";
+    private String peer = ServerName.UNKNOWN;
     private @Nullable SessionEnd end;
 
     /** @param timeout for all of it */
@@ -52,7 +52,7 @@ final class ClientHandshake extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelActive(ChannelHandlerContext context) {
-        peer = context.channel().remoteAddress();
+        peer = ServerName.of(context.channel());
         timer = context.executor().schedule(() -> giveUp(context), timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 

@@ -42,7 +42,7 @@ final class FirstBytes extends ByteToMessageDecoder {
         byte[] start = start(in, ENOUGH_BYTES);
         if (isEnough(start)) {
             decided = true;
-            ChannelHandler next = decoderFor(context.channel().remoteAddress(), start);
+            ChannelHandler next = decoderFor(ServerName.of(context.channel()), start);
             context.pipeline().addAfter(context.name(), null, next);
             context.pipeline().remove(this);
         }
@@ -60,7 +60,7 @@ final class FirstBytes extends ByteToMessageDecoder {
         return start.length == ENOUGH_BYTES || isTls(start) || text(start).contains("\n");
     }
 
-    private static ChannelHandler decoderFor(Object peer, byte[] start) {
+    private static ChannelHandler decoderFor(String peer, byte[] start) {
         otherService(peer, start).ifPresent(problem -> {
             throw new NotTicketing(problem);
         });
@@ -70,7 +70,7 @@ final class FirstBytes extends ByteToMessageDecoder {
     }
 
     /** Those who speak first, or who speak to somebody who stays silent. */
-    private static Optional<Problem> otherService(Object peer, byte[] start) {
+    private static Optional<Problem> otherService(String peer, byte[] start) {
         String text = text(start);
         if (isTls(start)) {
             return Optional.of(Problem.of("is.tls", peer));

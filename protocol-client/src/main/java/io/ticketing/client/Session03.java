@@ -103,7 +103,7 @@ final class Session03 extends Session {
             hasSkipped = true;
             LOG.warn(
                     "{}: replies that this client cannot read are skipped, the first being {}.",
-                    channel.remoteAddress(),
+                    ServerName.of(channel),
                     skipped);
         }
     }
@@ -168,13 +168,13 @@ final class Session03 extends Session {
     }
 
     private void error(ErrorReply error) {
-        LOG.info("{}: the server says {}.", channel.remoteAddress(), KeyText.escaped(error.reason()));
+        LOG.info("{}: the server says {}.", ServerName.of(channel), KeyText.escaped(error.reason()));
         switch (error.reason()) {
             case ErrorReply.AUTH_FAILED -> endWith(new SessionEnd.Rejected(tokenRefused()));
             case ErrorReply.NOT_ACTIVE ->
-                endWith(declined(Refusal.Reason.NOT_ACTIVE, Problem.of("node.inactive", channel.remoteAddress())));
+                endWith(declined(Refusal.Reason.NOT_ACTIVE, Problem.of("node.inactive", ServerName.of(channel))));
             case ErrorReply.NO_LEADER ->
-                endWith(declined(Refusal.Reason.NO_LEADER, Problem.of("node.leaderless", channel.remoteAddress())));
+                endWith(declined(Refusal.Reason.NO_LEADER, Problem.of("node.leaderless", ServerName.of(channel))));
             default -> {
                 // Any other text names no request, so none can be ended with it.
             }
@@ -182,7 +182,7 @@ final class Session03 extends Session {
     }
 
     private Refusal tokenRefused() {
-        return new Refusal(Refusal.Reason.AUTH_FAILED, Problem.of("token.refused", channel.remoteAddress()));
+        return new Refusal(Refusal.Reason.AUTH_FAILED, Problem.of("token.refused", ServerName.of(channel)));
     }
 
     /** A node that has served on this connection may have carried out what it has not answered. */
