@@ -40,7 +40,7 @@ final class ClientHandshake extends ChannelInboundHandlerAdapter {
     private boolean isSecured;
     private @Nullable ScheduledFuture<?> timer;
     private String heard = "";
-    private String peer = ServerName.UNKNOWN;
+    private String peer = "The server";
     private @Nullable SessionEnd end;
 
     /** @param timeout for all of it */
