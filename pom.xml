@@ -31,13 +31,13 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-12-01T00:00:00Z</project.build.outputTimestamp>
 
-    <netty.version>4.2.18.Final</netty.version>
+    <netty.version>4.2.21.Final</netty.version>
     <protobuf.version>4.36.2</protobuf.version>
     <ratis.version>3.3.0</ratis.version>
     <javafx.version>25.0.4</javafx.version>
     <ikonli.version>12.4.0</ikonli.version>
     <prometheus.version>1.10.0</prometheus.version>
-    <jackson.version>3.3.0</jackson.version>
+    <jackson.version>3.3.1</jackson.version>
     <commonmark.version>0.27.0</commonmark.version>
     <junit.version>6.1.3</junit.version>
 
@@ -159,7 +159,7 @@
       <dependency>
         <groupId>ch.qos.logback</groupId>
         <artifactId>logback-classic</artifactId>
-        <version>1.6.6</version>
+        <version>1.6.10</version>
       </dependency>
       <dependency>
         <groupId>tools.jackson.core</groupId>
@@ -174,7 +174,7 @@
       <dependency>
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcprov-jdk18on</artifactId>
-        <version>1.84</version>
+        <version>1.87</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>
@@ -204,7 +204,7 @@
       <dependency>
         <groupId>org.controlsfx</groupId>
         <artifactId>controlsfx</artifactId>
-        <version>11.2.3</version>
+        <version>11.2.4</version>
       </dependency>
       <dependency>
         <groupId>io.github.mkpaz</groupId>
