@@ -42,7 +42,8 @@ abstract class SettingOptions implements CommandLine.IModelTransformer {
                     .auxiliaryTypes(String.class, String.class)
                     .converters(this::limitName)
                     .completionCandidates(limits.keySet())
-                    .description("A limit beyond which the answer is B: ${COMPLETION-CANDIDATES}.")
+                    .description(
+                            "A limit beyond which an acquire gets B, or a connection is closed: ${COMPLETION-CANDIDATES}.")
                     .build());
         }
         return command;
