@@ -197,8 +197,9 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
     }
 
     private void send(ObserverSubscription wanted) {
-        write(ObserverRequests.subscribe(stream.begin(), wanted, firstEvent(wanted)));
+        // First, so that the snapshot has these keys also where the filter leaves them out.
         write(ObserverRequests.watchQueues(wanted));
+        write(ObserverRequests.subscribe(stream.begin(), wanted, firstEvent(wanted)));
     }
 
     void write(ObserverRequest request) {

@@ -47,7 +47,7 @@ class ObserverConversationTest {
 
         assertThat(it.requests())
                 .extracting(ObserverRequest::getKindCase)
-                .startsWith(ObserverRequest.KindCase.SUBSCRIBE, ObserverRequest.KindCase.WATCH_QUEUES);
+                .startsWith(ObserverRequest.KindCase.WATCH_QUEUES, ObserverRequest.KindCase.SUBSCRIBE);
         assertThat(it.only(ObserverSignal.Connected.class).welcome().getServerId())
                 .isEqualTo("life-1");
     }
@@ -111,7 +111,7 @@ class ObserverConversationTest {
     void framesOfAnEarlierSubscriptionAreDropped() {
         Conversation it = Conversation.welcomed();
         it.conversation.subscribe(narrow());
-        assertThat(it.requests()).first().satisfies(request -> assertThat(
+        assertThat(it.requests()).last().satisfies(request -> assertThat(
                         request.getSubscribe().getGeneration())
                 .isEqualTo(2));
 
@@ -141,7 +141,7 @@ class ObserverConversationTest {
         Conversation it = Conversation.welcomed();
         it.conversation.subscribe(ObserverSubscription.EVERYTHING);
 
-        assertThat(it.requests()).first().satisfies(request -> assertThat(
+        assertThat(it.requests()).last().satisfies(request -> assertThat(
                         request.getSubscribe().getGeneration())
                 .isEqualTo(2));
     }

@@ -51,18 +51,21 @@ public record HeapRoom(long bytes, long historyBytes, boolean isNode) {
     /**
      * A sentence for people, if it cannot show so many keys to observers as well as hold them.
      *
+     * @param copiedKeys how many of them the observers look at
      * @param sentKeys how many of them the observers have been sent, all added up
      */
-    public Optional<String> shortageToShow(int keys, long sentKeys) {
+    public Optional<String> shortageToShow(int keys, long copiedKeys, long sentKeys) {
         // A heap that is too small for a full history may still show a few keys.
         long needed = Math.min(historyBytes, bytes / 4)
-                + keys * (bytesAKey() + BYTES_AN_OBSERVED_KEY)
+                + keys * bytesAKey()
+                + copiedKeys * BYTES_AN_OBSERVED_KEY
                 + sentKeys * BYTES_A_SENT_KEY;
+        String which = copiedKeys < keys ? copiedKeys + " of its " + keys : "its " + keys;
         return bytes >= needed
                 ? Optional.empty()
-                : Optional.of("To show its " + keys + " keys the server would need " + Math.ceilDiv(needed, 1 << 20)
+                : Optional.of("To show " + which + " keys the server would need " + Math.ceilDiv(needed, 1 << 20)
                         + " MiB of heap, and it has " + (bytes >> 20) + " MiB. Its locks are not affected. "
-                        + "Look at less, as with ticketing keys --contended, or give the server more at its next start: "
+                        + "Look at less, as with ticketing keys --contended or a longer --prefix, or give the server more at its next start: "
                         + "JAVA_TOOL_OPTIONS=-Xmx2g.");
     }
 

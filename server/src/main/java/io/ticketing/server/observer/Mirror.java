@@ -13,6 +13,8 @@ final class Mirror {
     /** Made when it is first needed, which spares a first table its cost. */
     private @Nullable KeysByHolder byHolder;
 
+    private KeyScope scope = KeyScope.NONE;
+    private Set<Key> watched = Set.of();
     private int shardsRead;
     private boolean complete;
     private int keysInAll;
@@ -41,6 +43,8 @@ final class Mirror {
         if (!batch.shards().isEmpty()) {
             shardsRead = Math.max(shardsRead, batch.shards().getLast() + 1);
         }
+        scope = batch.scope();
+        watched = batch.watched();
         complete |= batch.complete();
         keysInAll = batch.keysInAll();
         changes = batch.changes();
@@ -103,6 +107,11 @@ final class Mirror {
         complete = false;
     }
 
+    /** Whether the shards that have been read have all the keys of this scope, and these. */
+    boolean follows(KeyScope wanted, Set<Key> keys) {
+        return scope.includes(wanted) && (scope.isAll() || watched.containsAll(keys));
+    }
+
     /** Whether all of the table has been read once; since then it follows. */
     boolean isComplete() {
         return complete;
@@ -124,6 +133,10 @@ final class Mirror {
 
     Stream<KeySnapshot> rows(int shard) {
         return rows.values(shard);
+    }
+
+    int size() {
+        return rows.size();
     }
 
     int keysInAll() {

@@ -15,10 +15,8 @@ import io.ticketing.server.past.PastLimits;
 import io.ticketing.server.past.ServerPast;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -48,17 +46,16 @@ final class ObserverHub {
     private final LockService lockLoop;
     private final Clocks clocks;
     private final FiguresSource figures;
-    private final HeapRoom heap;
     private final EventRing ring;
     private final ConnectionNames names = new ConnectionNames();
     private final StateFeed feed;
     private final Mirror mirror = new Mirror((key, _) -> changed(key));
+    private final HeapBudget budget;
     private final Map<Channel, Subscriber> subscribers = new LinkedHashMap<>();
     private volatile int observers;
     private boolean asked;
     private boolean askedForHistory;
-    private boolean mirrors;
-    private boolean mirrorsAll;
+    private KeyScope scope = KeyScope.NONE;
     private boolean areEventsDue;
     private boolean queuesChanged;
     private boolean stopped;
@@ -80,7 +77,7 @@ final class ObserverHub {
         this.lockLoop = lockLoop;
         this.clocks = clocks;
         this.figures = figures;
-        this.heap = heap;
+        this.budget = new HeapBudget(heap, mirror);
         this.ring = new EventRing(ringEvents);
         this.feed = new StateFeed(lockLoop);
     }
@@ -100,7 +97,7 @@ final class ObserverHub {
         StateFeed itsFeed = past.feed();
         lockLoop.execute(() -> {
             lockLoop.watch(itsFeed);
-            itsFeed.activate(true);
+            itsFeed.activate(KeyScope.ALL);
         });
         askForHistory();
     }
@@ -113,23 +110,25 @@ final class ObserverHub {
         Objects.requireNonNull(past).writer().send(wanted, channel, lockLoop.nowNanos());
     }
 
-    /** Who watches contention alone, as alarms do, costs no copy of a million keys. */
+    /** Who wants more keys waits until the table has been read for those before: newcomers must not keep that from ever ending. */
     private void mirrorIfWanted() {
-        boolean any = subscribers.values().stream().anyMatch(subscriber -> subscriber.state.isSubscribed());
-        boolean all = subscribers.values().stream().anyMatch(subscriber -> subscriber.state.needsAllKeys());
-        if (any == mirrors && all == mirrorsAll) {
+        KeyScope wanted = subscribers.values().stream()
+                .map(subscriber -> subscriber.state.scope())
+                .reduce(KeyScope.NONE, KeyScope::with);
+        boolean isBeingRead = !scope.equals(KeyScope.NONE) && !mirror.isComplete();
+        if (wanted.equals(scope) || (isBeingRead && wanted.includes(scope))) {
             return;
         }
-        if (any == mirrors) {
-            mirror.expectRereading();
-        } else {
-            mirror.clear();
-        }
-        mirrors = any;
-        mirrorsAll = all;
+        scope = wanted;
         epoch++;
         queuesChanged = true;
-        lockLoop.execute(any ? () -> feed.activate(all) : feed::deactivate);
+        if (wanted.equals(KeyScope.NONE)) {
+            mirror.clear();
+            lockLoop.execute(feed::deactivate);
+        } else {
+            mirror.expectRereading();
+            lockLoop.execute(() -> feed.activate(wanted));
+        }
     }
 
     /** The table is frozen before the lock loop takes another task from here. {@code sent} runs once or more, when nobody lacks it. */
@@ -210,7 +209,6 @@ final class ObserverHub {
         if (subscriber != null) {
             subscriber.watchQueues(wanted);
             queuesChanged = true;
-            mirrorIfWanted();
         }
     }
 
@@ -296,7 +294,7 @@ final class ObserverHub {
     private void serve(RowBatch batch, NodeFigures.Builder read, boolean frozen) {
         servedNanos = lockLoop.nowNanos();
         mirror.apply(batch);
-        refuseBeyondHeap(batch.keysInAll());
+        refuseBeyondHeap();
         if (!batch.complete()) {
             // The lock loop reads the next while this one is sent.
             askForSubscribers();
@@ -311,22 +309,14 @@ final class ObserverHub {
             subscribers.values().forEach(subscriber -> subscriber.confirmFinalState(read));
             reportFinalStateSent();
         }
+        mirrorIfWanted();
     }
 
-    /** To look at a server must not end it. Those who came first stay. */
-    private void refuseBeyondHeap(int keys) {
-        long sentKeys = 0;
-        for (Channel channel : List.copyOf(subscribers.keySet())) {
-            StateStream state = Objects.requireNonNull(subscribers.get(channel)).state;
-            long withIt = sentKeys + state.sentKeysOf(keys);
-            Optional<String> shortage = state.needsAllKeys() ? heap.shortageToShow(keys, withIt) : Optional.empty();
-            if (shortage.isPresent()) {
-                leave(channel);
-                channel.pipeline().fireUserEventTriggered(new ObserverConnection.NoMemory(shortage.get()));
-            } else {
-                sentKeys = withIt;
-            }
-        }
+    private void refuseBeyondHeap() {
+        budget.beyond(subscribers.values()).forEach((subscriber, sentence) -> {
+            leave(subscriber.channel);
+            subscriber.channel.pipeline().fireUserEventTriggered(new ObserverConnection.NoMemory(sentence));
+        });
     }
 
     private EventRound nextEventRound() {

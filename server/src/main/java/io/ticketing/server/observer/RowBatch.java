@@ -11,6 +11,8 @@ import java.util.Set;
  * @param rows keys that may have changed
  * @param gone keys that are not in the table, or no longer wanted
  * @param shards that were read anew: their keys that are not among the rows are gone too
+ * @param scope the keys that the feed follows
+ * @param watched those that it follows besides, for their queues
  * @param closed connections that closed, whose held keys are to be shown so
  * @param complete whether nothing more was waiting, so that the mirror equals the table at this instant
  * @param changes of the table's state since the server started
@@ -20,6 +22,8 @@ record RowBatch(
         Map<Key, KeySnapshot> rows,
         List<Key> gone,
         List<Integer> shards,
+        KeyScope scope,
+        Set<Key> watched,
         Set<Long> closed,
         boolean complete,
         int keysInAll,

@@ -1,5 +1,6 @@
 package io.ticketing.server.observer;
 
+import com.google.protobuf.ByteString;
 import io.ticketing.observer.FirstFew;
 import io.ticketing.observer.proto.KeyOrder;
 import io.ticketing.observer.proto.StateFilter;
@@ -12,14 +13,14 @@ import java.util.stream.Stream;
 
 /** Which keys a subscriber sees: a filter, and where it asked for the first few only, an order. Immutable. */
 final class Selection {
-    private final byte[] prefix;
+    private final ByteString prefix;
     private final boolean contendedOnly;
     private final boolean expiredOnly;
     private final int firstCount;
     private final KeyOrder order;
 
     Selection(StateFilter filter) {
-        this.prefix = filter.getKeyPrefix().toByteArray();
+        this.prefix = filter.getKeyPrefix();
         this.contendedOnly = filter.getContendedOnly();
         this.expiredOnly = filter.getExpiredOnly();
         this.firstCount = filter.getFirstCount() < 0 ? Integer.MAX_VALUE : filter.getFirstCount();
@@ -31,29 +32,18 @@ final class Selection {
     }
 
     boolean isAll() {
-        return !isWindow() && prefix.length == 0 && !contendedOnly && !expiredOnly;
+        return !isWindow() && prefix.isEmpty() && !contendedOnly && !expiredOnly;
     }
 
-    boolean isContendedOnly() {
-        return contendedOnly;
+    /** The keys that it chooses from. Which of them have expired, or are first, changes without a word from the table. */
+    KeyScope scope() {
+        return contendedOnly ? KeyScope.CONTENDED : KeyScope.beginningWith(prefix);
     }
 
     boolean passes(KeySnapshot row, long nowNanos) {
-        return startsWith(row.key(), prefix)
+        return KeyScope.startsWith(row.key(), prefix)
                 && (!contendedOnly || row.view().waiters() > 0)
                 && (!expiredOnly || row.view().isExpired(nowNanos));
-    }
-
-    private static boolean startsWith(Key key, byte[] prefix) {
-        if (key.length() < prefix.length) {
-            return false;
-        }
-        for (int i = 0; i < prefix.length; i++) {
-            if (key.byteAt(i) != prefix[i]) {
-                return false;
-            }
-        }
-        return true;
     }
 
     /** The first few of all rows that pass; equal ones by key, so that the choice is stable. */

@@ -33,6 +33,9 @@ final class StateFeed implements LockWatcher {
     /** About so many keys are read in one go, that the loop is never away from its clients for long. */
     static final int SLICE_KEYS = 2_000;
 
+    /** And about so many are looked at to find them. */
+    private static final int SLICE_LOOKS = 10 * SLICE_KEYS;
+
     private static final int MOST_DIRTY = 65_536;
     /** To read a key costs about as much as so many notes. */
     private static final int NOTES_FOR_A_READ = 4;
@@ -43,9 +46,11 @@ final class StateFeed implements LockWatcher {
     private final LinkedHashSet<Key> dirty = new LinkedHashSet<>();
     private Set<Long> closed = new HashSet<>();
     private Map<Key, Integer> watchedQueues = Map.of();
+    /** Whose queue is watched from now on, or no longer. */
+    private final Set<Key> watchChanged = new HashSet<>();
+
     private boolean active;
-    /** Whether anybody wants keys without waiters. */
-    private boolean wantsAll;
+    private KeyScope scope = KeyScope.NONE;
     /** Whether the table is beyond {@link #mostKeys}. */
     private boolean isTooLarge;
 
@@ -126,10 +131,10 @@ final class StateFeed implements LockWatcher {
         }
     }
 
-    /** Takes notes from now on; every key that is there will be read once, or every one that somebody waits for. */
-    void activate(boolean all) {
+    /** Takes notes from now on; every key of the scope that is there will be read once. */
+    void activate(KeyScope wanted) {
         active = true;
-        wantsAll = all;
+        scope = wanted;
         beginRereading();
     }
 
@@ -140,13 +145,16 @@ final class StateFeed implements LockWatcher {
         closed.clear();
         hasLostTrack = false;
         nextShard = KeyMap.SHARDS;
+        scope = KeyScope.NONE;
         watchedQueues = Map.of();
+        watchChanged.clear();
     }
 
-    /** The keys whose queues are read too, with the limit for each. */
+    /** The keys that are read with their queues, in the scope or not, with the limit for each. The next batch has them. */
     void watchQueues(Map<Key, Integer> limits) {
+        watchChanged.addAll(watchedQueues.keySet());
+        watchChanged.addAll(limits.keySet());
         watchedQueues = limits;
-        dirty.addAll(limits.keySet());
     }
 
     /** Reads a slice of what changed, and one of the table if that is being read anew. */
@@ -156,13 +164,12 @@ final class StateFeed implements LockWatcher {
         plan(keyCount, nowNanos);
         Map<Key, KeySnapshot> rows = new LinkedHashMap<>();
         List<Integer> shards = new ArrayList<>();
-        while (isRereading() && rows.size() < SLICE_KEYS) {
+        while (isRereading() && rows.size() < SLICE_KEYS && shards.size() < mostShards(keyCount)) {
             shards.add(nextShard);
             takeShard().forEach(key -> read(key, rows, nowNanos));
         }
         List<Key> gone = new ArrayList<>();
-        for (int i = 0; i < SLICE_KEYS && !dirty.isEmpty(); i++) {
-            Key key = dirty.removeFirst();
+        for (Key key : takeChanged()) {
             if (!read(key, rows, nowNanos)) {
                 gone.add(key);
             }
@@ -170,7 +177,34 @@ final class StateFeed implements LockWatcher {
         Set<Long> closedSince = closed;
         closed = new HashSet<>();
         return new RowBatch(
-                rows, gone, shards, closedSince, dirty.isEmpty() && !isRereading(), keyCount, changes, hasLostTrack);
+                rows,
+                gone,
+                shards,
+                scope,
+                watchedQueues.keySet(),
+                closedSince,
+                dirty.isEmpty() && !isRereading(),
+                keyCount,
+                changes,
+                hasLostTrack);
+    }
+
+    /** To pass over the keys that have another prefix takes time too. */
+    private int mostShards(int keyCount) {
+        return looksAtEveryKey() ? 1 + KeyMap.SHARDS * SLICE_LOOKS / (keyCount + 1) : KeyMap.SHARDS;
+    }
+
+    private boolean looksAtEveryKey() {
+        return !isTooLarge && !scope.prefixes().isEmpty();
+    }
+
+    private List<Key> takeChanged() {
+        List<Key> keys = new ArrayList<>(watchChanged);
+        watchChanged.clear();
+        for (int i = 0; i < SLICE_KEYS && !dirty.isEmpty(); i++) {
+            keys.add(dirty.removeFirst());
+        }
+        return keys;
     }
 
     private void plan(int keyCount, long nowNanos) {
@@ -199,18 +233,32 @@ final class StateFeed implements LockWatcher {
     }
 
     private List<Key> takeShard() {
-        List<Key> keys = isTooLarge || !wantsAll
-                ? loop.state().contendedKeys(nextShard)
-                : loop.state().keys(nextShard);
+        List<Key> keys = wantedKeys(nextShard);
         int taken = isTooLarge ? Math.min(keys.size(), mostKeys - rereadKeys) : keys.size();
         nextShard++;
         rereadKeys += taken;
         return keys.subList(0, taken);
     }
 
+    /** Some may be named twice. */
+    private List<Key> wantedKeys(int shard) {
+        if (scope.isAll()) {
+            return isTooLarge ? loop.state().contendedKeys(shard) : loop.state().keys(shard);
+        }
+        List<Key> keys = new ArrayList<>(scope.hasContended() ? loop.state().contendedKeys(shard) : List.of());
+        if (looksAtEveryKey()) {
+            loop.state().keys(shard).stream().filter(scope::hasByPrefix).forEach(keys::add);
+        }
+        watchedQueues.keySet().stream()
+                .filter(key -> KeyMap.shardOf(key) == shard)
+                .forEach(keys::add);
+        return keys;
+    }
+
     /** False if the key is not in the table, or not wanted. */
     private boolean read(Key key, Map<Key, KeySnapshot> rows, long nowNanos) {
-        Optional<KeyView> found = loop.state().view(key).filter(view -> wantsAll || view.waiters() > 0);
+        Optional<KeyView> found =
+                loop.state().view(key).filter(view -> scope.has(view) || watchedQueues.containsKey(key));
         found.ifPresent(view -> rows.put(view.key(), row(view, nowNanos)));
         return found.isPresent();
     }

@@ -118,9 +118,9 @@ final class StateStream {
         return subscribed;
     }
 
-    /** Whether it may be due keys that nobody waits for. */
-    boolean needsAllKeys() {
-        return subscribed && (!selection.isContendedOnly() || !watchedQueues.isEmpty());
+    /** The keys that it may be due, besides those whose queues it watches. */
+    KeyScope scope() {
+        return subscribed ? selection.scope() : KeyScope.NONE;
     }
 
     /** Whether some of its snapshot is still to be sent. */
@@ -149,13 +149,18 @@ final class StateStream {
 
     /** Sends what is due, as far as the subscriber reads. True if something was sent. */
     boolean send(long nowNanos) {
-        if (!subscribed || (snapshotDue && selection.isWindow() && !mirror.isComplete())) {
+        if (!subscribed || (snapshotDue && !canBeginSnapshot())) {
             return false;
         }
         if (snapshotDue) {
             beginSnapshot(nowNanos);
         }
         return snapshotRunning ? sendSnapshot(nowNanos) : sendDeltas(nowNanos);
+    }
+
+    private boolean canBeginSnapshot() {
+        return mirror.follows(selection.scope(), watchedQueues.keySet())
+                && (mirror.isComplete() || !selection.isWindow());
     }
 
     private void beginSnapshot(long nowNanos) {

@@ -24,7 +24,7 @@ final class Subscriber {
 
     final StateStream state;
     final EventStream events;
-    private final Channel channel;
+    final Channel channel;
     private final Supplier<Clock> clock;
     private Map<Key, Integer> watchedQueues = Map.of();
     private long figuresEveryNanos;

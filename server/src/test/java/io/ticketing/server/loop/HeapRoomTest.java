@@ -33,20 +33,28 @@ class HeapRoomTest {
     @Test
     void aHeapThatHoldsItsKeysMayStillBeUnableToShowThem() {
         assertThat(new HeapRoom(330 << 20, HISTORY, false)
-                        .shortageToShow(MILLION, MILLION)
+                        .shortageToShow(MILLION, MILLION, MILLION)
                         .orElseThrow())
                 .contains("would need 632 MiB", "has 330 MiB", "locks are not affected", "-Xmx");
     }
 
     @Test
+    void itMayShowAPartOfThem() {
+        HeapRoom heap = new HeapRoom(330 << 20, HISTORY, false);
+
+        assertThat(heap.shortageToShow(MILLION, 10_000, 10_000)).isEmpty();
+        assertThat(heap.shortageToShow(MILLION, 200_000, 200_000).orElseThrow()).contains("200000 of its 1000000 keys");
+    }
+
+    @Test
     void theGibibyteThatTheManualAsksForLetsALeaderShowAMillionKeysToSixObservers() {
-        assertThat(new HeapRoom(1 << 30, HISTORY, true).shortageToShow(MILLION, 6 * MILLION))
+        assertThat(new HeapRoom(1 << 30, HISTORY, true).shortageToShow(MILLION, MILLION, 6 * MILLION))
                 .isEmpty();
     }
 
     @Test
     void aHeapThatIsSmallerThanTheHistoryMayGrowStillShowsASmallTable() {
-        assertThat(new HeapRoom(32 << 20, HISTORY, false).shortageToShow(10_000, 10_000))
+        assertThat(new HeapRoom(32 << 20, HISTORY, false).shortageToShow(10_000, 10_000, 10_000))
                 .isEmpty();
     }
 }

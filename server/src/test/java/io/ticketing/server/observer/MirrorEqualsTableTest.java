@@ -65,8 +65,7 @@ class MirrorEqualsTableTest {
     @Test
     void soTheyAreForEachWhileAnotherObserverChangesWhatIsReadForBoth() {
         Seeds.each(600, random -> {
-            StateFilter filter =
-                    filter(random).toBuilder().setContendedOnly(true).build();
+            StateFilter filter = filter(random);
             StateFilter others = filter(random);
             try (Bench bench = new Bench()) {
                 Observer observer = bench.observer();

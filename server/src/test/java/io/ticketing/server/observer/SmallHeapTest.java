@@ -2,6 +2,7 @@ package io.ticketing.server.observer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.observer.proto.EventFilter;
 import io.ticketing.observer.proto.RefusalReason;
@@ -67,6 +68,39 @@ class SmallHeapTest {
         observer.read();
 
         assertThat(observer.keyTexts()).containsExactly("key-7", "key-8");
+    }
+
+    @Test
+    void aWatchedKeyAndTheFewOfAPrefixAreShownOfAnyTable() {
+        hold(0, 1_000);
+        Observer ofOne = bench.observer();
+        ofOne.watchQueues(1, "key-1");
+        ofOne.subscribe(StateFilter.newBuilder().setContendedOnly(true));
+        Observer ofFew = observing(beginningWith("key-99"));
+        bench.pass(0.2);
+        ofOne.read();
+        ofFew.read();
+
+        assertThat(ofOne.keyTexts()).containsExactly("key-1");
+        assertThat(ofFew.keys).hasSize(11);
+    }
+
+    @Test
+    void aPrefixOfTooManyKeysIsRefusedAndWhoCameAfterItForAFewIsNot() {
+        hold(0, 1_000);
+        Observer ofMany = bench.observer();
+        ofMany.subscribe(beginningWith("key-"));
+        Observer ofFew = observing(beginningWith("key-99"));
+        bench.pass(0.2);
+        ofFew.read();
+
+        assertRefused(ofMany);
+        assertThat(ofFew.keys).hasSize(11);
+        assertThat(ofFew.channel.isOpen()).isTrue();
+    }
+
+    private static StateFilter.Builder beginningWith(String prefix) {
+        return StateFilter.newBuilder().setKeyPrefix(ByteString.copyFromUtf8(prefix));
     }
 
     @Test

@@ -2,9 +2,12 @@ package io.ticketing.server.observer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.ticketing.protocol.Key;
+import io.ticketing.server.lock.KeyMap;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,7 +20,7 @@ class StateFeedTest {
 
     private StateFeed watching(StateFeed feed) {
         bench.loop.watch(feed);
-        feed.activate(true);
+        feed.activate(KeyScope.ALL);
         return feed;
     }
 
@@ -41,7 +44,7 @@ class StateFeedTest {
     void aReplacedStateIsReadInSlicesAndOnlyItsDifferencesAreTold() {
         hold(0, 20_000);
         StateFeed feed = new StateFeed(bench.loop);
-        feed.activate(true);
+        feed.activate(KeyScope.ALL);
         catchUp(feed);
         changed.clear();
         bench.release(1, "k0");
@@ -59,7 +62,7 @@ class StateFeedTest {
         hold(0, 100);
         bench.acquire(2, 2, 60, 60, "k0");
         StateFeed feed = watching(new StateFeed(bench.loop));
-        feed.activate(false);
+        feed.activate(KeyScope.CONTENDED);
         catchUp(feed);
         assertThat(mirror.rows().map(KeySnapshot::key)).containsExactly(Key.of("k0"));
 
@@ -69,6 +72,39 @@ class StateFeedTest {
         catchUp(feed);
 
         assertThat(mirror.rows().map(KeySnapshot::key)).containsExactly(Key.of("k1"));
+    }
+
+    @Test
+    void keysOfOtherPrefixesAreNotCopiedAndArePassedOverInSlices() {
+        hold(0, 50_000);
+        StateFeed feed = watching(new StateFeed(bench.loop));
+        feed.activate(KeyScope.beginningWith(ByteString.copyFromUtf8("k4999")));
+
+        RowBatch first = feed.take();
+        mirror.apply(first);
+        bench.hold(1, 60, "other");
+        bench.hold(1, 60, "k4999-new");
+        catchUp(feed);
+
+        assertThat(first.shards()).hasSizeLessThan(KeyMap.SHARDS / 2);
+        assertThat(mirror.rows()).hasSize(12).allMatch(row -> row.key().text().startsWith("k4999"));
+    }
+
+    @Test
+    void aKeyOutsideTheScopeIsCopiedJustWhileItsQueueIsWatched() {
+        hold(0, 10);
+        StateFeed feed = watching(new StateFeed(bench.loop));
+        feed.activate(KeyScope.CONTENDED);
+        feed.watchQueues(Map.of(Key.of("k3"), 5));
+        catchUp(feed);
+        feed.onStateReplaced(bench.loop.state(), 0);
+        catchUp(feed);
+        assertThat(mirror.rows().map(KeySnapshot::key)).containsExactly(Key.of("k3"));
+
+        feed.watchQueues(Map.of());
+        catchUp(feed);
+
+        assertThat(mirror.rows()).isEmpty();
     }
 
     @Test

@@ -46,6 +46,46 @@ class StateStreamTest {
     }
 
     @Test
+    void aWatchedKeyIsInTheSnapshotThoughTheTableWasBeingReadWithoutIt() {
+        bench.hold(7, 30, "a");
+        bench.observer().subscribe(StateFilter.newBuilder().setContendedOnly(true));
+        bench.holdAnswers();
+        bench.tick();
+        observer.watchQueues(1, "a");
+        observer.subscribe(StateFilter.newBuilder().setContendedOnly(true));
+
+        bench.letAnswersArrive();
+        settle();
+
+        assertThat(observer.replies)
+                .filteredOn(ObserverReply::hasSnapshot)
+                .singleElement()
+                .satisfies(
+                        reply -> assertThat(reply.getSnapshot().getKeysList()).hasSize(1));
+    }
+
+    @Test
+    void observersOfNewPrefixesDoNotDelayTheSnapshotOfAnEarlierOne() {
+        for (int i = 0; i < 60_000; i++) {
+            bench.hold(1, 30, "k" + i);
+        }
+        observer.subscribe(StateFilter.newBuilder().setKeyPrefix(ByteString.copyFromUtf8("k5999")));
+        bench.holdAnswers();
+        bench.tick();
+
+        // The table is read in three slices.
+        for (String prefix : List.of("second", "third")) {
+            bench.letOneAnswerArrive();
+            bench.observer().subscribe(StateFilter.newBuilder().setKeyPrefix(ByteString.copyFromUtf8(prefix)));
+        }
+        bench.letOneAnswerArrive();
+        observer.read();
+
+        assertThat(observer.snapshots).isEqualTo(1);
+        assertThat(observer.keys).hasSize(11);
+    }
+
+    @Test
     void aKeyThatIsReleasedIsGone() {
         long token = bench.hold(7, 30, "a");
         subscribeToAll();

@@ -71,8 +71,9 @@ final class ForceReleaseCommand extends BaseCommand {
         // Before the question: a token that cannot be read is told before anybody says yes.
         ClientOptions client = server.clientOptions();
         names = server.names();
+        // A key whose queue is watched comes whatever the filter says; this one lets hardly another through.
         ObserverSubscription subscription = new ObserverSubscription(
-                key.text(), false, false, 0, KeyOrder.KEY_ORDER_KEY, Set.of(key), false, false, 1_000);
+                key.text(), true, false, 0, KeyOrder.KEY_ORDER_KEY, Set.of(key), false, false, 1_000);
         try (ObservedTable observed = ObservedTable.at(server.observedTarget(), subscription)) {
             if (observed.snapshot(PATIENCE_SECONDS).isEmpty()) {
                 return fail(ExitCode.NO_CONNECTION, observed.problem());

@@ -1,0 +1,67 @@
+package io.ticketing.server.observer;
+
+import com.google.protobuf.ByteString;
+import io.ticketing.protocol.Key;
+import io.ticketing.server.lock.KeyView;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The keys that are copied from the table for observers, so that who looks at a few costs no copy of a million. Immutable.
+ *
+ * @param prefixes the keys that begin with one of these
+ * @param hasContended and the keys that somebody waits for
+ */
+record KeyScope(Set<ByteString> prefixes, boolean hasContended) {
+    static final KeyScope NONE = new KeyScope(Set.of(), false);
+    static final KeyScope CONTENDED = new KeyScope(Set.of(), true);
+    static final KeyScope ALL = beginningWith(ByteString.EMPTY);
+
+    static KeyScope beginningWith(ByteString prefix) {
+        return new KeyScope(Set.of(prefix), false);
+    }
+
+    boolean isAll() {
+        return prefixes.contains(ByteString.EMPTY);
+    }
+
+    KeyScope with(KeyScope other) {
+        if (isAll() || other.isAll()) {
+            return ALL;
+        }
+        return new KeyScope(
+                Stream.concat(prefixes.stream(), other.prefixes.stream()).collect(Collectors.toUnmodifiableSet()),
+                hasContended || other.hasContended);
+    }
+
+    /** Whether adding the other would change nothing. */
+    boolean includes(KeyScope other) {
+        return equals(with(other));
+    }
+
+    boolean has(KeyView view) {
+        return (hasContended && view.waiters() > 0) || hasByPrefix(view.key());
+    }
+
+    boolean hasByPrefix(Key key) {
+        for (ByteString prefix : prefixes) {
+            if (startsWith(key, prefix)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    static boolean startsWith(Key key, ByteString prefix) {
+        if (key.length() < prefix.size()) {
+            return false;
+        }
+        for (int i = 0; i < prefix.size(); i++) {
+            if (key.byteAt(i) != prefix.byteAt(i)) {
+                return false;
+            }
+        }
+        return true;
+    }
+}
