@@ -24,6 +24,14 @@ public record HeapRoom(long bytes, long historyBytes, boolean isNode) {
     /** To know which keys an observer has been sent. */
     private static final long BYTES_A_SENT_KEY = 45;
 
+    private static final String LOOK_AT_LESS =
+            "Its locks are not affected. Look at less, as with ticketing keys --contended or a longer"
+                    + " --prefix, or give the server more at its next start: JAVA_TOOL_OPTIONS=-Xmx2g.";
+
+    /** For observers, when the heap has run out although {@link #shortageToShow} saw room: it takes all keys for short ones. */
+    public static final String EXHAUSTED_BY_SHOWING =
+            "The server has run out of memory while it showed its keys. " + LOOK_AT_LESS;
+
     /** The last words of a server whose heap has run out. */
     static String exhausted(@Nullable OutOfMemoryError error) {
         String which = error == null ? "" : " (" + error.getMessage() + ")";
@@ -60,13 +68,11 @@ public record HeapRoom(long bytes, long historyBytes, boolean isNode) {
                 + keys * bytesAKey()
                 + copiedKeys * BYTES_AN_OBSERVED_KEY
                 + sentKeys * BYTES_A_SENT_KEY;
-        String which = copiedKeys < keys ? copiedKeys + " of its " + keys : "its " + keys;
+        String which = copiedKeys < keys ? "even " + copiedKeys + " of its " + keys : "its " + keys;
         return bytes >= needed
                 ? Optional.empty()
                 : Optional.of("To show " + which + " keys the server would need " + Math.ceilDiv(needed, 1 << 20)
-                        + " MiB of heap, and it has " + (bytes >> 20) + " MiB. Its locks are not affected. "
-                        + "Look at less, as with ticketing keys --contended or a longer --prefix, or give the server more at its next start: "
-                        + "JAVA_TOOL_OPTIONS=-Xmx2g.");
+                        + " MiB of heap, and it has " + (bytes >> 20) + " MiB. " + LOOK_AT_LESS);
     }
 
     private long bytesAKey() {

@@ -95,11 +95,13 @@ final class ObserverHub {
     void keepPast(ServerPast kept, Executor thread, ObserverSignal.Connected welcome, PastLimits limits) {
         past = new PastSampler(lockLoop, ring, new PastWriter(kept, thread, welcome, names), limits);
         StateFeed itsFeed = past.feed();
-        lockLoop.execute(() -> {
-            lockLoop.watch(itsFeed);
-            itsFeed.activate(KeyScope.ALL);
-        });
+        lockLoop.execute(() -> lockLoop.watch(itsFeed));
+        readAllForPast(itsFeed);
         askForHistory();
+    }
+
+    private void readAllForPast(StateFeed itsFeed) {
+        lockLoop.execute(() -> itsFeed.activate(KeyScope.ALL));
     }
 
     boolean keepsHistory() {
@@ -213,6 +215,27 @@ final class ObserverHub {
     }
 
     void tick() {
+        survivingExhaustion(this::askWhatIsDue);
+    }
+
+    /** Netty would log the error and end the ticks, or go on with a mirror that lacks a batch: observers would see what is not so. */
+    private void survivingExhaustion(Runnable task) {
+        try {
+            task.run();
+        } catch (OutOfMemoryError _) {
+            // First, since what follows needs some memory.
+            mirror.clear();
+            subscribers.values().stream()
+                    .filter(subscriber -> subscriber.state.isSubscribed())
+                    .toList()
+                    .forEach(subscriber -> refuse(subscriber, HeapRoom.EXHAUSTED_BY_SHOWING));
+            if (past != null) {
+                readAllForPast(past.feed());
+            }
+        }
+    }
+
+    private void askWhatIsDue() {
         reportFinalStateSent();
         Set<Long> series = names.series().takeChanged();
         mirror.seriesChanged(series);
@@ -237,7 +260,7 @@ final class ObserverHub {
         askedForHistory = true;
         ask(sampler.feed(), reading -> {
             askedForHistory = false;
-            sampler.accept(reading.batch(), reading.figures().build(), reading.newestEvent());
+            sampler.accept(reading.batch(), withOwnFigures(reading.figures()).build(), reading.newestEvent());
             askForHistory();
         });
     }
@@ -257,7 +280,7 @@ final class ObserverHub {
         ask(feed, reading -> {
             asked = false;
             if (askedEpoch == epoch) {
-                serve(reading.batch(), reading.figures(), frozen);
+                serve(reading.batch(), withOwnFigures(reading.figures()), frozen);
             } else {
                 // The feed has begun anew, and will tell all else again.
                 mirror.connectionsClosed(reading.batch().closed());
@@ -283,8 +306,9 @@ final class ObserverHub {
             NodeFigures.Builder read =
                     figures.read().setChanges(batch.changes()).setClock(clock());
             long published = ring.published();
+            Reading reading = new Reading(batch, read, published);
             try {
-                observersLoop.execute(() -> answer.accept(new Reading(batch, withOwnFigures(read), published)));
+                observersLoop.execute(() -> survivingExhaustion(() -> answer.accept(reading)));
             } catch (RejectedExecutionException _) {
                 // The port was closed while the state was read for it: nobody is left to be served.
             }
@@ -294,7 +318,7 @@ final class ObserverHub {
     private void serve(RowBatch batch, NodeFigures.Builder read, boolean frozen) {
         servedNanos = lockLoop.nowNanos();
         mirror.apply(batch);
-        refuseBeyondHeap();
+        budget.beyond(subscribers.values()).forEach(this::refuse);
         if (!batch.complete()) {
             // The lock loop reads the next while this one is sent.
             askForSubscribers();
@@ -312,11 +336,9 @@ final class ObserverHub {
         mirrorIfWanted();
     }
 
-    private void refuseBeyondHeap() {
-        budget.beyond(subscribers.values()).forEach((subscriber, sentence) -> {
-            leave(subscriber.channel);
-            subscriber.channel.pipeline().fireUserEventTriggered(new ObserverConnection.NoMemory(sentence));
-        });
+    private void refuse(Subscriber subscriber, String sentence) {
+        leave(subscriber.channel);
+        subscriber.channel.pipeline().fireUserEventTriggered(new ObserverConnection.NoMemory(sentence));
     }
 
     private EventRound nextEventRound() {

@@ -3,10 +3,12 @@ package io.ticketing.server.observer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.netty.channel.embedded.EmbeddedChannel;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.observer.proto.EventFilter;
 import io.ticketing.observer.proto.RefusalReason;
 import io.ticketing.observer.proto.StateFilter;
+import io.ticketing.observer.proto.Subscribe;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -101,6 +103,27 @@ class SmallHeapTest {
 
     private static StateFilter.Builder beginningWith(String prefix) {
         return StateFilter.newBuilder().setKeyPrefix(ByteString.copyFromUtf8(prefix));
+    }
+
+    @Test
+    void whenTheHeapRunsOutAllTheSameObserversOfKeysAreRefusedAndLaterOnesSeeTheWholeTable() {
+        hold(0, 3);
+        Observer first = observing(StateFilter.newBuilder());
+        EmbeddedChannel exhausting = new EmbeddedChannel() {
+            @Override
+            public boolean isWritable() {
+                throw new OutOfMemoryError("made up");
+            }
+        };
+        bench.hub.welcome(exhausting);
+        bench.hub.subscribe(
+                exhausting,
+                Subscribe.newBuilder().setState(StateFilter.newBuilder()).build());
+        hold(3, 5);
+        bench.tick();
+
+        assertRefused(first);
+        assertThat(observing(StateFilter.newBuilder()).keys).hasSize(5);
     }
 
     @Test
