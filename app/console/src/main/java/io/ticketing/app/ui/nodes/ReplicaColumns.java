@@ -19,7 +19,7 @@ final class ReplicaColumns extends Columns<ReplicaRow> {
                 .figure()
                 .neverCut();
         field("difference", row -> new Cell.Text(row.difference().name()))
-                .shown("difference", 300, (row, _) -> difference(row));
+                .shown("difference", 200, (row, _) -> difference(row));
     }
 
     private String token(long token) {

@@ -138,7 +138,7 @@ class ClusterScreenshotsTest {
                 observer(1),
                 new ObserverSignal.Delta(List.of(), List.of(Key.of("job:nightly")), 2, 2, System.nanoTime()));
         say(console, 0, leads(0, 13, 18_212).setConnections(13).setLeaderClaimMillis(613_000));
-        await().until(() -> isShown(robot, "missing here, lag only so far"));
+        await().until(() -> isShown(robot, "lag: missing here"));
     }
 
     private static void beLeaderless(ConsoleFixture console, FxRobot robot) {

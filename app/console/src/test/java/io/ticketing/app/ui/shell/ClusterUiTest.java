@@ -112,7 +112,7 @@ class ClusterUiTest {
         network.say(observer(1), snapshot(held("order:1", 12, later()), held("order:2", 99, later())));
         say(0, leads(0, 5, 11));
         say(1, follows(0, 5, 10));
-        await().until(() -> isShown(robot, "another token, lag only so far"));
+        await().until(() -> isShown(robot, "lag: another token"));
 
         await().until(() -> {
             say(0, leads(0, 5, 11));
