@@ -182,8 +182,8 @@ final class ComparisonReport {
         Map<String, Object> object = new LinkedHashMap<>();
         object.putAll(NamedFields.json(key.key(), names));
         object.put("differs", differences(key));
-        key.first().ifPresent(there -> object.put("first", KeyColumns.ALL.json(there, then.first(), names)));
-        key.second().ifPresent(there -> object.put("second", KeyColumns.ALL.json(there, then.second(), names)));
+        key.first().map(KeyColumns.ALL.json(then.first(), names)).ifPresent(there -> object.put("first", there));
+        key.second().map(KeyColumns.ALL.json(then.second(), names)).ifPresent(there -> object.put("second", there));
         return object;
     }
 }

@@ -1,5 +1,6 @@
 package io.ticketing.app.cli;
 
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
@@ -11,12 +12,15 @@ import java.util.stream.Collectors;
 
 /** Writes what an encoding lacks as the escapes of keys, since question marks would make two keys look alike. Any thread. */
 public final class EscapingWriter extends Writer {
+    /** As much as a pipe holds: each write wakes its reader. */
+    private static final int BUFFER_BYTES = 65_536;
+
     private final Writer out;
     private final Charset charset;
 
     /** Onto this stream, which it closes with itself. */
     public EscapingWriter(OutputStream to, Charset charset) {
-        this.out = new OutputStreamWriter(to, charset);
+        this.out = new OutputStreamWriter(new BufferedOutputStream(to, BUFFER_BYTES), charset);
         this.charset = charset;
     }
 
@@ -35,7 +39,12 @@ public final class EscapingWriter extends Writer {
 
     @Override
     public void write(char[] letters, int from, int length) throws IOException {
-        out.write(escaped(new String(letters, from, length), charset));
+        write(new String(letters, from, length), 0, length);
+    }
+
+    @Override
+    public void write(String text, int from, int length) throws IOException {
+        out.write(escaped(text.substring(from, from + length), charset));
     }
 
     @Override

@@ -63,7 +63,7 @@ final class KeysCommand extends BaseCommand {
             return;
         }
         if (json) {
-            words().list(keys.stream().map(key -> KeyColumns.ALL.json(key, now, names)));
+            words().list(keys.stream().map(KeyColumns.ALL.json(now, names)));
             return;
         }
         KeyTable.print(words(), keys, now.nowNanos(), names);

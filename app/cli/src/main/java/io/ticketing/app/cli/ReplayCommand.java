@@ -246,7 +246,7 @@ final class ReplayCommand extends BaseCommand {
             return;
         }
         if (json) {
-            words().list(keys.stream().map(key -> KeyColumns.ALL.json(key, then, names)));
+            words().list(keys.stream().map(KeyColumns.ALL.json(then, names)));
             return;
         }
         KeyTable.print(words(), keys, atNanos, names);

@@ -99,8 +99,10 @@ public abstract class Columns<R> {
         return new Sheet<>(fields, rows);
     }
 
-    /** A row as commands print it in JSON, with times in UTC. */
-    public final Map<String, Object> json(R row, Instants now, Names names) {
-        return new JsonRows(ZoneOffset.UTC).printed(NamedFields.addTo(sheet(List.of(), now), names), row);
+    /** Makes rows into what commands print in JSON, with times in UTC. */
+    public final Function<R, Map<String, Object>> json(Instants now, Names names) {
+        Sheet<R> sheet = NamedFields.addTo(sheet(List.of(), now), names);
+        JsonRows rows = new JsonRows(ZoneOffset.UTC);
+        return row -> rows.printed(sheet, row);
     }
 }

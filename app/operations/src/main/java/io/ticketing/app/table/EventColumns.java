@@ -64,7 +64,7 @@ public final class EventColumns extends Columns<EventLine> {
 
     /** An event that this node told, as commands print it in JSON. */
     public static Map<String, Object> json(ObservedEvent event, String node, Names names) {
-        return LIVE.json(new EventLine.Happened(event, node), new Instants(0, 0), names);
+        return LIVE.json(new Instants(0, 0), names).apply(new EventLine.Happened(event, node));
     }
 
     private static Column.Text<EventLine> text(Function<ObservedEvent, String> text) {

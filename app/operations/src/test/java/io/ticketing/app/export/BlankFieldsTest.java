@@ -28,7 +28,7 @@ class BlankFieldsTest {
         ObservedHolder holder = new ObservedHolder(5, 1, 0, "", 1, 1, 0, WireVersion.V0_3);
         ObservedKey key =
                 new ObservedKey(KEY, ObservedKey.Holding.HELD, holder, 0, 0, 0, MatrixRow.A1, List.of(), List.of());
-        assertThat(KeyColumns.ALL.json(key, NOW, NameTable.EMPTY))
+        assertThat(KeyColumns.ALL.json(NOW, NameTable.EMPTY).apply(key))
                 .containsEntry("connection", "0")
                 .containsEntry("address", "");
         assertThat(exported(KeyColumns.ALL.sheet(List.of(key), NOW)))

@@ -31,7 +31,7 @@ class ColumnsTest {
         assertThat(Stream.of(10, 0, 9).sorted(column.order(true, 0))).containsExactly(0, 9, 10);
         assertThat(columns.inTerminal().getFirst().printedText(2048, 0)).isEqualTo("2048");
         assertThat(Written.csv(columns.sheet(List.of(2048), NOW))).containsExactly("queueCapacity", "2048");
-        assertThat(columns.json(2048, NOW, NameTable.EMPTY)).isEqualTo(Map.of("queueCapacity", 2048L));
+        assertThat(columns.json(NOW, NameTable.EMPTY).apply(2048)).isEqualTo(Map.of("queueCapacity", 2048L));
     }
 
     @Test
@@ -51,7 +51,7 @@ class ColumnsTest {
 
     @Test
     void aKeyInJsonHasTextsForNumbersOf64BitsAndTimesInUtc() {
-        assertThat(KeyColumns.ALL.json(Observed.held("a", -1, 40 * Observed.SECOND), NOW, NameTable.EMPTY))
+        assertThat(KeyColumns.ALL.json(NOW, NameTable.EMPTY).apply(Observed.held("a", -1, 40 * Observed.SECOND)))
                 .containsEntry("key", "a")
                 .containsEntry("fencingToken", "18446744073709551615")
                 .containsEntry("connection", "7")
