@@ -43,6 +43,14 @@ public final class KeyMap<V> {
         return before;
     }
 
+    /** Needs no memory, and keeps that of the tables. */
+    public void clear() {
+        for (int shard = 0; shard < SHARDS; shard++) {
+            shards.get(shard).clear();
+        }
+        size = 0;
+    }
+
     /** How many keys there are. */
     public int size() {
         return size;

@@ -64,7 +64,9 @@ final class HeapBudget {
                 : mirror.rows().filter(row -> scope.has(row.view())).count();
     }
 
+    /** A few do not count, or who is never refused could keep {@link #allFit} false for good. */
     private int sentKeysOf(Subscriber subscriber) {
-        return subscriber.state.sentKeysOf(mirror.keysInAll());
+        int keys = subscriber.state.sentKeysOf(mirror.keysInAll());
+        return subscriber.state.scope().isAll() || keys > FEW_KEYS ? keys : 0;
     }
 }

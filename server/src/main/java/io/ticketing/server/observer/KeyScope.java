@@ -11,9 +11,9 @@ import java.util.stream.Stream;
  * The keys that are copied from the table for observers, so that who looks at a few costs no copy of a million. Immutable.
  *
  * @param prefixes the keys that begin with one of these
- * @param hasContended and the keys that somebody waits for
+ * @param includesContended and the keys that somebody waits for
  */
-record KeyScope(Set<ByteString> prefixes, boolean hasContended) {
+record KeyScope(Set<ByteString> prefixes, boolean includesContended) {
     static final KeyScope NONE = new KeyScope(Set.of(), false);
     static final KeyScope CONTENDED = new KeyScope(Set.of(), true);
     static final KeyScope ALL = beginningWith(ByteString.EMPTY);
@@ -32,7 +32,7 @@ record KeyScope(Set<ByteString> prefixes, boolean hasContended) {
         }
         return new KeyScope(
                 Stream.concat(prefixes.stream(), other.prefixes.stream()).collect(Collectors.toUnmodifiableSet()),
-                hasContended || other.hasContended);
+                includesContended || other.includesContended);
     }
 
     /** Whether adding the other would change nothing. */
@@ -41,7 +41,7 @@ record KeyScope(Set<ByteString> prefixes, boolean hasContended) {
     }
 
     boolean has(KeyView view) {
-        return (hasContended && view.waiters() > 0) || hasByPrefix(view.key());
+        return (includesContended && view.waiters() > 0) || hasByPrefix(view.key());
     }
 
     boolean hasByPrefix(Key key) {

@@ -96,7 +96,13 @@ final class Mirror {
     }
 
     void clear() {
+        dropRows();
         rows = new KeyMap<>();
+    }
+
+    /** As much of {@link #clear} as can be done without memory. */
+    void dropRows() {
+        rows.clear();
         byHolder = null;
         expectRereading();
     }

@@ -15,6 +15,7 @@ import io.ticketing.server.past.PastLimits;
 import io.ticketing.server.past.ServerPast;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -58,6 +59,7 @@ final class ObserverHub {
     private KeyScope scope = KeyScope.NONE;
     private boolean areEventsDue;
     private boolean queuesChanged;
+    private boolean isExhausted;
     private boolean stopped;
     private int restingTicks;
     private long epoch;
@@ -112,7 +114,10 @@ final class ObserverHub {
         Objects.requireNonNull(past).writer().send(wanted, channel, lockLoop.nowNanos());
     }
 
-    /** Who wants more keys waits until the table has been read for those before: newcomers must not keep that from ever ending. */
+    /**
+     * Has the table read anew when other keys are wanted. A wider scope waits for the reading that runs, or a stream of newcomers would
+     * starve all. A narrower one does not: the keys of who has left may be more than the heap holds.
+     */
     private void mirrorIfWanted() {
         KeyScope wanted = subscribers.values().stream()
                 .map(subscriber -> subscriber.state.scope())
@@ -221,17 +226,27 @@ final class ObserverHub {
     /** Netty would log the error and end the ticks, or go on with a mirror that lacks a batch: observers would see what is not so. */
     private void survivingExhaustion(Runnable task) {
         try {
+            if (isExhausted) {
+                beginAnew();
+                isExhausted = false;
+            }
             task.run();
         } catch (OutOfMemoryError _) {
-            // First, since what follows needs some memory.
-            mirror.clear();
-            subscribers.values().stream()
-                    .filter(subscriber -> subscriber.state.isSubscribed())
-                    .toList()
-                    .forEach(subscriber -> refuse(subscriber, HeapRoom.EXHAUSTED_BY_SHOWING));
-            if (past != null) {
-                readAllForPast(past.feed());
-            }
+            // Nothing here needs memory. What does is tried before each task until it works.
+            isExhausted = true;
+            mirror.dropRows();
+        }
+    }
+
+    private void beginAnew() {
+        subscribers.values().stream()
+                .filter(subscriber -> subscriber.state.isSubscribed())
+                .toList()
+                .forEach(subscriber -> refuse(subscriber, HeapRoom.EXHAUSTED_BY_SHOWING));
+        mirrorIfWanted();
+        if (past != null) {
+            past.writer().sampleWasLost();
+            readAllForPast(past.feed());
         }
     }
 
@@ -257,35 +272,33 @@ final class ObserverHub {
         if (sampler == null || !sampler.isDue(lockLoop.nowNanos()) || askedForHistory || stopped) {
             return;
         }
-        askedForHistory = true;
-        ask(sampler.feed(), reading -> {
-            askedForHistory = false;
-            sampler.accept(reading.batch(), withOwnFigures(reading.figures()).build(), reading.newestEvent());
+        ask(sampler.feed(), () -> askedForHistory = false, reading -> {
+            sampler.accept(reading.batch(), reading.figures().build(), reading.newestEvent());
             askForHistory();
         });
+        askedForHistory = true;
     }
 
     private void askForSubscribers() {
         if (subscribers.isEmpty() || asked || stopped) {
             return;
         }
-        asked = true;
         if (queuesChanged) {
-            queuesChanged = false;
             Map<Key, Integer> limits = watchedQueues();
             lockLoop.execute(() -> feed.watchQueues(limits));
+            queuesChanged = false;
         }
         boolean frozen = onFinalStateSent != null;
         long askedEpoch = epoch;
-        ask(feed, reading -> {
-            asked = false;
+        ask(feed, () -> asked = false, reading -> {
             if (askedEpoch == epoch) {
-                serve(reading.batch(), withOwnFigures(reading.figures()), frozen);
+                serve(reading.batch(), reading.figures(), frozen);
             } else {
                 // The feed has begun anew, and will tell all else again.
                 mirror.connectionsClosed(reading.batch().closed());
             }
         });
+        asked = true;
     }
 
     private Map<Key, Integer> watchedQueues() {
@@ -299,16 +312,19 @@ final class ObserverHub {
     /** All of one instant of the lock loop, which the figures' clock tells. */
     private record Reading(RowBatch batch, NodeFigures.Builder figures, long newestEvent) {}
 
-    /** Reads on the lock loop, and answers on the observers'. */
-    private void ask(StateFeed from, Consumer<Reading> answer) {
+    /** Reads on the lock loop, and answers on the observers'. {@code arrived} runs there first, also if there is no memory for the answer. */
+    private void ask(StateFeed from, Runnable arrived, Consumer<Reading> answer) {
         lockLoop.execute(() -> {
             RowBatch batch = from.take();
             NodeFigures.Builder read =
                     figures.read().setChanges(batch.changes()).setClock(clock());
             long published = ring.published();
-            Reading reading = new Reading(batch, read, published);
+            Runnable answering = () -> answer.accept(new Reading(batch, withOwnFigures(read), published));
             try {
-                observersLoop.execute(() -> survivingExhaustion(() -> answer.accept(reading)));
+                observersLoop.execute(() -> {
+                    arrived.run();
+                    survivingExhaustion(answering);
+                });
             } catch (RejectedExecutionException _) {
                 // The port was closed while the state was read for it: nobody is left to be served.
             }
@@ -328,7 +344,9 @@ final class ObserverHub {
         }
         EventRound events = areEventsDue ? nextEventRound() : null;
         areEventsDue = false;
-        subscribers.values().forEach(subscriber -> subscriber.tick(events, servedNanos, HEARTBEAT_NANOS * 3 / 4));
+        // One that cannot be written to leaves.
+        List.copyOf(subscribers.values())
+                .forEach(subscriber -> subscriber.tick(events, servedNanos, HEARTBEAT_NANOS * 3 / 4));
         if (frozen && batch.complete() && !batch.isStale()) {
             subscribers.values().forEach(subscriber -> subscriber.confirmFinalState(read));
             reportFinalStateSent();

@@ -38,6 +38,8 @@ final class PastWriter {
     private final AtomicBoolean wantsWhole = new AtomicBoolean(true);
     private volatile OptionalLong startNanos = OptionalLong.empty();
     private @Nullable NodeFigures last;
+    /** Whether changes of keys are missing, which only a new segment makes up for. */
+    private boolean lacksChanges;
 
     PastWriter(ServerPast past, Executor thread, ObserverSignal.Connected welcome, ConnectionNames names) {
         this.past = past;
@@ -67,16 +69,27 @@ final class PastWriter {
     }
 
     void write(PastSample sample) {
-        waiting.incrementAndGet();
         thread.execute(() -> {
             try {
                 store(sample);
-            } catch (IOException failed) {
+            } catch (IOException | OutOfMemoryError failed) {
                 LOG.warn("Half a second is missing in the history.", failed);
+                wishForWhole();
             } finally {
                 waiting.decrementAndGet();
             }
         });
+        waiting.incrementAndGet();
+    }
+
+    /** What it said of keys is made up for with one of the next. */
+    void sampleWasLost() {
+        thread.execute(this::wishForWhole);
+    }
+
+    private void wishForWhole() {
+        lacksChanges = true;
+        wantsWhole.set(true);
     }
 
     private void store(PastSample sample) throws IOException {
@@ -86,11 +99,11 @@ final class PastWriter {
             beginSegment(sample);
         }
         past.add(Block.of(false, clock.getWallMillis(), news(sample)));
-        if (past.wantsWhole(nowNanos)) {
+        if (lacksChanges || past.wantsWhole(nowNanos)) {
             beginSegment(sample);
         }
         last = sample.figures();
-        wantsWhole.set(past.wantsWhole(nowNanos));
+        wantsWhole.set(lacksChanges || past.wantsWhole(nowNanos));
         startNanos = past.startNanos();
     }
 
@@ -107,6 +120,7 @@ final class PastWriter {
                     signals.stream()
                             .map(signal -> entry(clock.getMonotonicNanos(), signal))
                             .toList()));
+            lacksChanges = false;
         }
     }
 

@@ -33,7 +33,7 @@ final class StateFeed implements LockWatcher {
     /** About so many keys are read in one go, that the loop is never away from its clients for long. */
     static final int SLICE_KEYS = 2_000;
 
-    /** And about so many are looked at to find them. */
+    /** And about so many are held against a prefix to find them. */
     private static final int SLICE_LOOKS = 10 * SLICE_KEYS;
 
     private static final int MOST_DIRTY = 65_536;
@@ -191,7 +191,13 @@ final class StateFeed implements LockWatcher {
 
     /** To pass over the keys that have another prefix takes time too. */
     private int mostShards(int keyCount) {
-        return looksAtEveryKey() ? 1 + KeyMap.SHARDS * SLICE_LOOKS / (keyCount + 1) : KeyMap.SHARDS;
+        return looksAtEveryKey()
+                ? 1
+                        + KeyMap.SHARDS
+                                * SLICE_LOOKS
+                                / (keyCount + 1)
+                                / scope.prefixes().size()
+                : KeyMap.SHARDS;
     }
 
     private boolean looksAtEveryKey() {
@@ -245,7 +251,8 @@ final class StateFeed implements LockWatcher {
         if (scope.isAll()) {
             return isTooLarge ? loop.state().contendedKeys(shard) : loop.state().keys(shard);
         }
-        List<Key> keys = new ArrayList<>(scope.hasContended() ? loop.state().contendedKeys(shard) : List.of());
+        List<Key> keys =
+                new ArrayList<>(scope.includesContended() ? loop.state().contendedKeys(shard) : List.of());
         if (looksAtEveryKey()) {
             loop.state().keys(shard).stream().filter(scope::hasByPrefix).forEach(keys::add);
         }

@@ -1,6 +1,7 @@
 package io.ticketing.server.observer;
 
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
 import io.ticketing.observer.proto.Clock;
 import io.ticketing.observer.proto.Delta;
 import io.ticketing.observer.proto.KeyState;
@@ -284,7 +285,8 @@ final class StateStream {
                 .setChanges(mirror.changes());
     }
 
+    /** A frame that is lost, as to a full heap, must be the last: the subscriber could not tell that it lacks keys. */
     private void write(ObserverReply.Builder reply) {
-        var _ = channel.writeAndFlush(reply.build());
+        var _ = channel.writeAndFlush(reply.build()).addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
     }
 }

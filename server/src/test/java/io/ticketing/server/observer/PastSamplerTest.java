@@ -27,7 +27,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -55,14 +57,17 @@ class PastSamplerTest {
         bench.pass(1);
     }
 
+    /** In the newest segment. */
     private <S> List<S> kept(Class<S> kind) throws IOException {
         Observer observer = bench.observer();
         observer.send(READ);
-        ByteBuffer bytes = ByteString.copyFrom(observer.read().stream()
-                        .map(reply -> reply.getHistory().getData())
-                        .toList())
-                .substring(RecordingHeader.BYTES)
-                .asReadOnlyByteBuffer();
+        TreeMap<Long, ByteString> segments = new TreeMap<>();
+        observer.read().stream()
+                .map(ObserverReply::getHistory)
+                .filter(part -> !part.getData().isEmpty())
+                .forEach(part -> segments.merge(part.getStartNanos(), part.getData(), ByteString::concat));
+        ByteBuffer bytes =
+                segments.lastEntry().getValue().substring(RecordingHeader.BYTES).asReadOnlyByteBuffer();
         List<RecordedSignal> entries = new ArrayList<>();
         while (bytes.hasRemaining()) {
             byte[] body = new byte[bytes.getInt(bytes.position() + Long.BYTES)];
@@ -103,6 +108,22 @@ class PastSamplerTest {
         assertThat(kept(ObserverSignal.Delta.class))
                 .flatMap(ObserverSignal.Delta::changed)
                 .hasSize(1_000);
+    }
+
+    @Test
+    void afterASampleWasLostToAFullHeapTheNextHasAllKeys() throws IOException {
+        AtomicBoolean isFull = new AtomicBoolean();
+        keep(task -> {
+            if (isFull.getAndSet(false)) {
+                throw new OutOfMemoryError("made up");
+            }
+            task.run();
+        });
+        isFull.set(true);
+        hold(3);
+        bench.pass(2);
+
+        assertThat(kept(ObserverSignal.Snapshot.class).getLast().keys()).hasSize(3);
     }
 
     @Test

@@ -120,7 +120,7 @@ class SmallHeapTest {
                 exhausting,
                 Subscribe.newBuilder().setState(StateFilter.newBuilder()).build());
         hold(3, 5);
-        bench.tick();
+        bench.pass(0.1);
 
         assertRefused(first);
         assertThat(observing(StateFilter.newBuilder()).keys).hasSize(5);

@@ -3,6 +3,9 @@ package io.ticketing.server.observer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
 import io.ticketing.observer.proto.Holding;
 import io.ticketing.observer.proto.KeyOrder;
 import io.ticketing.observer.proto.ObserverReply;
@@ -74,15 +77,38 @@ class StateStreamTest {
         bench.tick();
 
         // The table is read in three slices.
-        for (String prefix : List.of("second", "third")) {
+        List<Observer> newcomers = List.of(bench.observer(), bench.observer());
+        for (Observer newcomer : newcomers) {
             bench.letOneAnswerArrive();
-            bench.observer().subscribe(StateFilter.newBuilder().setKeyPrefix(ByteString.copyFromUtf8(prefix)));
+            newcomer.subscribe(StateFilter.newBuilder()
+                    .setKeyPrefix(ByteString.copyFromUtf8("k100" + newcomers.indexOf(newcomer))));
         }
         bench.letOneAnswerArrive();
         observer.read();
 
         assertThat(observer.snapshots).isEqualTo(1);
         assertThat(observer.keys).hasSize(11);
+
+        bench.letAnswersArrive();
+        bench.pass(0.2);
+        newcomers.forEach(Observer::read);
+        assertThat(newcomers).allSatisfy(newcomer -> assertThat(newcomer.keys).hasSize(11));
+    }
+
+    @Test
+    void aFrameThatCannotBeWrittenEndsTheConnection() {
+        bench.hold(7, 30, "a");
+        observer.subscribe(StateFilter.newBuilder());
+        observer.channel.pipeline().addLast(new ChannelOutboundHandlerAdapter() {
+            @Override
+            public void write(ChannelHandlerContext context, Object frame, ChannelPromise promise) {
+                throw new OutOfMemoryError("made up");
+            }
+        });
+
+        bench.tick();
+
+        assertThat(observer.channel.isOpen()).isFalse();
     }
 
     @Test

@@ -71,7 +71,7 @@ final class ForceReleaseCommand extends BaseCommand {
         // Before the question: a token that cannot be read is told before anybody says yes.
         ClientOptions client = server.clientOptions();
         names = server.names();
-        // A key whose queue is watched comes whatever the filter says; this one lets hardly another through.
+        // A key whose queue is watched comes whatever the filter says, so the filter can keep nearly all others out.
         ObserverSubscription subscription = new ObserverSubscription(
                 key.text(), true, false, 0, KeyOrder.KEY_ORDER_KEY, Set.of(key), false, false, 1_000);
         try (ObservedTable observed = ObservedTable.at(server.observedTarget(), subscription)) {
