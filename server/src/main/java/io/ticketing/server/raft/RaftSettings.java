@@ -21,8 +21,11 @@ final class RaftSettings {
     /** Each new leader begins a new segment, and its clients wait while so much is written to it on every node. */
     private static final SizeInBytes ALLOCATED_AHEAD = SizeInBytes.valueOf("512KB");
 
-    /** Only the reply to a part tells the leader that its follower is there: over a slow link a larger one would cost it its majority. */
-    private static final SizeInBytes SNAPSHOT_PART = SizeInBytes.valueOf("512KB");
+    /**
+     * Only the reply to a part tells the leader that its follower is there: over a slow link a larger one would cost it its majority,
+     * and in the next term the snapshot would begin anew.
+     */
+    private static final SizeInBytes SNAPSHOT_PART = SizeInBytes.valueOf("128KB");
 
     private static final TimeDuration NEVER = TimeDuration.valueOf(365, TimeUnit.DAYS);
     private static final TimeDuration RETRIES_KNOWN_FOR = TimeDuration.valueOf(5, TimeUnit.SECONDS);

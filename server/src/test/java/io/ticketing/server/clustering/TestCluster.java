@@ -61,6 +61,7 @@ final class TestCluster implements AutoCloseable {
     private final IntFunction<Clocks> clocks;
     private final List<ClusterNode> nodes;
     private final List<Optional<TicketingServer>> servers = new ArrayList<>();
+    private List<HostPort> logsVia = List.of();
 
     private TestCluster(Path directory, List<Optional<PeerTls>> tls, IntFunction<Clocks> clocks) {
         this.directory = directory;
@@ -130,7 +131,8 @@ final class TestCluster implements AutoCloseable {
     }
 
     ClusterConfig placeOf(int slot) {
-        return ClusterConfigs.withPeerTls(ClusterConfigs.plain(slot, nodes, dataOf(slot), FINGERPRINT), tls.get(slot));
+        ClusterConfig plain = ClusterConfigs.plain(slot, nodes, dataOf(slot), FINGERPRINT);
+        return ClusterConfigs.withLogsVia(ClusterConfigs.withPeerTls(plain, tls.get(slot)), logsVia);
     }
 
     /** Where the node keeps its data. */
@@ -186,6 +188,13 @@ final class TestCluster implements AutoCloseable {
     void moveLog(int slot) {
         ClusterNode node = nodes.get(slot);
         nodes.set(slot, new ClusterNode(node.clients(), TestPorts.next(), node.observer()));
+    }
+
+    /** Nodes that start from now on reach this one's log there. */
+    void reachVia(int slot, HostPort relay) {
+        logsVia = IntStream.range(0, SIZE)
+                .mapToObj(each -> each == slot ? relay : raftAddress(each))
+                .toList();
     }
 
     /** Waits until each running node votes and knows a leader. */

@@ -1,5 +1,6 @@
 package io.ticketing.server.config;
 
+import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.IdentityFingerprint;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,15 +19,20 @@ public final class ClusterConfigs {
 
     /** The same, waiting to be taken in. */
     public static ClusterConfig joining(ClusterConfig node) {
-        return copy(node, node.peerTls(), true);
+        return copy(node, node.peerTls(), node.logsVia(), true);
     }
 
     /** The same with this between the nodes' logs. */
     public static ClusterConfig withPeerTls(ClusterConfig node, Optional<PeerTls> tls) {
-        return copy(node, tls, node.joins());
+        return copy(node, tls, node.logsVia(), node.joins());
     }
 
-    private static ClusterConfig copy(ClusterConfig node, Optional<PeerTls> tls, boolean joins) {
+    /** The same, reaching the others' logs at these addresses. */
+    public static ClusterConfig withLogsVia(ClusterConfig node, List<HostPort> via) {
+        return copy(node, node.peerTls(), via, node.joins());
+    }
+
+    private static ClusterConfig copy(ClusterConfig node, Optional<PeerTls> tls, List<HostPort> via, boolean joins) {
         return new ClusterConfig(
                 node.slot(),
                 node.nodes(),
@@ -34,7 +40,7 @@ public final class ClusterConfigs {
                 node.fingerprint(),
                 node.timing(),
                 tls,
-                node.logsVia(),
+                via,
                 joins,
                 node.consecutiveTokens());
     }

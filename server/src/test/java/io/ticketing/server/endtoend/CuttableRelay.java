@@ -2,12 +2,15 @@ package io.ticketing.server.endtoend;
 
 import io.ticketing.protocol.HostPort;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.locks.LockSupport;
 
 /** Passes bytes on between a peer and its server, until the test cuts the connections. New ones are passed on again. */
 public final class CuttableRelay implements AutoCloseable {
@@ -15,6 +18,7 @@ public final class CuttableRelay implements AutoCloseable {
     private final HostPort target;
     private final Queue<Socket> sockets = new ConcurrentLinkedQueue<>();
     private final Queue<Thread> passing = new ConcurrentLinkedQueue<>();
+    private volatile long nanosAByte;
 
     /** In front of this server, on a free port. */
     public CuttableRelay(HostPort target) throws IOException {
@@ -28,6 +32,11 @@ public final class CuttableRelay implements AutoCloseable {
         return new HostPort("127.0.0.1", listening.getLocalPort());
     }
 
+    /** From now on each connection carries no more than this, in either direction. */
+    public void limitTo(int bytesPerSecond) {
+        nanosAByte = 1_000_000_000L / bytesPerSecond;
+    }
+
     private void acceptAll() {
         try {
             while (true) {
@@ -39,17 +48,30 @@ public final class CuttableRelay implements AutoCloseable {
     }
 
     private synchronized void join(Socket peer) throws IOException {
-        Socket server = new Socket(target.host(), target.port());
+        Socket server;
+        try {
+            server = new Socket(target.host(), target.port());
+        } catch (ConnectException down) {
+            peer.close();
+            return;
+        }
+        peer.setTcpNoDelay(true);
+        server.setTcpNoDelay(true);
         sockets.add(peer);
         sockets.add(server);
         passing.add(Thread.ofVirtual().start(() -> pass(peer, server)));
         passing.add(Thread.ofVirtual().start(() -> pass(server, peer)));
     }
 
-    private static void pass(Socket from, Socket to) {
+    private void pass(Socket from, Socket to) {
         try (from;
                 to) {
-            from.getInputStream().transferTo(to.getOutputStream());
+            InputStream in = from.getInputStream();
+            byte[] bytes = new byte[32_768];
+            for (int count = in.read(bytes); count >= 0; count = in.read(bytes)) {
+                LockSupport.parkNanos(count * nanosAByte);
+                to.getOutputStream().write(bytes, 0, count);
+            }
         } catch (IOException cut) {
             // what is cut ends here
         }

@@ -3,6 +3,7 @@ package io.ticketing.server.raft.rpc;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -12,6 +13,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
@@ -30,6 +32,9 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /** What a node's log asks of its peers, and where they ask it. */
 final class SocketRpc implements RaftServerRpc {
+    /** About so much of the log goes in one request: over a slow link a larger one would time out, and be sent again for ever. */
+    static final int PART_BYTES = 512 << 10;
+
     /** A peer whose disk is slow answers late, and is not lost. */
     private static final int TIMEOUT_MILLIS = 3_000;
     /** The last part of a snapshot is answered when all of it is in place. */
@@ -103,14 +108,38 @@ final class SocketRpc implements RaftServerRpc {
     @Override
     public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto entries) throws IOException {
         ByteString peer = entries.getServerRequest().getReplyId();
-        AppendEntriesReplyProto reply = ask(peer, request().setAppendEntriesRequest(entries), TIMEOUT_MILLIS)
+        AppendEntriesRequestProto part = firstPartOf(entries);
+        AppendEntriesReplyProto reply = ask(peer, request().setAppendEntriesRequest(part), TIMEOUT_MILLIS)
                 .getAppendEntriesReply();
         if (reply.getResult() == AppendResult.INCONSISTENCY) {
             forgetLostEntries(peer, reply.getNextIndex());
-        } else if (entries.getEntriesCount() > 0 && isCommitted(entries)) {
+        } else if (isAllOf(entries, part) && isCommitted(entries)) {
             LockSupport.parkNanos(SPARE_FOLLOWER_NANOS);
         }
         return reply;
+    }
+
+    /**
+     * At least one entry; Ratis goes on where the reply says. Its own limit for a request cannot be lowered, since that is also the
+     * largest entry that it reads from its log.
+     */
+    static AppendEntriesRequestProto firstPartOf(AppendEntriesRequestProto request) {
+        List<LogEntryProto> entries = request.getEntriesList();
+        long bytes = 0;
+        for (int count = 0; count < entries.size(); count++) {
+            bytes += entries.get(count).getSerializedSize();
+            if (count > 0 && bytes > PART_BYTES) {
+                return request.toBuilder()
+                        .clearEntries()
+                        .addAllEntries(entries.subList(0, count))
+                        .build();
+            }
+        }
+        return request;
+    }
+
+    private static boolean isAllOf(AppendEntriesRequestProto entries, AppendEntriesRequestProto part) {
+        return part.getEntriesCount() > 0 && part.getEntriesCount() == entries.getEntriesCount();
     }
 
     private boolean isCommitted(AppendEntriesRequestProto entries) throws IOException {

@@ -1,0 +1,118 @@
+package io.ticketing.server.clustering;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.client.AcquireOutcome;
+import io.ticketing.client.AcquireRequest;
+import io.ticketing.client.TicketingClient;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeySet;
+import io.ticketing.protocol.WireVersion;
+import io.ticketing.server.endtoend.CuttableRelay;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A node that is far behind, at the end of a slow link, while the leader has nobody else to make a majority with. */
+@Tag("failures")
+final class SlowLinkTest {
+    private static final int LEADER = 0;
+    private static final int BEHIND = 2;
+    /** 4 Mbit/s, the least that the manual asks for. */
+    private static final int BYTES_PER_SECOND = 500_000;
+
+    private static final int KEYS = 30_000;
+    private static final int KEY_BYTES = 128;
+    /** Leases outlast the test. */
+    private static final int LEASE_SECONDS = 3_600;
+
+    @TempDir
+    private Path directory;
+
+    private TestCluster cluster;
+    private CuttableRelay link;
+
+    @BeforeEach
+    void stopTheNodeThatFallsBehind() throws IOException {
+        cluster = TestCluster.start(directory);
+        cluster.awaitAgreement();
+        cluster.stop(BEHIND);
+        link = new CuttableRelay(cluster.raftAddress(BEHIND));
+        link.limitTo(BYTES_PER_SECOND);
+        cluster.reachVia(BEHIND, link.address());
+    }
+
+    @AfterEach
+    void stopThem() throws IOException {
+        cluster.close();
+        link.close();
+    }
+
+    @Test
+    void itCatchesUpFromTheLog() throws IOException {
+        holdKeys();
+
+        assertCatchesUp(true);
+    }
+
+    @Test
+    void itCatchesUpFromASnapshot() throws IOException {
+        holdKeys();
+        // A new term begins a new file of the log, and the old one goes at a stop when enough entries follow it.
+        cluster.stopAll();
+        List.of(0, 1).forEach(cluster::start);
+        hold(KEYS, KEYS + 2_100, 1);
+
+        assertCatchesUp(false);
+    }
+
+    /** Some megabytes of the longest keys, in too few entries for a stop to shorten the log. */
+    private void holdKeys() {
+        hold(0, KEYS, 1_000);
+    }
+
+    private void hold(int first, int end, int keysAtOnce) {
+        try (TicketingClient client = cluster.client(WireVersion.V0_3)) {
+            for (int from = first; from < end; from += keysAtOnce) {
+                List<CompletableFuture<AcquireOutcome>> outcomes = IntStream.range(from, from + keysAtOnce)
+                        .mapToObj(i -> KeySet.of(Key.of(keyOf(i))))
+                        .map(keys -> client.acquire(new AcquireRequest(keys, 60, LEASE_SECONDS, 1)))
+                        .toList();
+                assertThat(outcomes).allMatch(outcome -> outcome.join() instanceof AcquireOutcome.Granted);
+            }
+        }
+    }
+
+    private static String keyOf(int number) {
+        return ("%0" + KEY_BYTES + "d").formatted(number);
+    }
+
+    private void assertCatchesUp(boolean fromLog) throws IOException {
+        cluster.awaitAgreement();
+        cluster.stopAll();
+        cluster.start(LEADER);
+        assertThat(hasFirstEntry(LEADER)).isEqualTo(fromLog);
+        cluster.start(BEHIND);
+
+        cluster.awaitLeader();
+        cluster.acquire("after");
+        cluster.awaitAgreement();
+
+        assertThat(cluster.holder(BEHIND, keyOf(KEYS - 1))).isPresent();
+    }
+
+    private boolean hasFirstEntry(int slot) throws IOException {
+        try (Stream<Path> files = Files.walk(cluster.dataOf(slot))) {
+            return files.anyMatch(file -> file.getFileName().toString().matches("log_(0-\\d+|inprogress_0)"));
+        }
+    }
+}
