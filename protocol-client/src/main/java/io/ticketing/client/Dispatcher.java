@@ -165,12 +165,19 @@ final class Dispatcher implements SessionEvents {
 
     @Override
     public void ended(SessionEnd end, List<Pending> unanswered) {
-        lastEnd = end.refusal();
+        lastEnd = refusalAfter(end);
         if (end instanceof SessionEnd.Rejected) {
             rejection = end.refusal();
             declineParked(end.refusal());
         }
         unanswered.forEach(pending -> unanswered(pending, end));
+    }
+
+    /** For a request whose time ends before the next connection. To be sent to a node of the list is no fault of the list. */
+    private Refusal refusalAfter(SessionEnd end) {
+        return end instanceof SessionEnd.Redirected redirected && options.lists(redirected.leader())
+                ? new Refusal(Refusal.Reason.NO_LEADER, Problem.of("leader.late", redirected.leader()))
+                : end.refusal();
     }
 
     private void unanswered(Pending pending, SessionEnd end) {

@@ -51,6 +51,19 @@ class HungNodeTest {
     }
 
     @Test
+    void aLeaderThatIsNamedTooLateIsNotCalledAWrongAddress() {
+        nodes.get(1).greetingWith("");
+        var late = open().acquire(acquire("k", 0, 7));
+        stage.pass(Duration.ofMillis(1_900));
+        nodes.getFirst().peer().reply(new Moved(addresses.get(1).toString()));
+        stage.pass(Duration.ofMillis(200));
+
+        assertThat(late)
+                .isCompletedWithValueMatching(outcome -> outcome instanceof AcquireOutcome.Refused refused
+                        && refused.refusal().sentence().startsWith("The leader is " + addresses.get(1) + " now"));
+    }
+
+    @Test
     void nodesThatNameEachOtherAreNotCalledWrongAddresses() {
         open();
         for (int i = 0; i < 12; i++) {
