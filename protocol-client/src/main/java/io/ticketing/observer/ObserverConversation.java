@@ -31,7 +31,7 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
     private @Nullable Problem refusal;
     private @Nullable Problem end;
     private boolean isSecured;
-    private long lastFrameNanos;
+    private long heardNanos;
     private boolean silent;
     private volatile boolean hasAnswered;
 
@@ -80,10 +80,10 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
         switch (reply.getKindCase()) {
             case WELCOME -> welcomed(active, reply.getWelcome());
             case REFUSED -> refused(active, reply.getRefused());
-            case SNAPSHOT -> stream.read(reply.getSnapshot(), lastFrameNanos);
-            case DELTA -> stream.read(reply.getDelta(), lastFrameNanos);
-            case EVENTS -> stream.read(reply.getEvents(), lastFrameNanos);
-            case FIGURES -> events.signal(new ObserverSignal.Figures(reply.getFigures(), lastFrameNanos));
+            case SNAPSHOT -> stream.read(reply.getSnapshot(), heardNanos);
+            case DELTA -> stream.read(reply.getDelta(), heardNanos);
+            case EVENTS -> stream.read(reply.getEvents(), heardNanos);
+            case FIGURES -> events.signal(new ObserverSignal.Figures(reply.getFigures(), heardNanos));
             case PONG ->
                 roundTrips
                         .pong(reply.getPong().getId(), reply.getPong().getClock())
@@ -99,7 +99,7 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
 
     private void measured(ObserverSignal.RoundTrip trip, Clock server) {
         events.signal(trip);
-        if (clocks.haveParted(server.getMonotonicNanos(), lastFrameNanos, trip.roundTripNanos())) {
+        if (clocks.haveParted(server.getMonotonicNanos(), heardNanos, trip.roundTripNanos())) {
             send(subscription);
         }
     }
@@ -110,7 +110,7 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
     }
 
     private void heard() {
-        lastFrameNanos = now();
+        heardNanos = now();
         if (silent) {
             silent = false;
             events.signal(new ObserverSignal.Heard());
@@ -148,10 +148,10 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
     }
 
     private void checkSilence(ChannelHandlerContext active) {
-        long quietNanos = now() - lastFrameNanos;
+        long quietNanos = now() - heardNanos;
         if (!silent && quietNanos > 2 * TimeUnit.MILLISECONDS.toNanos(heartbeatMillis())) {
             silent = true;
-            events.signal(new ObserverSignal.Silent(lastFrameNanos));
+            events.signal(new ObserverSignal.Silent(heardNanos));
         }
         if (quietNanos > giveUpNanos()) {
             end = Problem.of("silent.again", options.address(), TimeUnit.NANOSECONDS.toSeconds(quietNanos));
@@ -248,6 +248,9 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
 
     @Override
     public void userEventTriggered(ChannelHandlerContext active, Object event) {
+        if (event == VarintFrameDecoder.PartOfFrame.CAME) {
+            heard();
+        }
         isSecured |= TlsFailure.isSuccess(event);
         TlsFailure.problem(options.address(), event).ifPresent(this::refuse);
         TlsFailure.hangUp(options.address(), event).ifPresent(problem -> end = problem);

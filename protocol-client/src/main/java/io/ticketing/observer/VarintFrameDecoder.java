@@ -15,6 +15,11 @@ final class VarintFrameDecoder extends ByteToMessageDecoder {
     private final int maxFrameBytes;
     private boolean dead;
 
+    /** The event for bytes that complete no frame: over a slow link a frame may take longer than a heartbeat. */
+    enum PartOfFrame {
+        CAME
+    }
+
     VarintFrameDecoder(int maxFrameBytes) {
         this.maxFrameBytes = maxFrameBytes;
     }
@@ -29,6 +34,7 @@ final class VarintFrameDecoder extends ByteToMessageDecoder {
         long length = readVarint(in);
         if (length < 0 || in.readableBytes() < length) {
             in.resetReaderIndex();
+            context.fireUserEventTriggered(PartOfFrame.CAME);
         } else {
             out.add(in.readRetainedSlice((int) length));
         }

@@ -311,6 +311,19 @@ class ObserverConversationTest {
     }
 
     @Test
+    void aFrameThatComesSlowlyIsNoSilence() {
+        Conversation it = Conversation.welcomed();
+
+        for (byte one : Conversation.frame(part(1, true, state("slow")))) {
+            it.passMillis(1_000);
+            it.say(new byte[] {one});
+        }
+
+        assertThat(it.signals).singleElement().isInstanceOf(ObserverSignal.Snapshot.class);
+        assertThat(it.channel.isOpen()).isTrue();
+    }
+
+    @Test
     void aPathThatStaysSilentIsGivenUp() {
         Conversation it = Conversation.welcomed();
         it.passMillis(10_500);
