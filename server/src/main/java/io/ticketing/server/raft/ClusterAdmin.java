@@ -5,8 +5,7 @@ import io.ticketing.protocol.HostPort;
 import io.ticketing.server.config.ClusterConfig;
 import io.ticketing.server.raft.rpc.PeerMap;
 import io.ticketing.server.raft.rpc.PeerSecurity;
-import io.ticketing.server.raft.rpc.SocketRpcType;
-import io.ticketing.server.raft.rpc.SocketSettings;
+import io.ticketing.server.raft.rpc.RemoteLeader;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,22 +16,14 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.apache.ratis.RaftConfigKeys;
-import org.apache.ratis.client.RaftClient;
-import org.apache.ratis.conf.RaftProperties;
-import org.apache.ratis.protocol.RaftClientReply;
-import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftPeer;
-import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.protocol.exceptions.ReconfigurationTimeoutException;
-import org.apache.ratis.retry.RetryPolicies;
 
 /**
  * Changes who belongs to a cluster and who leads it, from outside, through the nodes' logs. A change is checked before it is asked for,
  * and done when the leader shows it. Every call waits for its result: some seconds, or while a new node catches up. Used by one thread.
  */
 public final class ClusterAdmin implements AutoCloseable {
-    private static final long TRANSFER_MILLIS = 3_000;
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     /** Long enough for an election, or for another change to end. */
@@ -93,9 +84,9 @@ public final class ClusterAdmin implements AutoCloseable {
 
     /** The same for who measures it: {@code asking} runs just before each time that the leader is asked. */
     public MembershipOutcome transferTo(int slot, Runnable asking) {
-        return change(survey -> MemberChecks.ofTransfer(slot, survey), leader -> leader.slot() == slot, (client, _) -> {
+        return change(survey -> MemberChecks.ofTransfer(slot, survey), leader -> leader.slot() == slot, (leader, _) -> {
             asking.run();
-            return client.admin().transferLeadership(Peers.idOf(slot), TRANSFER_MILLIS);
+            return leader.transferTo(Peers.idOf(slot));
         });
     }
 
@@ -104,8 +95,11 @@ public final class ClusterAdmin implements AutoCloseable {
         return change(
                 survey -> MemberChecks.ofRemoval(slot, survey).map(Problem::verbatim),
                 leader -> !leader.members().containsKey(slot),
-                (client, before) ->
-                        setMembers(client, before, before.stream().filter(peer -> Peers.slotOf(peer.getId()) != slot)));
+                (leader, before) -> leader.setMembers(
+                        before,
+                        before.stream()
+                                .filter(peer -> Peers.slotOf(peer.getId()) != slot)
+                                .toList()));
     }
 
     /** Takes in a node that runs already, at a slot that is free and with an empty data directory. */
@@ -115,7 +109,8 @@ public final class ClusterAdmin implements AutoCloseable {
                 survey -> MemberChecks.ofAddition(slot, raft, whoIsAt(added), survey)
                         .map(Problem::verbatim),
                 leader -> leader.members().containsKey(slot),
-                (client, before) -> setMembers(client, before, Stream.concat(before.stream(), Stream.of(added))));
+                (leader, before) -> leader.setMembers(
+                        before, Stream.concat(before.stream(), Stream.of(added)).toList()));
     }
 
     private Optional<SurveyedNode> whoIsAt(RaftPeer peer) {
@@ -126,19 +121,8 @@ public final class ClusterAdmin implements AutoCloseable {
         }
     }
 
-    /** Somebody else's change in between makes it fail rather than being undone by it. */
-    private static RaftClientReply setMembers(RaftClient client, List<RaftPeer> before, Stream<RaftPeer> after)
-            throws IOException {
-        return client.admin()
-                .setConfiguration(SetConfigurationRequest.Arguments.newBuilder()
-                        .setServersInCurrentConf(before)
-                        .setServersInNewConf(after.toList())
-                        .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
-                        .build());
-    }
-
     private interface Request {
-        RaftClientReply send(RaftClient toLeader, List<RaftPeer> members) throws IOException;
+        boolean send(RemoteLeader leader, List<RaftPeer> members) throws IOException;
     }
 
     /** A reply may be lost with the leader; then the next one shows whether it was done, or is asked again. */
@@ -171,8 +155,9 @@ public final class ClusterAdmin implements AutoCloseable {
 
     /** Empty if it is not known what became of it. */
     private Optional<MembershipOutcome> ask(SurveyedNode leader, Request request) {
-        try (RaftClient client = clientOf(leader.slot())) {
-            return request.send(client, List.copyOf(leader.members().values())).isSuccess()
+        RemoteLeader remote = new RemoteLeader(peers, Peers.groupIdOf(cluster), Peers.idOf(leader.slot()));
+        try {
+            return request.send(remote, List.copyOf(leader.members().values()))
                     ? Optional.of(new MembershipOutcome.Done())
                     : Optional.empty();
         } catch (IOException failure) {
@@ -183,19 +168,6 @@ public final class ClusterAdmin implements AutoCloseable {
                                     + " network between the nodes' logs, and the new node's --peers and certificate.")))
                     : Optional.empty();
         }
-    }
-
-    private RaftClient clientOf(int slot) {
-        RaftProperties properties = new RaftProperties();
-        RaftConfigKeys.Rpc.setType(properties, SocketRpcType.INSTANCE);
-        RaftPeer node = Peers.peer(slot, peers.addressOf(Peers.idOf(slot)).orElseThrow());
-        return RaftClient.newBuilder()
-                .setRaftGroup(RaftGroup.valueOf(Peers.groupIdOf(cluster), node))
-                .setLeaderId(node.getId())
-                .setProperties(properties)
-                .setParameters(new SocketSettings.OfClient(security).parameters())
-                .setRetryPolicy(RetryPolicies.noRetry())
-                .build();
     }
 
     @Override

@@ -63,7 +63,7 @@ public final class RaftStart {
 
         RaftGroup group = Peers.groupOf(cluster);
         Participation participation = new Participation(files, disk, replica, nanoTime);
-        SocketSettings.OfNode sockets = socketsOf(cluster, participation, new RefusedPeerLog(nanoTime));
+        SocketSettings sockets = socketsOf(cluster, participation, new RefusedPeerLog(nanoTime));
         MemberAddresses addresses = new MemberAddresses(files.memberAddresses());
         sockets.peers().neverFallBackTo(addresses::has);
         NodeEnd end = new NodeEnd(files, events::broken);
@@ -97,11 +97,11 @@ public final class RaftStart {
         }
     }
 
-    private static SocketSettings.OfNode socketsOf(ClusterConfig cluster, PeerRules rules, RefusedPeerLog refusals)
+    private static SocketSettings socketsOf(ClusterConfig cluster, PeerRules rules, RefusedPeerLog refusals)
             throws IOException {
         HostPort own = cluster.self().raft();
         PeerSecurity security = RaftTls.of(cluster, refusals);
-        return new SocketSettings.OfNode(
+        return new SocketSettings(
                 new InetSocketAddress(own.host(), own.port()),
                 security,
                 Peers.mapOf(cluster, security),

@@ -1,10 +1,12 @@
 package io.ticketing.server.raft;
 
+import io.ticketing.protocol.HostPort;
 import io.ticketing.server.raft.RaftStatus.Role;
 import io.ticketing.server.raft.rpc.NodeInfo;
 import io.ticketing.server.replica.GrantTimes;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -52,7 +54,7 @@ record SurveyedNode(
                 slotOf(group.getRole().getSelf()),
                 StatusReader.roleOf(group.getRole().getRole()),
                 last.getTerm() > 0 ? last.getIndex() : -1,
-                Peers.bySlot(ProtoUtils.toRaftPeers(group.getGroup().getPeersList())),
+                membersOf(group),
                 group.getConf().getOldPeersCount() == 0,
                 group.getRole().getLeaderInfo().getFollowerInfoList().stream()
                         .map(follower -> slotOf(follower.getId()))
@@ -60,6 +62,13 @@ record SurveyedNode(
                 info.report().isEmpty()
                         ? new NodeReport(last.getTerm(), true, Long.MAX_VALUE, GrantTimes.NONE, false)
                         : NodeReport.of(info.report(), nowNanos));
+    }
+
+    /** They may be asked next, so each address must be one. */
+    private static Map<Integer, RaftPeer> membersOf(GroupInfoReplyProto group) {
+        List<RaftPeerProto> members = group.getGroup().getPeersList();
+        members.forEach(member -> HostPort.parse(member.getAddress(), 0));
+        return Peers.bySlot(ProtoUtils.toRaftPeers(members));
     }
 
     private static int slotOf(RaftPeerProto peer) {

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import org.apache.ratis.client.impl.ClientProtoUtils;
 import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerReplyProto;
 import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerRequestProto;
 import org.apache.ratis.protocol.ClientId;
@@ -88,8 +89,11 @@ public final class PeerMap implements Closeable {
         }
     }
 
-    private static RaftNettyServerRequestProto infoRequest(RaftPeerId id, RaftGroupId group) throws IOException {
-        return SocketClientRpc.envelope(new GroupInfoRequest(ClientId.emptyClientId(), id, group, 0));
+    private static RaftNettyServerRequestProto infoRequest(RaftPeerId id, RaftGroupId group) {
+        return RaftNettyServerRequestProto.newBuilder()
+                .setGroupInfoRequest(ClientProtoUtils.toGroupInfoRequestProto(
+                        new GroupInfoRequest(ClientId.emptyClientId(), id, group, 0)))
+                .build();
     }
 
     RaftNettyServerReplyProto ask(RaftPeerId id, RaftNettyServerRequestProto request, int timeoutMillis)

@@ -59,7 +59,7 @@ final class SocketRpc implements RaftServerRpc {
     private final PeerRules rules;
     private final Map<ByteString, FollowerInfo> followers = new ConcurrentHashMap<>();
 
-    SocketRpc(RaftServer server, SocketSettings.OfNode settings) throws IOException {
+    SocketRpc(RaftServer server, SocketSettings settings) throws IOException {
         this.server = server;
         this.peers = settings.peers();
         this.rules = settings.rules();

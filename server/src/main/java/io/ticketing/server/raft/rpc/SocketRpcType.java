@@ -2,11 +2,7 @@ package io.ticketing.server.raft.rpc;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import org.apache.ratis.client.ClientFactory;
-import org.apache.ratis.client.RaftClientRpc;
 import org.apache.ratis.conf.Parameters;
-import org.apache.ratis.conf.RaftProperties;
-import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
@@ -31,7 +27,7 @@ public final class SocketRpcType implements RpcType {
         return new Factory(SocketSettings.in(parameters));
     }
 
-    private record Factory(SocketSettings settings) implements ServerFactory, ClientFactory {
+    private record Factory(SocketSettings settings) implements ServerFactory {
         @Override
         public RpcType getRpcType() {
             return INSTANCE;
@@ -40,7 +36,7 @@ public final class SocketRpcType implements RpcType {
         @Override
         public RaftServerRpc newRaftServerRpc(RaftServer server) {
             try {
-                return new SocketRpc(server, (SocketSettings.OfNode) settings);
+                return new SocketRpc(server, settings);
             } catch (IOException noSocket) {
                 throw new UncheckedIOException(noSocket);
             }
@@ -50,11 +46,6 @@ public final class SocketRpcType implements RpcType {
         public LogAppender newLogAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
             ((SocketRpc) server.getRaftServer().getServerRpc()).leads(follower);
             return ServerFactory.super.newLogAppender(server, leader, follower);
-        }
-
-        @Override
-        public RaftClientRpc newRaftClientRpc(ClientId clientId, RaftProperties properties) {
-            return new SocketClientRpc(settings.security());
         }
     }
 }

@@ -1,0 +1,56 @@
+package io.ticketing.server.raft.rpc;
+
+import java.io.IOException;
+import java.util.List;
+import org.apache.ratis.client.impl.ClientProtoUtils;
+import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerRequestProto;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.SetConfigurationRequest;
+import org.apache.ratis.protocol.TransferLeadershipRequest;
+
+/**
+ * A cluster's leader, as it is asked for a change from outside. Each call waits for the answer and returns whether the change is done;
+ * after false or an {@link IOException} it may be done or not. Thread-safe.
+ *
+ * <p>Ratis' own client is not used for this: it deserializes the Java objects in a reply, of whatever class, from whoever answers.
+ */
+public record RemoteLeader(PeerMap peers, RaftGroupId group, RaftPeerId id) {
+    private static final int TRANSFER_MILLIS = 3_000;
+    private static final int TRANSFER_REPLY_MILLIS = TRANSFER_MILLIS + 2_000;
+
+    /** A change of members is answered when the new one has caught up. */
+    private static final int CHANGE_REPLY_MILLIS = 60_000;
+
+    /** Has it hand leadership to this node. */
+    public boolean transferTo(RaftPeerId successor) throws IOException {
+        var transfer = new TransferLeadershipRequest(ClientId.randomId(), id, group, 0, successor, TRANSFER_MILLIS);
+        return isDone(
+                RaftNettyServerRequestProto.newBuilder()
+                        .setTransferLeadershipRequest(ClientProtoUtils.toTransferLeadershipRequestProto(transfer)),
+                TRANSFER_REPLY_MILLIS);
+    }
+
+    /** Somebody else's change since {@code before} makes this one fail, rather than being undone by it. */
+    public boolean setMembers(List<RaftPeer> before, List<RaftPeer> after) throws IOException {
+        var members = SetConfigurationRequest.Arguments.newBuilder()
+                .setServersInCurrentConf(before)
+                .setServersInNewConf(after)
+                .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
+                .build();
+        var change = new SetConfigurationRequest(ClientId.randomId(), id, group, 0, members);
+        return isDone(
+                RaftNettyServerRequestProto.newBuilder()
+                        .setSetConfigurationRequest(ClientProtoUtils.toSetConfigurationRequestProto(change)),
+                CHANGE_REPLY_MILLIS);
+    }
+
+    private boolean isDone(RaftNettyServerRequestProto.Builder request, int timeoutMillis) throws IOException {
+        return peers.ask(id, request.build(), timeoutMillis)
+                .getRaftClientReply()
+                .getRpcReply()
+                .getSuccess();
+    }
+}

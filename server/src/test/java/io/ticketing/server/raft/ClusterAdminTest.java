@@ -1,0 +1,93 @@
+package io.ticketing.server.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.IdentityFingerprint;
+import io.ticketing.server.config.ClusterConfig;
+import io.ticketing.server.config.ClusterConfigs;
+import io.ticketing.server.config.ClusterNode;
+import io.ticketing.server.raft.rpc.FakeNode;
+import io.ticketing.server.raft.rpc.NodeInfo;
+import java.io.IOException;
+import java.io.ObjectInputStream;
+import java.io.Serial;
+import java.io.Serializable;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.ratis.proto.RaftProtos.GroupInfoReplyProto;
+import org.apache.ratis.proto.RaftProtos.RaftClientReplyProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.util.ProtoUtils;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/** What answers at a node's address need not be a sound node. */
+class ClusterAdminTest {
+    private static final AtomicBoolean WAS_DESERIALIZED = new AtomicBoolean();
+
+    @AutoClose
+    private final FakeNode node = new FakeNode();
+
+    private final RaftPeerProto self = Peers.peer(0, node.address()).getRaftPeerProto();
+
+    @Test
+    void aJavaObjectInAReplyIsNotDeserialized() throws IOException {
+        RaftClientReplyProto.Builder failure = RaftClientReplyProto.newBuilder();
+        failure.getRpcReplyBuilder()
+                .setReplyId(self.getId())
+                .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(RaftGroupId.randomId()));
+        failure.getAlreadyClosedExceptionBuilder()
+                .setExceptionClassName(IOException.class.getName())
+                .setStacktrace(ProtoUtils.writeObject2ByteString(new ForeignObject()));
+        node.answer(leaderOf(self), failure.build());
+
+        try (ClusterAdmin admin = ClusterAdmin.of(cluster())) {
+            assertThat(admin.transferTo(0)).isInstanceOf(MembershipOutcome.Done.class);
+        }
+
+        assertThat(node.changesAskedFor()).isOne();
+        assertThat(WAS_DESERIALIZED).isFalse();
+    }
+
+    @Test
+    void aNodeThatNamesAMemberAtNoAddressCountsAsSilent() throws IOException {
+        RaftPeerProto nowhere = RaftPeerProto.newBuilder()
+                .setId(Peers.idOf(1).toByteString())
+                .setAddress("host:port")
+                .build();
+        node.answer(leaderOf(self, nowhere), RaftClientReplyProto.getDefaultInstance());
+
+        try (ClusterAdmin admin = ClusterAdmin.of(cluster())) {
+            assertThat(admin.list()).isEmpty();
+        }
+    }
+
+    private NodeInfo leaderOf(RaftPeerProto... members) {
+        GroupInfoReplyProto.Builder group = GroupInfoReplyProto.newBuilder();
+        group.getGroupBuilder().addAllPeers(List.of(members));
+        group.getRoleBuilder().setSelf(self).setRole(RaftPeerRole.LEADER);
+        return new NodeInfo(group.build(), ByteString.EMPTY);
+    }
+
+    private ClusterConfig cluster() {
+        ClusterNode only = new ClusterNode(Map.of(), node.address(), HostPort.DEFAULT);
+        return ClusterConfigs.plain(0, List.of(only), Path.of("unused"), IdentityFingerprint.parse("ab".repeat(32)));
+    }
+
+    private static final class ForeignObject implements Serializable {
+        @Serial
+        private static final long serialVersionUID = 1L;
+
+        @Serial
+        private void readObject(ObjectInputStream in) throws IOException, ClassNotFoundException {
+            in.defaultReadObject();
+            WAS_DESERIALIZED.set(true);
+        }
+    }
+}
