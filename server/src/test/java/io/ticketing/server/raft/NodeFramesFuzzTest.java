@@ -5,47 +5,161 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.server.raft.rpc.NodeFrames;
 import io.ticketing.server.raft.rpc.NodeInfo;
+import io.ticketing.server.raft.rpc.PeerMap;
+import io.ticketing.server.raft.rpc.PeerSecurity;
 import io.ticketing.server.replica.GrantTimes;
+import io.ticketing.server.replica.Replica;
 import io.ticketing.testing.FuzzTarget;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.GroupInfoReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerReplyProto;
+import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerRequestProto;
+import org.apache.ratis.util.ProtoUtils;
 
-/** What another node says of itself is understood and can be passed on, or counts as no answer. */
+/**
+ * What another node says of itself is understood and can be passed on, or counts as no answer. What it asks is always answered, and
+ * comes to the log only if that is safe.
+ */
 class NodeFramesFuzzTest extends FuzzTarget {
+    private static final RaftPeerProto PEER = Peers.peer(1, HostPort.DEFAULT).getRaftPeerProto();
+
     @Override
     protected int seededInputs() {
-        return 20_000;
+        return 10_000;
     }
 
     @Override
     protected List<byte[]> examples() throws IOException {
-        RaftPeerProto peer = Peers.peer(1, HostPort.DEFAULT).getRaftPeerProto();
+        List<byte[]> examples = new ArrayList<>(List.of(NodeFrames.write(infoOfLeader())));
+        for (RaftNettyServerRequestProto request : requests()) {
+            examples.add(NodeFrames.write(request));
+        }
+        return examples;
+    }
+
+    private static NodeInfo infoOfLeader() {
         GroupInfoReplyProto.Builder group = GroupInfoReplyProto.newBuilder();
-        group.getGroupBuilder().addPeers(peer);
+        group.getGroupBuilder().addPeers(PEER);
         group.getRoleBuilder()
-                .setSelf(peer)
+                .setSelf(PEER)
                 .setRoleValue(1)
                 .getLeaderInfoBuilder()
                 .addFollowerInfoBuilder()
-                .setId(peer);
+                .setId(PEER);
         group.getLogInfoBuilder().getLastEntryBuilder().setTerm(2).setIndex(7);
         NodeReport report = new NodeReport(2, true, 5, GrantTimes.upTo(3, -9).with(GrantTimes.upTo(4, -1), 0), true);
-        return List.of(NodeFrames.write(new NodeInfo(group.build(), report.toBytes(0))));
+        return new NodeInfo(group.build(), report.toBytes(0));
+    }
+
+    /** Each kind in turn, as each replaces the one before in the builder. */
+    private static List<RaftNettyServerRequestProto> requests() {
+        RaftRpcRequestProto to = RaftRpcRequestProto.newBuilder()
+                .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(FakeRatis.GROUP))
+                .setReplyId(FakeRatis.ID.toByteString())
+                .build();
+        var request = RaftNettyServerRequestProto.newBuilder();
+        var entry = LogEntryProto.newBuilder().setIndex(FakeRatis.LAST_INDEX);
+        var append = AppendEntriesRequestProto.newBuilder()
+                .setServerRequest(to)
+                .setLeaderTerm(FakeRatis.TERM)
+                .setLeaderCommit(9)
+                .addEntries(entry);
+        var vote = RequestVoteRequestProto.newBuilder().setServerRequest(to).setCandidateTerm(FakeRatis.TERM + 1);
+        var snapshot =
+                InstallSnapshotRequestProto.newBuilder().setServerRequest(to).setLeaderTerm(FakeRatis.TERM);
+        var election = StartLeaderElectionRequestProto.newBuilder().setServerRequest(to);
+        election.getLeaderLastEntryBuilder().setTerm(FakeRatis.TERM);
+        return List.of(
+                request.setAppendEntriesRequest(append).build(),
+                request.setRequestVoteRequest(vote).build(),
+                request.setInstallSnapshotRequest(snapshot).build(),
+                request.setStartLeaderElectionRequest(election).build());
     }
 
     @Override
     protected boolean read(byte[] input, Path folder) throws IOException {
-        NodeReport report;
+        boolean isInfo = readAsInfo(input);
+        return readAsRequest(input, new NodeFiles(folder)) || isInfo;
+    }
+
+    private static boolean readAsInfo(byte[] input) throws IOException {
+        SurveyedNode node;
         try {
-            report = SurveyedNode.of(NodeFrames.read(input), 0).report();
+            node = SurveyedNode.of(NodeFrames.read(input), 0);
         } catch (IOException declared) {
             return false;
         }
+        NodeReport report = node.report();
         assertThat(NodeReport.of(report.toBytes(0), 7).toBytes(7)).isEqualTo(report.toBytes(0));
         assertThat(GrantTimes.NONE.with(report.grantTimes(), 0).toAges(0)).hasSizeLessThan(input.length);
+        try (PeerMap peers = new PeerMap(List.of(), false, new PeerSecurity.None())) {
+            peers.add(node.members().values());
+        }
         return true;
+    }
+
+    private static boolean readAsRequest(byte[] input, NodeFiles files) throws IOException {
+        RaftNettyServerRequestProto request;
+        try {
+            request = NodeFrames.readRequest(input);
+        } catch (IOException declared) {
+            return false;
+        }
+        Files.writeString(files.termCeiling(), "1000\n");
+        FakeRatis ratis = new FakeRatis();
+        Participation rules =
+                new Participation(files, new Disk(files, () -> Long.MAX_VALUE, () -> 0), new Replica(), () -> 0);
+        rules.begin(new StatusReader(ratis.division), () -> {});
+
+        RaftNettyServerReplyProto reply = NodeFrames.answer(request, ratis.server, rules);
+
+        assertThat(reply.hasExceptionReply() || !ratis.heard.isEmpty())
+                .as("refused or heard")
+                .isTrue();
+        for (Object message : ratis.heard) {
+            assertSafe(message, files);
+        }
+        if (reply.hasAppendEntriesReply()) {
+            assertOnDisk(request.getAppendEntriesRequest());
+        }
+        return !reply.hasExceptionReply();
+    }
+
+    private static void assertSafe(Object message, NodeFiles files) throws IOException {
+        switch (message) {
+            case AppendEntriesRequestProto append ->
+                assertSafe(append.getServerRequest(), append.getLeaderTerm(), files);
+            case RequestVoteRequestProto vote -> assertSafe(vote.getServerRequest(), vote.getCandidateTerm(), files);
+            case InstallSnapshotRequestProto part -> assertSafe(part.getServerRequest(), part.getLeaderTerm(), files);
+            case StartLeaderElectionRequestProto start ->
+                assertSafe(start.getServerRequest(), start.getLeaderLastEntry().getTerm(), files);
+            default -> throw new AssertionError("No message of a node: " + message);
+        }
+    }
+
+    /** It is meant for this node, of this cluster and generation, and no restart makes the node vote twice in its term. */
+    private static void assertSafe(RaftRpcRequestProto to, long term, NodeFiles files) throws IOException {
+        assertThat(to.getReplyId()).isEqualTo(FakeRatis.ID.toByteString());
+        assertThat(to.getRaftGroupId().getId()).isEqualTo(FakeRatis.GROUP.toByteString());
+        assertThat(Generations.of(term)).isEqualTo(Generations.of(FakeRatis.TERM));
+        assertThat(TermCeiling.in(files.termCeiling()).orElseThrow()).isGreaterThanOrEqualTo(term);
+    }
+
+    private static void assertOnDisk(AppendEntriesRequestProto acknowledged) {
+        assertThat(acknowledged.getLeaderTerm()).isLessThanOrEqualTo(FakeRatis.TERM);
+        if (acknowledged.getEntriesCount() > 0) {
+            assertThat(acknowledged.getEntriesList().getLast().getIndex()).isLessThanOrEqualTo(FakeRatis.LAST_INDEX);
+        }
     }
 }

@@ -4,15 +4,31 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerReplyProto;
+import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerRequestProto;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 
-/** A node's account of itself as it stands on a socket, for the tests of other packages. */
+/** What nodes say to each other as it stands on a socket, for the tests of other packages. */
 public final class NodeFrames {
     private NodeFrames() {}
 
     public static byte[] write(NodeInfo info) throws IOException {
+        return write(info.asReply());
+    }
+
+    public static byte[] write(MessageLite message) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        Envelopes.write(info.asReply(), out);
+        Envelopes.write(message, out);
         return out.toByteArray();
+    }
+
+    public static RaftNettyServerRequestProto readRequest(byte[] bytes) throws IOException {
+        return RaftNettyServerRequestProto.parseFrom(Envelopes.read(new ByteArrayInputStream(bytes)));
+    }
+
+    public static RaftNettyServerReplyProto answer(
+            RaftNettyServerRequestProto request, RaftServer server, PeerRules rules) {
+        return new RpcHandler(server, rules).to(request).join();
     }
 
     public static NodeInfo read(byte[] bytes) throws IOException {

@@ -1,0 +1,107 @@
+package io.ticketing.server.raft;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.exceptions.GroupMismatchException;
+import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.server.storage.RaftStorageMetadata;
+import org.apache.ratis.server.storage.RaftStorageMetadataFile;
+
+/** A follower's log that agrees to all that its peers ask, writes none of it, and keeps what it was asked. */
+final class FakeRatis {
+    static final RaftGroupId GROUP = RaftGroupId.valueOf(new UUID(1, 2));
+    static final RaftPeerId ID = Peers.idOf(1);
+    static final long TERM = 2;
+    static final long LAST_INDEX = 7;
+
+    /** Ratis' messages, in order. */
+    final List<Object> heard = new ArrayList<>();
+
+    final RaftServer.Division division = fake(
+            RaftServer.Division.class,
+            Map.of(
+                    "getId", _ -> ID,
+                    "getInfo", _ -> fake(DivisionInfo.class, Map.of("getCurrentTerm", _ -> TERM)),
+                    "getRaftLog", _ -> log(),
+                    "getRaftStorage", _ -> storage()));
+
+    final RaftServer server = fake(
+            RaftServer.class,
+            Map.of(
+                    "getDivision",
+                    this::divisionOf,
+                    "appendEntriesAsync",
+                    agreeing(completedFuture(AppendEntriesReplyProto.getDefaultInstance())),
+                    "requestVote",
+                    agreeing(RequestVoteReplyProto.getDefaultInstance()),
+                    "installSnapshot",
+                    agreeing(InstallSnapshotReplyProto.getDefaultInstance()),
+                    "startLeaderElection",
+                    agreeing(StartLeaderElectionReplyProto.getDefaultInstance()),
+                    "getGroupInfoAsync",
+                    FakeRatis::refuse,
+                    "setConfigurationAsync",
+                    FakeRatis::refuse,
+                    "transferLeadershipAsync",
+                    FakeRatis::refuse));
+
+    private interface Answer {
+        Object to(Object[] arguments) throws IOException;
+    }
+
+    private RaftServer.Division divisionOf(Object[] group) throws IOException {
+        if (!GROUP.equals(group[0])) {
+            throw new GroupMismatchException("Another cluster.");
+        }
+        return division;
+    }
+
+    private Answer agreeing(Object reply) {
+        return request -> {
+            heard.add(request[0]);
+            return reply;
+        };
+    }
+
+    private static Object refuse(Object[] request) throws IOException {
+        throw new IOException("Not done: " + request[0]);
+    }
+
+    private static RaftLog log() {
+        return fake(
+                RaftLog.class,
+                Map.of(
+                        "getNextIndex", _ -> LAST_INDEX + 1,
+                        "getFlushIndex", _ -> LAST_INDEX,
+                        "getLastCommittedIndex", _ -> LAST_INDEX));
+    }
+
+    private static RaftStorage storage() {
+        RaftStorageMetadataFile file =
+                fake(RaftStorageMetadataFile.class, Map.of("getMetadata", _ -> RaftStorageMetadata.valueOf(TERM, ID)));
+        return fake(RaftStorage.class, Map.of("getMetadataFile", _ -> file));
+    }
+
+    private static <T> T fake(Class<T> type, Map<String, Answer> answers) {
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(), new Class<?>[] {type}, (_, method, arguments) -> Objects.requireNonNull(
+                                answers.get(method.getName()), method.getName())
+                        .to(arguments)));
+    }
+}
