@@ -26,7 +26,7 @@ public sealed interface ConnectionState {
         }
     }
 
-    /** The server refused for good (authentication, not a Ticketing server); no further attempt is made. */
+    /** The server, or most nodes of a cluster, refused for good (authentication, not a Ticketing server); no further attempt is made. */
     record Rejected(HostPort address, Refusal refusal) implements ConnectionState {}
 
     /** Closed by its user. */

@@ -151,7 +151,9 @@ final class Reconnector implements SessionEvents {
     }
 
     @Override
-    public void ended(SessionEnd end, List<Pending> unanswered) {
+    public void ended(SessionEnd ofNode, List<Pending> unanswered) {
+        noteLength();
+        SessionEnd end = forAllNodes(ofNode);
         if (!isClosed()) {
             planNext(end);
         }
@@ -160,8 +162,14 @@ final class Reconnector implements SessionEvents {
         listener.ended(end, unanswered);
     }
 
+    /** One node with an expired certificate or another token does not speak for its cluster. */
+    private SessionEnd forAllNodes(SessionEnd end) {
+        return end instanceof SessionEnd.Rejected && !targets.isRejectedByMostWith(target)
+                ? new SessionEnd.Declined(end.refusal(), false)
+                : end;
+    }
+
     private void planNext(SessionEnd end) {
-        noteLength();
         Runnable next =
                 switch (end.type()) {
                     case REJECTED -> () -> become(new ConnectionState.Rejected(target, end.refusal()));
@@ -186,6 +194,7 @@ final class Reconnector implements SessionEvents {
         if (session != null && Backoff.isLong(sessionLength())) {
             attempt = 0;
             redirectsInARow = 0;
+            targets.forgetRejections();
         }
     }
 
