@@ -20,7 +20,7 @@ abstract sealed class Pending permits PendingAcquire, PendingRelease {
     private @Nullable Future<?> timer;
 
     Pending(WireTap tap, long deadlineNanos) {
-        this.tap = tap;
+        this.tap = GuardedTap.of(tap);
         this.deadlineNanos = deadlineNanos;
     }
 

@@ -26,9 +26,13 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** An {@link ObserverSession} over TCP on one event loop of its own; its signals come on that loop's thread. */
 public final class ObserverClient implements ObserverSession {
+    private static final Logger LOG = LoggerFactory.getLogger(ObserverClient.class);
+
     private final ObserverOptions options;
     private final Consumer<? super ObserverSignal> signals;
     private final TlsSetup tls;
@@ -183,8 +187,16 @@ public final class ObserverClient implements ObserverSession {
 
         @Override
         public void signal(ObserverSignal signal) {
-            if (!closed) {
-                signals.accept(signal);
+            try {
+                if (!closed) {
+                    signals.accept(signal);
+                }
+            } catch (RuntimeException ofListener) {
+                LOG.warn("The listener of the observer session with {} failed.", options.address(), ofListener);
+                // It may have missed a change, so it gets the whole table again on a new connection.
+                if (channel != null && channel.isActive()) {
+                    channel.pipeline().fireExceptionCaught(ofListener);
+                }
             }
         }
 

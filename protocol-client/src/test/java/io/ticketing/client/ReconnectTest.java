@@ -195,6 +195,73 @@ class ReconnectTest {
     }
 
     @Test
+    void oneNodeThatRefusesTheTokenIsPassedOver() {
+        ScriptedServer odd = stage.serve(a);
+        ScriptedServer sound = stage.serve(b);
+        NettyTicketingClient client = stage.open(to(a, b, stage.address("c")));
+        var acquire = client.acquire(acquire("k", 5, 1));
+        stage.settle();
+        odd.peer().reply(new ErrorReply(ErrorReply.AUTH_FAILED));
+        stage.pass(Duration.ofMillis(100));
+
+        sound.peer().reply(new Granted(1, 1, K));
+        assertThat(acquire).isCompletedWithValue(new AcquireOutcome.Granted(1));
+    }
+
+    @Test
+    void whenMostNodesRefuseTheTokenTheClientTriesNoMoreThoughAnotherIsDown() {
+        List<ScriptedServer> refusing = List.of(stage.serve(a), stage.serve(b));
+        NettyTicketingClient client = stage.open(to(a, stage.address("down"), b));
+        var acquire = client.acquire(acquire("k", 60, 1));
+        for (ScriptedServer server : refusing) {
+            stage.pass(Duration.ofMillis(500));
+            server.peer().reply(new ErrorReply(ErrorReply.AUTH_FAILED));
+        }
+
+        assertThat(((AcquireOutcome.Refused) acquire.getNow(null)).refusal().reason())
+                .isEqualTo(Refusal.Reason.AUTH_FAILED);
+        assertThat(client.connection()).isInstanceOf(ConnectionState.Rejected.class);
+    }
+
+    @Test
+    void aRefusalFromBeforeALongSessionCountsNoMore() {
+        ScriptedServer first = stage.serve(a);
+        ScriptedServer second = stage.serve(b);
+        HostPort c = stage.address("c");
+        ScriptedServer third = stage.serve(c);
+        NettyTicketingClient client = stage.open(to(a, b, c));
+        first.peer().reply(new ErrorReply(ErrorReply.AUTH_FAILED));
+        stage.pass(Duration.ofSeconds(2));
+        second.peer().close();
+        stage.pass(Duration.ofMillis(100));
+        third.peer().reply(new ErrorReply(ErrorReply.AUTH_FAILED));
+        stage.pass(Duration.ofSeconds(1));
+
+        assertThat(client.connection()).isInstanceOf(ConnectionState.Connected.class);
+    }
+
+    @Test
+    void aTapThatThrowsKeepsNoRequestFromItsOutcome() {
+        ScriptedServer server = stage.serve(a);
+        WireTap broken = new WireTap() {
+            @Override
+            public void sent(byte[] frame) {
+                throw new IllegalStateException("of the tap");
+            }
+
+            @Override
+            public void received(byte[] frame) {
+                throw new IllegalStateException("of the tap");
+            }
+        };
+        var acquire = stage.open(ClientOptions.to(a)).acquire(acquire("k", 5, 1), broken);
+        stage.settle();
+        server.peer().reply(new Granted(1, 1, K));
+
+        assertThat(acquire).isCompletedWithValue(new AcquireOutcome.Granted(1));
+    }
+
+    @Test
     void aClientThatIsClosedWhileItConnectsStaysClosed() {
         ScriptedServer server = stage.serve(a).greetingWith("");
         NettyTicketingClient client = stage.open(ClientOptions.to(a));

@@ -18,6 +18,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -81,6 +82,21 @@ class ObserverClientTest {
             ObserverSignal.Lost lost = next(ObserverSignal.Lost.class);
             assertThat(lost.reason()).isEqualTo("Full.");
             assertThat(port.accept().welcome("life-1").getGeneration()).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void aListenerThatThrowsEndsNoSessionButTheConnectionWhoseNewsItMissed() throws Exception {
+        try (ObserverClient _ = open(signal -> {
+            if (!(signal instanceof ObserverSignal.Connected)) {
+                throw new IllegalStateException("of the listener");
+            }
+        })) {
+            FakeObserverPort.Guest first = port.accept();
+            first.welcome("life-1");
+            first.sayEmptySnapshot(1);
+
+            assertThat(port.accept().welcome("life-1").hasState()).isTrue();
         }
     }
 
@@ -157,8 +173,12 @@ class ObserverClientTest {
     }
 
     private ObserverClient open() {
+        return open(signals::add);
+    }
+
+    private ObserverClient open(Consumer<ObserverSignal> listener) {
         return ObserverClient.open(
-                ObserverOptions.to(port.address(), "test"), ObserverSubscription.EVERYTHING, signals::add);
+                ObserverOptions.to(port.address(), "test"), ObserverSubscription.EVERYTHING, listener);
     }
 
     private <T extends ObserverSignal> T next(Class<T> kind) throws InterruptedException {

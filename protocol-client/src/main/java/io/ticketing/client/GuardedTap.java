@@ -1,0 +1,31 @@
+package io.ticketing.client;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A caller's tap, whose failure is logged: it is called while its request is in no list, and would be lost with it. */
+record GuardedTap(WireTap tap) implements WireTap {
+    private static final Logger LOG = LoggerFactory.getLogger(GuardedTap.class);
+
+    static WireTap of(WireTap tap) {
+        return tap.equals(NONE) ? NONE : new GuardedTap(tap);
+    }
+
+    @Override
+    public void sent(byte[] frame) {
+        guarded(() -> tap.sent(frame));
+    }
+
+    @Override
+    public void received(byte[] frame) {
+        guarded(() -> tap.received(frame));
+    }
+
+    private static void guarded(Runnable call) {
+        try {
+            call.run();
+        } catch (RuntimeException ofTap) {
+            LOG.warn("A wire tap failed.", ofTap);
+        }
+    }
+}
