@@ -1,7 +1,9 @@
 package io.ticketing.lock;
 
+import static io.ticketing.lock.LockRequest.SECOND_NANOS;
+import static io.ticketing.lock.LockRequest.secondsRoundedUp;
+
 import io.ticketing.client.AcquireOutcome;
-import io.ticketing.client.WireTap;
 import io.ticketing.protocol.Key;
 import io.ticketing.wire.v04.WireLimits;
 import java.time.Duration;
@@ -12,14 +14,11 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * One wait for a lock, of any length, made of requests that wait whole seconds and 255 at most. The wire cannot take a request back, so
- * a grant that comes after the caller has left is released.
+ * a grant that comes after the caller has left is released, unless another has {@linkplain AbandonedRequests taken its place}.
  */
-final class Acquisition implements WireTap {
-    private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
+final class Acquisition {
     private static final long LONGEST_REQUEST_NANOS = WireLimits.MAX_WAIT_SECONDS * SECOND_NANOS;
     private static final Duration LONGEST_LEASE = Duration.ofSeconds(io.ticketing.wire.v03.WireLimits.MAX_SECONDS);
-    /** A reply does not say when a waiter was granted; this much is allowed for its way. */
-    private static final long TRANSIT_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     /** Empty when the wait ended; fails with a {@link LockException}. Completes on a thread that must not be held up. */
     final CompletableFuture<Optional<HeldLock>> result = new CompletableFuture<>();
@@ -30,8 +29,6 @@ final class Acquisition implements WireTap {
     private final long waitNanos;
     private final int leaseSeconds;
     private final long startNanos;
-    private volatile long sentNanos;
-    private volatile boolean isSent;
 
     Acquisition(LockConnection connection, Scheduler scheduler, Key key, Duration wait, Duration lease) {
         this.connection = connection;
@@ -53,7 +50,7 @@ final class Acquisition implements WireTap {
     /** A wait under a second may be over before any reply, so it first asks whether the key is free. */
     void start() {
         if (waitNanos < SECOND_NANOS) {
-            request(0, waitNanos == 0);
+            var unused = request(0, waitNanos == 0);
         } else {
             queue(waitNanos);
         }
@@ -71,52 +68,62 @@ final class Acquisition implements WireTap {
 
     private void queue(long leftNanos) {
         boolean isLast = leftNanos <= LONGEST_REQUEST_NANOS;
+        LockRequest request = request(secondsRoundedUp(Math.min(leftNanos, LONGEST_REQUEST_NANOS)), isLast);
         if (isLast && leftNanos % SECOND_NANOS != 0) {
-            Future<?> timer = scheduler.after(leftNanos, this::endWait);
+            Future<?> timer = scheduler.after(leftNanos, () -> endWait(request));
             var unused = result.whenComplete((held, failure) -> timer.cancel(false));
         }
-        request(secondsRoundedUp(Math.min(leftNanos, LONGEST_REQUEST_NANOS)), isLast);
     }
 
-    /** A request that never left ends by itself, and says why. */
-    private void endWait() {
-        if (isSent) {
+    /** A request that waits for the service, not for the key, ends by itself and says why. */
+    private void endWait(LockRequest request) {
+        if (connection.isConnected() && !request.hasReply() && !request.hasEnded()) {
             result.complete(Optional.empty());
         }
     }
 
-    private void request(int waitSeconds, boolean isLast) {
-        isSent = false;
-        var unused = connection
-                .acquire(key, waitSeconds, leaseSeconds, this)
-                .thenAccept(outcome -> answered(outcome, waitSeconds, isLast))
+    private LockRequest request(int waitSeconds, boolean isLast) {
+        LockRequest.Terms terms = new LockRequest.Terms(key, waitSeconds, leaseSeconds);
+        CompletableFuture<AcquireOutcome> outcome = new CompletableFuture<>();
+        Optional<LockRequest> takenOver = connection.abandoned.takeOver(terms, outcome);
+        LockRequest request = takenOver.orElseGet(() -> send(terms, outcome));
+        var unusedLeaving = result.whenComplete((held, failure) -> connection.abandoned.add(request));
+        var unused = outcome.thenAccept(
+                        answer -> answered(request, answer, takenOver.isPresent() || isWorthAnother(answer, isLast)))
                 .exceptionally(bug -> {
                     result.completeExceptionally(bug);
                     return null;
                 });
+        return request;
     }
 
-    private void answered(AcquireOutcome outcome, int waitSeconds, boolean isLast) {
+    private LockRequest send(LockRequest.Terms terms, CompletableFuture<AcquireOutcome> outcome) {
+        LockRequest request = new LockRequest(terms, scheduler, outcome);
+        connection.send(request);
+        return request;
+    }
+
+    private static boolean isWorthAnother(AcquireOutcome outcome, boolean isLast) {
+        return (outcome instanceof AcquireOutcome.TimedOut && !isLast) || outcome instanceof AcquireOutcome.Unknown;
+    }
+
+    /** @param mayAskAgain always after a request that was taken over, whose time began before this wait */
+    private void answered(LockRequest request, AcquireOutcome outcome, boolean mayAskAgain) {
         long leftNanos = waitNanos - (scheduler.nanoTime() - startNanos);
-        boolean isTimedOut = outcome instanceof AcquireOutcome.TimedOut;
-        boolean isWorthAnother = (isTimedOut && !isLast) || outcome instanceof AcquireOutcome.Unknown;
         if (outcome instanceof AcquireOutcome.Granted granted) {
-            granted(granted.fencingToken(), waitSeconds);
-        } else if (isWorthAnother && leftNanos > 0 && !result.isDone()) {
+            granted(granted.fencingToken(), request.leaseStartNanos());
+        } else if (mayAskAgain && leftNanos > 0 && !result.isDone()) {
             queue(leftNanos);
-        } else if (isTimedOut) {
+        } else if (outcome instanceof AcquireOutcome.TimedOut) {
             result.complete(Optional.empty());
         } else {
             result.completeExceptionally(failure(outcome));
         }
     }
 
-    /** It was not granted after its wait had ended, however late this program, which may have been paused, hears of it. */
-    private void granted(long fencingToken, int waitSeconds) {
-        long queuedNanos =
-                Math.min(Math.max(0, scheduler.nanoTime() - sentNanos - TRANSIT_NANOS), waitSeconds * SECOND_NANOS);
+    private void granted(long fencingToken, long leaseStartNanos) {
         HeldLock held = new HeldLock(
-                connection, scheduler, key, fencingToken, Duration.ofSeconds(leaseSeconds), sentNanos + queuedNanos);
+                connection, scheduler, key, fencingToken, Duration.ofSeconds(leaseSeconds), leaseStartNanos);
         if (!result.complete(Optional.of(held))) {
             giveBack(held);
         }
@@ -151,20 +158,5 @@ final class Acquisition implements WireTap {
 
     private LockException failure(LockException.Reason reason, String why) {
         return new LockException(reason, "The lock " + key + " was not acquired. " + why);
-    }
-
-    private static int secondsRoundedUp(long nanos) {
-        return (int) ((nanos + SECOND_NANOS - 1) / SECOND_NANOS);
-    }
-
-    @Override
-    public void sent(byte[] frame) {
-        sentNanos = scheduler.nanoTime();
-        isSent = true;
-    }
-
-    @Override
-    public void received(byte[] frame) {
-        // The outcome tells all.
     }
 }

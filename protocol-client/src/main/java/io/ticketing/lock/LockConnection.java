@@ -1,12 +1,11 @@
 package io.ticketing.lock;
 
-import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
+import io.ticketing.client.ConnectionState;
 import io.ticketing.client.OwnerSource;
 import io.ticketing.client.ReleaseOutcome;
 import io.ticketing.client.ReleaseRequest;
 import io.ticketing.client.TicketingClient;
-import io.ticketing.client.WireTap;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import java.security.SecureRandom;
@@ -15,8 +14,10 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** What the locks of one {@link Locks} share: the client, and the releases that closing has to wait for. Any thread. */
+/** What the locks of one {@link Locks} share: the client, abandoned requests, and the releases that closing has to wait for. Any thread. */
 final class LockConnection {
+    final AbandonedRequests abandoned = new AbandonedRequests();
+
     private final TicketingClient client;
     private final OwnerSource owners = new OwnerSource(new SecureRandom());
     private final Set<CompletableFuture<ReleaseOutcome>> releases = ConcurrentHashMap.newKeySet();
@@ -25,8 +26,18 @@ final class LockConnection {
         this.client = client;
     }
 
-    CompletableFuture<AcquireOutcome> acquire(Key key, int waitSeconds, int leaseSeconds, WireTap tap) {
-        return client.acquire(new AcquireRequest(KeySet.of(key), waitSeconds, leaseSeconds, owners.next()), tap);
+    void send(LockRequest request) {
+        LockRequest.Terms terms = request.terms;
+        AcquireRequest acquire =
+                new AcquireRequest(KeySet.of(terms.key()), terms.waitSeconds(), terms.leaseSeconds(), owners.next());
+        var unused = client.acquire(acquire, request).whenComplete((outcome, bug) -> {
+            request.end(outcome, bug);
+            abandoned.remove(request);
+        });
+    }
+
+    boolean isConnected() {
+        return client.connection() instanceof ConnectionState.Connected;
     }
 
     @SuppressWarnings("UndefinedEquals") // The very same future is meant.

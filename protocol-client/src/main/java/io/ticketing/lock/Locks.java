@@ -48,7 +48,10 @@ public final class Locks implements AutoCloseable {
         return connect(ClientOptions.to(HostPort.DEFAULT).withAddresses(AddressText.clients(addresses)));
     }
 
-    /** With these options. Returns at once, and keeps connecting until closed. */
+    /**
+     * With these options. Returns at once, and keeps connecting until it is closed or rejected. The options' listener runs on the
+     * thread that does all the work: it must not call what waits for the server, {@link #close} included.
+     */
     public static Locks connect(ClientOptions options) {
         return new Locks(NettyTicketingClient.open(options), new SystemScheduler());
     }

@@ -7,6 +7,8 @@ import io.ticketing.client.ReleaseOutcome;
 import io.ticketing.client.ReleaseRequest;
 import io.ticketing.client.TicketingClient;
 import io.ticketing.client.WireTap;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.WireVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -16,6 +18,7 @@ final class FakeClient implements TicketingClient {
     final List<AcquireRequest> acquires = new ArrayList<>();
     final List<Long> releasedTokens = new ArrayList<>();
     CompletableFuture<AcquireOutcome> lastAcquire = new CompletableFuture<>();
+    WireTap lastTap = WireTap.NONE;
     ReleaseOutcome releaseOutcome = new ReleaseOutcome.Released();
     /** What happens while an acquire is on its way. */
     Runnable meanwhile = () -> {};
@@ -25,6 +28,7 @@ final class FakeClient implements TicketingClient {
     @Override
     public CompletableFuture<AcquireOutcome> acquire(AcquireRequest request, WireTap tap) {
         acquires.add(request);
+        lastTap = tap;
         if (isConnected) {
             tap.sent(new byte[0]);
         }
@@ -46,7 +50,9 @@ final class FakeClient implements TicketingClient {
 
     @Override
     public ConnectionState connection() {
-        throw new UnsupportedOperationException();
+        return isConnected
+                ? new ConnectionState.Connected(HostPort.DEFAULT, WireVersion.V0_4, 0)
+                : new ConnectionState.Connecting(HostPort.DEFAULT, 1);
     }
 
     @Override

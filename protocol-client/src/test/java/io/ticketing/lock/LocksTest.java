@@ -118,6 +118,59 @@ class LocksTest {
     }
 
     @Test
+    void aRequestThatWasSentAgainWaitedOnlyForTheRest() {
+        var paused = locks.acquireAsync("k", ofSeconds(60), LEASE);
+        time.pass(ofSeconds(58));
+        client.lastTap.sent(new byte[0]);
+        answerAfter(ofSeconds(22), new AcquireOutcome.Granted(1));
+        assertThat(paused.resultNow().remainingLease()).hasSeconds(10);
+    }
+
+    @Test
+    void whoAsksWhatAnotherLeftQueuedGetsItsPlaceAndGrant() {
+        locks.acquireAsync("k", LEASE, LEASE).cancel(false);
+        var next = locks.acquireAsync("k", LEASE, LEASE);
+        answerAfter(ofSeconds(1), new AcquireOutcome.Granted(7));
+        assertThat(client.acquires).hasSize(1);
+        assertThat(next.resultNow().fencingToken()).isEqualTo(7);
+        assertThat(client.releasedTokens).isEmpty();
+    }
+
+    @Test
+    void whoTookOverAPlaceWaitsAsLongAsItWanted() {
+        locks.acquireAsync("k", ofSeconds(10), LEASE).cancel(false);
+        time.pass(ofSeconds(6));
+        var next = locks.acquireAsync("k", ofSeconds(10), LEASE);
+        answerAfter(ofSeconds(4), new AcquireOutcome.TimedOut());
+        assertThat(next).isNotDone();
+        assertThat(client.acquires).extracting(AcquireRequest::waitSeconds).containsExactly(10, 6);
+    }
+
+    @Test
+    void noPlaceIsTakenOverForAnotherKeyLeaseOrWaitNorWithoutAWait() {
+        locks.acquireAsync("k", LEASE, LEASE).cancel(false);
+        locks.acquireAsync("other", LEASE, LEASE).cancel(false);
+        locks.acquireAsync("k", LEASE, ofSeconds(1)).cancel(false);
+        locks.acquireAsync("k", ofSeconds(1), LEASE).cancel(false);
+        locks.acquireAsync("k", Duration.ZERO, LEASE).cancel(false);
+        locks.acquireAsync("k", Duration.ZERO, LEASE).cancel(false);
+        assertThat(client.acquires).hasSize(6);
+    }
+
+    @Test
+    void shortWaitsForAHeldKeyShareOnePlaceInItsQueue() {
+        for (int i = 0; i < 50; i++) {
+            var waiting = locks.acquireAsync("k", ofMillis(10), LEASE);
+            answerAfter(ofMillis(1), new AcquireOutcome.TimedOut());
+            time.pass(ofMillis(9));
+            assertThat(reasonOf(waiting)).isEqualTo(LockException.Reason.TIMED_OUT);
+        }
+        assertThat(client.acquires)
+                .filteredOn(request -> request.waitSeconds() > 0)
+                .hasSize(1);
+    }
+
+    @Test
     void aGrantAfterAnInterruptionIsReleased() {
         client.meanwhile = Thread.currentThread()::interrupt;
         assertThatThrownBy(() -> locks.acquire("k", LEASE, LEASE)).isInstanceOf(InterruptedException.class);
@@ -195,6 +248,22 @@ class LocksTest {
             answerAfter(ofSeconds(2), outcome);
             assertThat(reasonOf(waiting)).isEqualTo(reason);
         });
+    }
+
+    @Test
+    void aConnectionThatIsLostDuringTheWaitIsNotTakenForAHeldKey() {
+        var waiting = locks.acquireAsync("k", ofMillis(1_500), LEASE);
+        client.isConnected = false;
+        answerAfter(ofSeconds(2), new AcquireOutcome.Unknown("No reply."));
+        assertThat(reasonOf(waiting)).isEqualTo(LockException.Reason.UNKNOWN);
+    }
+
+    @Test
+    void aNodeWithoutALeaderIsNotTakenForAHeldKey() {
+        var waiting = locks.acquireAsync("k", ofMillis(1_500), LEASE);
+        client.lastTap.received(new byte[0]);
+        answerAfter(ofSeconds(2), new AcquireOutcome.Refused(new Refusal(Refusal.Reason.NO_LEADER, "None.")));
+        assertThat(reasonOf(waiting)).isEqualTo(LockException.Reason.REFUSED);
     }
 
     @ParameterizedTest
