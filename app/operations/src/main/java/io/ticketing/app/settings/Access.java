@@ -56,4 +56,15 @@ public record Access(String client, String observer, @Nullable String tls, Strin
         String checked = TlsText.of(wanted instanceof ClientTls.Insecure ? new ClientTls.SystemRoots() : wanted);
         return new Access(client, observer, checked, wire);
     }
+
+    /**
+     * This, from a file that somebody handed on, in place of ours. Our tokens go where it leads, so it names no other observer port, and
+     * changes TLS only where ours is off or checks nobody.
+     */
+    Access importedOver(Access ours) {
+        ClientTls own = TlsText.parse(ours.tls);
+        boolean isSafer = (own instanceof ClientTls.Off || own instanceof ClientTls.Insecure)
+                && !(TlsText.parse(tls) instanceof ClientTls.Off);
+        return new Access(client, ours.observer, isSafer ? tls : ours.tls, wire);
+    }
 }

@@ -116,6 +116,18 @@ public record Profile(
         return new Profile(name, folder, access.trustingNobodyBlindly(), marks, tokens, null, null).toHandOn();
     }
 
+    /** This imported one in place of ours of the same addresses, without taking a safeguard away. */
+    Profile importedOver(Profile ours) {
+        return new Profile(
+                name,
+                folder,
+                access.importedOver(ours.access),
+                marks.asCarefulAs(ours.marks),
+                ours.tokens,
+                ours.used,
+                ours.layout);
+    }
+
     /** With what only this console knows of the one before it. */
     Profile after(Profile earlier) {
         return new Profile(

@@ -51,6 +51,9 @@ public final class ProfileExchange {
         if (listed == null) {
             throw new SettingsJson.Malformed(AppProblem.of("profiles.none"));
         }
+        if (listed.size() > Profiles.MAX) {
+            throw new SettingsJson.Malformed(AppProblem.of("profiles.many", Profiles.MAX));
+        }
         for (int i = 0; i < listed.size(); i++) {
             if (!Profiles.isWhole(listed.get(i))) {
                 throw new SettingsJson.Malformed(AppProblem.of("profiles.address", (i + 1)));

@@ -120,16 +120,21 @@ public record Profiles(@JsonValue List<Profile> all) {
         return without(earlier).with(next);
     }
 
-    /** With those of a file that somebody handed on: each comes in place of ours, and takes no safeguard away. */
-    public Profiles withImported(List<Profile> more) {
-        Map<String, Profile> next = new LinkedHashMap<>();
-        Stream.concat(more.stream(), all.stream())
-                .forEach(profile -> next.merge(profile.client(), profile, Profiles::imported));
-        return new Profiles(List.copyOf(next.values()));
+    /** Whether {@link #withImported} would keep them all. */
+    public boolean hasRoomFor(List<Profile> more) {
+        return Stream.concat(all.stream(), more.stream())
+                        .map(Profile::client)
+                        .distinct()
+                        .count()
+                <= MAX;
     }
 
-    private static Profile imported(Profile theirs, Profile ours) {
-        return theirs.after(ours).with(theirs.marks().asCarefulAs(ours.marks())).with(ours.tokens());
+    /** With those of a file that somebody handed on. New ones come last, so that a name still leads to our server of that name. */
+    public Profiles withImported(List<Profile> more) {
+        Map<String, Profile> next = new LinkedHashMap<>();
+        Stream.concat(all.stream(), more.stream())
+                .forEach(profile -> next.merge(profile.client(), profile, (ours, theirs) -> theirs.importedOver(ours)));
+        return new Profiles(List.copyOf(next.values()));
     }
 
     /** Without the one of these client addresses. */

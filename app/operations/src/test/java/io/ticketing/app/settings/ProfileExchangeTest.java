@@ -7,6 +7,8 @@ import io.ticketing.problem.Problem;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -59,9 +61,52 @@ class ProfileExchangeTest {
         Profile renamed = profile("renamed", "off", new Marks(Marks.Colour.BLUE, false, true));
 
         assertThat(before.withImported(List.of(renamed)).all())
-                .containsExactly(profile("renamed", "off", new Marks(Marks.Colour.BLUE, true, true))
+                .containsExactly(profile("renamed", "system", new Marks(Marks.Colour.BLUE, true, true))
                         .with(TokenPlace.KEY_RING)
                         .with(mine));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "system, , system",
+        "system, ca:theirs.pem, system",
+        "ca:ours.pem, system, ca:ours.pem",
+        "insecure, off, insecure",
+        "insecure, system, system",
+        "off, ca:theirs.pem, ca:theirs.pem"
+    })
+    void anImportSendsTheTokensOfASavedServerNowhereElseAndNoLessSafely(
+            String ours, @Nullable String theirs, String kept) {
+        Access elsewhere = new Access("a:1", "other:2", theirs, "0.3");
+        Profile handedOn = new Profile("prod", "", elsewhere, Marks.NONE, TokenPlace.NONE, null, null);
+
+        Profiles after = Profiles.NONE.with(profile("prod", ours, Marks.NONE)).withImported(List.of(handedOn));
+
+        assertThat(after.all()).extracting(Profile::access).containsExactly(new Access("a:1", "a:2", kept, "0.3"));
+    }
+
+    @Test
+    void aNameLeadsToOurServerAfterAnotherOfThatNameWasImported() {
+        assertThat(Profiles.NONE.with(PROD).withImported(namedProd(1)).named("prod"))
+                .contains(PROD);
+    }
+
+    @Test
+    void moreThanAConsoleKeepsAreRefusedAndNoneIsLeftOutUnseen() {
+        Profiles ours = Profiles.NONE.with(PROD);
+
+        assertThat(ours.hasRoomFor(namedProd(Profiles.MAX - 1))).isTrue();
+        assertThat(ours.hasRoomFor(namedProd(Profiles.MAX))).isFalse();
+        assertThat(ProfileExchange.read(ProfileExchange.write(namedProd(Profiles.MAX + 1))))
+                .isEqualTo(new Read.Unreadable(
+                        Problem.verbatim("There would be more than 500 profiles, which is all that a console keeps.")));
+    }
+
+    private static List<Profile> namedProd(int count) {
+        return IntStream.rangeClosed(1, count)
+                .mapToObj(port -> new Access("b:" + port, "", "off", Access.DETECT))
+                .map(access -> new Profile("prod", "", access, Marks.NONE, TokenPlace.NONE, null, null))
+                .toList();
     }
 
     @ParameterizedTest

@@ -9,6 +9,7 @@ import io.ticketing.app.settings.SettingsKeeper;
 import io.ticketing.app.settings.TokenPlace;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.state.Tokens;
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.problem.Problem;
 import java.time.InstantSource;
 import java.util.List;
@@ -329,8 +330,12 @@ public final class ConnectViewModel {
         }
     }
 
-    /** Takes in what somebody handed on. */
-    void take(List<Profile> more) {
+    /** Takes in what somebody handed on: all of it, or else nothing, and says why. */
+    Optional<Problem> take(List<Profile> more) {
+        if (!settings.now().profiles().hasRoomFor(more)) {
+            return Optional.of(AppProblem.of("profiles.many", Profiles.MAX));
+        }
         change(now -> now.withImported(more));
+        return Optional.empty();
     }
 }

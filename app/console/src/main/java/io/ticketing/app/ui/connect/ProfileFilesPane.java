@@ -70,10 +70,10 @@ final class ProfileFilesPane extends VBox {
     private void read(Path from) {
         try {
             switch (ProfileExchange.read(TextFile.bytes(from, ProfileExchange.MAX_BYTES))) {
-                case ProfileExchange.Read.Found(List<Profile> profiles) -> {
-                    fx.execute(() -> model.take(profiles));
-                    tell(texts.text("saved.imported", profiles.size()));
-                }
+                case ProfileExchange.Read.Found(List<Profile> profiles) ->
+                    fx.execute(() -> note.setText(model.take(profiles)
+                            .map(why -> texts.text("saved.unreadable", from, why))
+                            .orElseGet(() -> texts.text("saved.imported", profiles.size()))));
                 case ProfileExchange.Read.Unreadable(Problem why) -> tell(texts.text("saved.unreadable", from, why));
             }
         } catch (UnreadableText unreadable) {

@@ -15,6 +15,9 @@ sealed interface ServerListItem {
     /** As many as one has in mind; with no more than that there is nothing to sort. */
     int FEW = 5;
 
+    /** What lies in deeper folders is listed at this level. */
+    int DEEPEST = 8;
+
     /** A saved server. */
     record Server(Profile profile) implements ServerListItem {}
 
@@ -64,14 +67,14 @@ sealed interface ServerListItem {
     /** The folders in it, by name, then the servers. */
     private static List<ServerListItem> inFolder(String path, List<Profile> all) {
         Map<String, List<Profile>> below = all.stream()
-                .filter(profile -> !path(profile).equals(path))
+                .filter(profile -> !path(profile).equalsIgnoreCase(path))
                 .collect(Collectors.groupingBy(
                         profile -> childOf(path, path(profile)),
                         () -> new TreeMap<>(String.CASE_INSENSITIVE_ORDER),
                         Collectors.toList()));
         Stream<ServerListItem> folders = below.entrySet().stream()
                 .map(entry -> new Folder(entry.getKey(), inFolder(entry.getKey(), entry.getValue())));
-        Stream<Profile> here = all.stream().filter(profile -> path(profile).equals(path));
+        Stream<Profile> here = all.stream().filter(profile -> path(profile).equalsIgnoreCase(path));
         return Stream.concat(folders, servers(here).stream()).toList();
     }
 
@@ -80,6 +83,7 @@ sealed interface ServerListItem {
         return Stream.of(profile.folder().split("/"))
                 .map(String::strip)
                 .filter(part -> !part.isEmpty())
+                .limit(DEEPEST)
                 .collect(Collectors.joining("/"));
     }
 

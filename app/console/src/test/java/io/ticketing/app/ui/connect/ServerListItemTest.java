@@ -52,6 +52,16 @@ class ServerListItemTest {
     }
 
     @Test
+    void aFolderIsOneWhateverItsCase() {
+        assertThat(shown("", profile("a", "Prod", 1), profile("b", "prod", 2))).endsWith(" Prod(a b)");
+    }
+
+    @Test
+    void foldersWithoutEndAreListedToTheDeepestLevel() {
+        assertThat(shown("", profile("x", "a/".repeat(20_000), 1))).endsWith(" a(a(a(a(a(a(a(a(x))))))))");
+    }
+
+    @Test
     void aSearchFindsByNameAddressAndFolder() {
         Profile[] all = {profile("orders", "prod", 1), profile("stock", "test", 2), profile("audit", "test", 3)};
 
