@@ -103,12 +103,12 @@ final class ScenarioRunCommand extends BaseCommand {
     /** What cannot be arranged there is said, and is no failure. */
     private boolean passesThere(Scenario scenario) throws InterruptedException {
         boolean cluster = server.clientOptions().addresses().size() > 1;
-        Optional<String> problem = Arrangeable.problem(scenario, cluster, limitSeconds);
+        String prefix = "scenario-" + HexFormat.of().toHexDigits(new SecureRandom().nextInt()) + ":";
+        Optional<String> problem = Arrangeable.problem(scenario, prefix, cluster, limitSeconds);
         if (problem.isPresent()) {
             words().line("not run " + scenario.name() + ": " + problem.get());
             return true;
         }
-        String prefix = "scenario-" + HexFormat.of().toHexDigits(new SecureRandom().nextInt()) + ":";
         try (ServerRun run =
                 new ServerRun(scenario, prefix, _ -> server.openClient(), System::nanoTime, limitSeconds)) {
             return told(scenario, run.firstMismatch());

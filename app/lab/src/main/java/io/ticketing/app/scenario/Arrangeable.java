@@ -1,8 +1,10 @@
 package io.ticketing.app.scenario;
 
+import io.ticketing.protocol.Key;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** Whether a scenario can be arranged on a server of which nothing but its client port is known. */
 public final class Arrangeable {
@@ -11,15 +13,22 @@ public final class Arrangeable {
     /**
      * Why it cannot be, or empty if it can.
      *
+     * @param prefix in front of every key there
      * @param cluster whether the server is a cluster
      * @param mostSeconds that the run may take
      */
-    public static Optional<String> problem(Scenario scenario, boolean cluster, long mostSeconds) {
+    public static Optional<String> problem(Scenario scenario, String prefix, boolean cluster, long mostSeconds) {
         if (scenario.ownLimits()) {
             return Optional.of("It sets limits, which a client cannot set at a server.");
         }
         if (scenario.steps().stream().anyMatch(step -> step instanceof Step.Pass pass && pass.lateTimers())) {
             return Optional.of("It needs timers that are late, which a client cannot bring about.");
+        }
+        if (scenario.steps().stream()
+                .flatMap(Arrangeable::keysSentBy)
+                .anyMatch(key -> Key.problemOf(prefix + key.text()).isPresent())) {
+            return Optional.of("A key leaves no room for the prefix \"" + prefix + "\" within " + Key.MAX_BYTES
+                    + " bytes; shorten it.");
         }
         if (secondsOf(scenario) > mostSeconds) {
             return Optional.of("It takes " + secondsOf(scenario) + " s, more than the limit of " + mostSeconds + " s.");
@@ -30,6 +39,14 @@ public final class Arrangeable {
                         cluster
                                 ? "A cluster answers it otherwise: it shows what a single server does."
                                 : "What comes of it depends on when the server sweeps, or on a cluster's leader.");
+    }
+
+    private static Stream<Key> keysSentBy(Step step) {
+        return switch (step) {
+            case Step.Acquire acquire -> acquire.keys().keys().stream();
+            case Step.Release release -> release.keys().keys().stream();
+            case Step.Pass _, Step.Await _, Step.Disconnect _, Step.Write _, Step.Check _ -> Stream.empty();
+        };
     }
 
     private static long secondsOf(Scenario scenario) {

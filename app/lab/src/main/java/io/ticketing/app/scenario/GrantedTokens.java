@@ -22,9 +22,10 @@ final class GrantedTokens {
     private final List<Entry> granted = new ArrayList<>();
     private long highest;
 
-    /** The token that this request gets has a name. */
-    void expect(SentRequest request, String name) {
-        names.put(request, name);
+    /** The name of the token that this request gets, if any. It may equal a request of the actor's earlier connection. */
+    void expect(SentRequest request, Optional<String> name) {
+        names.remove(request);
+        name.ifPresent(given -> names.put(request, given));
     }
 
     /** Takes a grant in; a sentence when its token is not higher than every one before it. */

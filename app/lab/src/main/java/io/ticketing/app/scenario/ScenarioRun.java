@@ -124,7 +124,7 @@ public final class ScenarioRun {
 
     private Did acquire(Step.Acquire step) {
         SentRequest.Acquire asked = requests.acquire(step, scenario.ownerOf(step.actor()));
-        step.as().ifPresent(name -> tokens.expect(asked, name));
+        tokens.expect(asked, step.as());
         server.send(asked);
         return Did.sent(asked);
     }

@@ -135,7 +135,7 @@ public final class ServerRun implements AutoCloseable {
 
     private void acquire(Step.Acquire step) {
         SentRequest.Acquire asked = requests.acquire(step, scenario.ownerOf(step.actor()));
-        step.as().ifPresent(name -> tokens.expect(asked, name));
+        tokens.expect(asked, step.as());
         open.add(asked);
         var _ = clientOf(step.actor())
                 .acquire(new AcquireRequest(own(step.keys()), step.waitSeconds(), step.leaseSeconds(), asked.owner()))

@@ -43,15 +43,15 @@ final class StepReader {
             return;
         }
         for (Node step : sequence.getValue()) {
-            if (isFull(read, step)) {
+            if (isTooMany(read.size() + 1, step)) {
                 return;
             }
             readStep(read, step, depth);
         }
     }
 
-    private boolean isFull(List<Step> read, Node next) {
-        if (read.size() >= Scenario.MOST_STEPS && !tooMany) {
+    private boolean isTooMany(int stepsWithNext, Node next) {
+        if (stepsWithNext > Scenario.MOST_STEPS && !tooMany) {
             tooMany = true;
             problems.add(next, AppProblem.of("scenario.many", Scenario.MOST_STEPS));
         }
@@ -79,11 +79,11 @@ final class StepReader {
         } else if (depth >= DEEPEST) {
             fields.problem("steps", AppProblem.of("scenario.deep", DEEPEST));
         } else {
-            int before = -1;
-            // Steps that cannot be read add none, so the limit would never end their rounds.
-            for (long i = 0; i < times && !tooMany && read.size() > before; i++) {
-                before = read.size();
-                readInto(read, steps.get(), depth + 1);
+            int first = read.size();
+            readInto(read, steps.get(), depth + 1);
+            List<Step> round = List.copyOf(read.subList(first, read.size()));
+            for (long i = 1; i < times && !isTooMany(read.size() + round.size(), steps.get()); i++) {
+                read.addAll(round);
             }
         }
     }

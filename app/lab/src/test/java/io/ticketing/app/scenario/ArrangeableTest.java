@@ -2,6 +2,7 @@ package io.ticketing.app.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.protocol.Key;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -10,13 +11,14 @@ class ArrangeableTest {
         return ScenarioFiles.ofSpecification().stream()
                 .filter(scenario -> scenario.name().equals(name))
                 .findFirst()
-                .flatMap(scenario -> Arrangeable.problem(scenario, cluster, mostSeconds))
+                .flatMap(scenario -> Arrangeable.problem(scenario, "p:", cluster, mostSeconds))
                 .orElse("");
     }
 
     private static List<String> onASingleServer() {
         return ScenarioFiles.ofSpecification().stream()
-                .filter(scenario -> Arrangeable.problem(scenario, false, 60).isEmpty())
+                .filter(scenario ->
+                        Arrangeable.problem(scenario, "p:", false, 60).isEmpty())
                 .map(Scenario::name)
                 .toList();
     }
@@ -39,5 +41,18 @@ class ArrangeableTest {
     @Test
     void aLeadersExpiryIsArrangedOnACluster() {
         assertThat(problem("rule-cluster-expire", true, 60)).isEmpty();
+    }
+
+    @Test
+    void aKeyMustLeaveRoomForThePrefix() {
+        String text = "title: t\nrows: []\nactors: [ada]\nsteps: [{acquire: %s, by: ada, expect: A1 granted ada}]"
+                .formatted("k".repeat(Key.MAX_BYTES - 2));
+        Scenario scenario = ((ReadOutcome.Valid) ScenarioReader.read("x.yaml", text)).scenario();
+
+        assertThat(Arrangeable.problem(scenario, "p:", false, 60)).isEmpty();
+        assertThat(Arrangeable.problem(scenario, "pp:", false, 60))
+                .get()
+                .asString()
+                .contains("no room for the prefix");
     }
 }

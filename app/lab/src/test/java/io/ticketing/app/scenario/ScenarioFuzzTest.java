@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A scenario has a bounded number of steps, or its problems are told. */
+/** A scenario has a bounded number of steps and can be played, or its problems are told. */
 class ScenarioFuzzTest extends FuzzTarget {
     @Override
     protected List<byte[]> examples() throws IOException {
@@ -26,8 +26,10 @@ class ScenarioFuzzTest extends FuzzTarget {
     protected boolean read(byte[] input, Path folder) {
         ReadOutcome outcome = ScenarioReader.read("a.yaml", new String(input, StandardCharsets.UTF_8));
         switch (outcome) {
-            case ReadOutcome.Valid readable ->
+            case ReadOutcome.Valid readable -> {
                 assertThat(readable.scenario().steps()).hasSizeBetween(1, Scenario.MOST_STEPS);
+                var _ = ScenarioRun.firstMismatch(readable.scenario());
+            }
             case ReadOutcome.Unreadable unreadable ->
                 assertThat(unreadable.problems()).isNotEmpty();
         }

@@ -46,6 +46,20 @@ class ScenarioRunTest {
     }
 
     @Test
+    void aTokenKeepsItsNameWhenTheSameIsAskedOnTheNextConnection() {
+        assertThat(
+                        mismatchOf(
+                                """
+                - {acquire: k, by: ada, as: first, expect: A1 granted ada}
+                - {release: k, by: ada, expect: R2 released ada}
+                - {disconnect: ada}
+                - {acquire: k, by: ada, expect: A1 granted ada}
+                - {release: k, by: ada, token: first, expect: R3 not-current ada}
+                """))
+                .isEmpty();
+    }
+
+    @Test
     void awaitingWhoAskedForNothingWouldTakeForEver() {
         assertThat(mismatchOf("- {await: ada}\n")).contains("x.yaml:5: No request of ada is open", "wait for ever");
     }
