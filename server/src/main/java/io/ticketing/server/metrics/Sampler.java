@@ -35,8 +35,8 @@ final class Sampler {
     void ask() {
         if (asked.compareAndSet(false, true)) {
             loop.execute(() -> {
-                kept = new Kept(read(), kept.newest());
                 asked.set(false);
+                kept = new Kept(read(), kept.newest());
             });
         }
     }

@@ -51,8 +51,13 @@ public final class ServerTls implements AutoCloseable {
     /** From now on looks for a renewal once a second, on a thread of its own, and runs the task there after each look. */
     public void watch(Runnable afterLook) {
         Runnable look = () -> {
-            lookAgain();
-            afterLook.run();
+            try {
+                lookAgain();
+                afterLook.run();
+            } catch (RuntimeException | OutOfMemoryError failed) {
+                // Thrown on, it would end all later looks without a word, and the certificate would run out.
+                LOG.warn("cannot look for a renewed certificate: {}", failed.toString());
+            }
         };
         var _ = watcher.scheduleWithFixedDelay(look, 0, LOOK_EVERY_SECONDS, TimeUnit.SECONDS);
     }

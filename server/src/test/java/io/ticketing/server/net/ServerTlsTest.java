@@ -1,6 +1,7 @@
 package io.ticketing.server.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.ticketing.server.config.TlsFiles;
 import io.ticketing.server.endtoend.LogLines;
@@ -9,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -44,6 +46,19 @@ class ServerTlsTest {
     void nothingIsReadWhileNothingChanges() {
         look(MANY);
         assertThat(log.lines()).isEmpty();
+    }
+
+    @Test
+    void aLookThatFailsIsToldAndNotTheLast() {
+        AtomicInteger looks = new AtomicInteger();
+        tls.watch(() -> {
+            if (looks.incrementAndGet() == 1) {
+                throw new IllegalStateException("once");
+            }
+        });
+
+        await().until(() -> looks.get() > 1);
+        assertThat(log.lines()).singleElement().asString().contains("once");
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadFactory;
 import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerReplyProto;
 import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerRequestProto;
 
@@ -27,6 +28,7 @@ final class PeerListener implements Closeable {
     private final RpcHandler answers;
     private final RefusalListener refusals;
     private final int longestSilenceMillis;
+    private final ThreadFactory threads;
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
 
     /** @param longestSilenceMillis after which a connection is closed */
@@ -35,8 +37,10 @@ final class PeerListener implements Closeable {
             PeerSecurity security,
             RpcHandler answers,
             RefusalListener refusals,
-            int longestSilenceMillis)
+            int longestSilenceMillis,
+            ThreadFactory threads)
             throws IOException {
+        this.threads = threads;
         this.address = address;
         this.security = security;
         this.answers = answers;
@@ -51,8 +55,10 @@ final class PeerListener implements Closeable {
         thread("ticketing-raft-listener", this::accept);
     }
 
-    private static void thread(String name, Runnable work) {
-        var _ = Thread.ofPlatform().daemon().name(name).start(work);
+    private void thread(String name, Runnable work) {
+        Thread thread = threads.newThread(work);
+        thread.setName(name);
+        thread.start();
     }
 
     private void accept() {
@@ -65,7 +71,7 @@ final class PeerListener implements Closeable {
         }
     }
 
-    /** When the process has no file handles left, accept fails at once and would be tried again without end. */
+    /** When the process has no file handles or threads left, accepting fails at once and would be tried again without end. */
     private void pauseUnlessClosed() {
         try {
             if (!port.isClosed()) {
@@ -82,7 +88,13 @@ final class PeerListener implements Closeable {
             return;
         }
         open.add(plain);
-        thread("ticketing-raft-peer-" + plain.getPort(), () -> serve(plain));
+        try {
+            thread("ticketing-raft-peer-" + plain.getPort(), () -> serve(plain));
+        } catch (OutOfMemoryError noThread) {
+            open.remove(plain);
+            plain.close();
+            throw new IOException("The system allows no further thread just now.", noThread);
+        }
         if (port.isClosed()) {
             plain.close();
         }

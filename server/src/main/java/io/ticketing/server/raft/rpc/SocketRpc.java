@@ -69,7 +69,8 @@ final class SocketRpc implements RaftServerRpc {
                 settings.security(),
                 new RpcHandler(server, rules),
                 settings.refusals(),
-                LONGEST_SILENCE_MILLIS);
+                LONGEST_SILENCE_MILLIS,
+                Thread.ofPlatform().daemon().factory());
     }
 
     @Override

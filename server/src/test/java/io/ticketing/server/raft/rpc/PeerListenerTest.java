@@ -12,6 +12,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.server.RaftServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 class PeerListenerTest {
 
     private final List<IOException> refusals = new CopyOnWriteArrayList<>();
+    private final AtomicBoolean isOutOfThreads = new AtomicBoolean();
     private InetSocketAddress address;
     private PeerListener listener;
 
@@ -33,8 +35,16 @@ class PeerListenerTest {
                 new PeerSecurity.None(),
                 new RpcHandler(unused(RaftServer.class), unused(PeerRules.class)),
                 (_, why) -> refusals.add(why),
-                100);
+                100,
+                this::newThread);
         listener.open();
+    }
+
+    private Thread newThread(Runnable work) {
+        if (isOutOfThreads.getAndSet(false)) {
+            throw new OutOfMemoryError("unable to create native thread");
+        }
+        return Thread.ofPlatform().daemon().unstarted(work);
     }
 
     private static <T> T unused(Class<T> type) {
@@ -61,5 +71,17 @@ class PeerListenerTest {
             await().until(() -> !refusals.isEmpty());
         }
         assertThat(refusals).singleElement().isInstanceOf(OtherProtocol.class);
+    }
+
+    @Test
+    void afterAPeerThatGotNoThreadTheNextIsHeard() throws IOException {
+        isOutOfThreads.set(true);
+        try (Socket first = connected();
+                Socket next = connected()) {
+            next.getOutputStream().write("GET / HTTP/1.1".getBytes(StandardCharsets.US_ASCII));
+
+            await().until(() -> !refusals.isEmpty());
+            assertThat(first.getInputStream().read()).isEqualTo(-1);
+        }
     }
 }
