@@ -1,5 +1,7 @@
 package io.ticketing.server.raft;
 
+import io.ticketing.file.TextFile;
+import io.ticketing.file.UnreadableText;
 import io.ticketing.file.WholeFile;
 import io.ticketing.server.config.ClusterConfig;
 import java.io.IOException;
@@ -16,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class DataDirectory implements AutoCloseable {
     private static final String LOCK = "node.lock";
     private static final String OWNER = "node.txt";
+    private static final int MOST_OWNER_BYTES = 64 << 10;
 
     private final FileChannel channel;
 
@@ -128,10 +131,21 @@ public final class DataDirectory implements AutoCloseable {
         if (isUnclaimed(file)) {
             return;
         }
-        String found = Files.readString(file);
-        if (!found.equals(owner)) {
-            throw new IOException("The data directory " + directory + " belongs to " + found.strip() + ", not to "
+        String found = readOwner(file);
+        if (!found.equals(owner.strip())) {
+            throw new IOException("The data directory " + directory + " belongs to " + found + ", not to "
                     + owner.strip() + "; name this node's own with --data-dir, or move that one away.");
+        }
+    }
+
+    private static String readOwner(Path file) throws IOException {
+        try {
+            return TextFile.read(file, MOST_OWNER_BYTES).strip();
+        } catch (UnreadableText damaged) {
+            throw new IOException(
+                    damaged.sentence(file.toString())
+                            + " If the data directory is this node's own, you may delete that file.",
+                    damaged);
         }
     }
 

@@ -3,6 +3,7 @@ package io.ticketing.server.raft;
 import io.ticketing.file.WholeFile;
 import io.ticketing.protocol.HostPort;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,7 +29,8 @@ final class MemberAddresses {
     MemberAddresses(Path file) throws IOException {
         this.file = file;
         if (Files.exists(file)) {
-            lines.addAll(Files.readAllLines(file));
+            // A damaged line is no reason not to start: the log names the present addresses again.
+            new String(Files.readAllBytes(file), StandardCharsets.UTF_8).lines().forEach(lines::add);
         }
         this.written = lines.size();
     }

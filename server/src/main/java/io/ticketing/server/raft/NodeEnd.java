@@ -2,6 +2,7 @@ package io.ticketing.server.raft;
 
 import io.ticketing.file.WholeFile;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -58,7 +59,7 @@ final class NodeEnd {
     /** @throws IOException with the words of {@link #removed}, if the node ended so */
     static void checkNotRemoved(NodeFiles files) throws IOException {
         if (Files.exists(files.removed())) {
-            throw new IOException(Files.readString(files.removed()));
+            throw new IOException(new String(Files.readAllBytes(files.removed()), StandardCharsets.UTF_8));
         }
     }
 }

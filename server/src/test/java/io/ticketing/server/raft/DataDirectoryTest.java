@@ -49,4 +49,20 @@ class DataDirectoryTest {
         DataDirectory.open(node(0)).close();
         assertThat(name).hasContent(written);
     }
+
+    @Test
+    void aNameThatAnEditorHasSavedIsTheSame() throws IOException {
+        DataDirectory.open(node(0)).close();
+        Path name = directory.resolve("node.txt");
+        Files.writeString(name, "\uFEFF" + Files.readString(name).replace("\n", "\r\n"));
+
+        assertThat(DataDirectory.problemOf(node(0))).isEmpty();
+    }
+
+    @Test
+    void aDamagedNameIsToldWithItsFile() throws IOException {
+        Path name = Files.write(directory.resolve("node.txt"), new byte[] {'s', (byte) 0xFF});
+
+        assertThat(DataDirectory.problemOf(node(0))).get().asString().contains(name.toString(), "delete that file");
+    }
 }

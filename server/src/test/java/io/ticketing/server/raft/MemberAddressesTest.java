@@ -6,6 +6,8 @@ import io.ticketing.protocol.HostPort;
 import io.ticketing.server.raft.rpc.PeerMap;
 import io.ticketing.server.raft.rpc.PeerSecurity;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +29,14 @@ class MemberAddressesTest {
     @Test
     void aPortThatOnlyTheSettingsHaveIsTried() throws IOException {
         assertThat(afterAFailure(List.of(LOGGED))).contains(CONFIGURED);
+    }
+
+    @Test
+    void aDamagedLineCostsNoOther() throws IOException {
+        Path file = Files.writeString(
+                directory.resolve("addresses"), "\u00FF\nslot-2 " + LOGGED, StandardCharsets.ISO_8859_1);
+
+        assertThat(new MemberAddresses(file).has(Peers.idOf(2), LOGGED)).isTrue();
     }
 
     private Optional<HostPort> afterAFailure(List<HostPort> inTheLog) throws IOException {

@@ -1,7 +1,10 @@
 package io.ticketing.server.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,5 +26,13 @@ class NodeEndTest {
                 .join();
 
         assertThat(said).singleElement().asString().contains("thread election", "no handles", "start it again");
+    }
+
+    @Test
+    void whatIsLeftOfTheWordsOfARemovalIsTold(@TempDir Path directory) throws IOException {
+        NodeFiles files = new NodeFiles(directory);
+        Files.write(files.removed(), new byte[] {'O', 'u', 't', (byte) 0xFF});
+
+        assertThatThrownBy(() -> NodeEnd.checkNotRemoved(files)).hasMessageStartingWith("Out");
     }
 }
