@@ -15,6 +15,7 @@ import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.WireVersion;
 import java.io.IOException;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -124,6 +125,18 @@ final class LocalClusterTest {
 
             cluster.node(2).start();
             cluster.awaitWhole(ObserverToken.NONE, PATIENCE);
+        }
+    }
+
+    @Test
+    @Tag("clusters")
+    void aNodeWhoseLogFileCannotBeWrittenIsHeardAllTheSame() throws IOException {
+        ClusterPlan plan = FreePorts.planOn(WireVersion.V0_4, directory);
+        Files.createDirectories(plan.logFile(0));
+        try (LocalCluster cluster = new LocalCluster(plan, new Notes())) {
+            cluster.start();
+
+            await().atMost(PATIENCE).until(() -> serving.get() == 3);
         }
     }
 

@@ -4,7 +4,6 @@ import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.IdentityFingerprint;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayDeque;
@@ -13,12 +12,15 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One node as a process, which can be started again when it has ended. It ends with this process too, whatever ends that: its
  * standard input is a pipe from here, and it stops when that closes. Thread-safe.
  */
 public final class LocalNode {
+    private static final Logger LOG = LoggerFactory.getLogger(LocalNode.class);
     private static final String LAST_PORT_OPEN = "observers on ";
     private static final int KEPT_LINES = 12;
 
@@ -82,11 +84,9 @@ public final class LocalNode {
 
     private void listen(Process started) {
         ArrayDeque<String> last = new ArrayDeque<>();
-        try (BufferedReader lines = started.inputReader();
-                Writer log = Files.newBufferedWriter(
-                        plan.logFile(slot), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+        try (BufferedReader lines = started.inputReader()) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                keep(line, last, log);
+                keep(line, last);
                 if (line.startsWith(LAST_PORT_OPEN)) {
                     events.serves(slot, started.pid());
                 }
@@ -97,13 +97,21 @@ public final class LocalNode {
         events.ended(slot, exitCodeOf(started), List.copyOf(last));
     }
 
-    private static void keep(String line, ArrayDeque<String> last, Writer log) throws IOException {
+    private void keep(String line, ArrayDeque<String> last) {
         if (last.size() == KEPT_LINES) {
             last.remove();
         }
         last.add(line);
-        log.write(line + System.lineSeparator());
-        log.flush();
+        try {
+            Files.writeString(
+                    plan.logFile(slot),
+                    line + System.lineSeparator(),
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.APPEND);
+        } catch (IOException unwritable) {
+            // The node must still be heard: its last words say why it ends on a full disk.
+            LOG.debug("Cannot write {}: {}", plan.logFile(slot), unwritable.toString());
+        }
     }
 
     private static int exitCodeOf(Process ended) {
