@@ -10,6 +10,7 @@ import io.ticketing.observer.proto.Refused;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.KeyText;
 import io.ticketing.tls.ClientTls;
 import io.ticketing.tls.TlsFailure;
 import java.util.Optional;
@@ -166,14 +167,14 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
 
     private void refused(ChannelHandlerContext active, Refused message) {
         hasAnswered = true;
+        String text = KeyText.escaped(message.getText());
         switch (message.getReason()) {
-            case REFUSAL_REASON_STOPPING -> end = unlessReworded(Problem.of("closed.stopping"), message);
-            case REFUSAL_REASON_TOO_MANY_OBSERVERS -> end = Problem.of("observer.many", message.getText());
-            case REFUSAL_REASON_TOKEN -> refusal = unlessReworded(Problem.of("token.observer"), message);
-            case REFUSAL_REASON_VERSION -> refusal = Problem.of("observer.version", message.getText());
-            case REFUSAL_REASON_NO_MEMORY -> refusal = Problem.of("observer.memory", message.getText());
-            case REFUSAL_REASON_MALFORMED, REFUSAL_REASON_UNSPECIFIED, UNRECOGNIZED ->
-                refusal = Problem.verbatim(message.getText());
+            case REFUSAL_REASON_STOPPING -> end = unlessReworded(Problem.of("closed.stopping"), text);
+            case REFUSAL_REASON_TOO_MANY_OBSERVERS -> end = Problem.of("observer.many", text);
+            case REFUSAL_REASON_TOKEN -> refusal = unlessReworded(Problem.of("token.observer"), text);
+            case REFUSAL_REASON_VERSION -> refusal = Problem.of("observer.version", text);
+            case REFUSAL_REASON_NO_MEMORY -> refusal = Problem.of("observer.memory", text);
+            case REFUSAL_REASON_MALFORMED, REFUSAL_REASON_UNSPECIFIED, UNRECOGNIZED -> refusal = Problem.verbatim(text);
         }
         var unused = active.close();
     }
@@ -234,8 +235,8 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
     }
 
     /** A server of another version may have more to say than what its reason usually means. */
-    private static Problem unlessReworded(Problem usual, Refused message) {
-        Problem said = Problem.verbatim(message.getText());
+    private static Problem unlessReworded(Problem usual, String text) {
+        Problem said = Problem.verbatim(text);
         return usual.equals(said) ? usual : said;
     }
 

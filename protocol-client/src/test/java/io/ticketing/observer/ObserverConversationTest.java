@@ -414,6 +414,16 @@ class ObserverConversationTest {
         assertThat(it.losses).singleElement().asString().contains("over the limit of 16777216");
     }
 
+    @Test
+    void theWordsOfARefusalCannotSteerATerminal() {
+        Conversation it = new Conversation();
+        it.say(ObserverReply.newBuilder()
+                .setRefused(Refused.newBuilder().setText("No.\033[2J"))
+                .build());
+
+        assertThat(it.refusals).containsExactly("No.\\u{1B}[2J");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "TOKEN, true",

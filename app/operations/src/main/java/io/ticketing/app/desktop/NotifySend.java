@@ -39,9 +39,10 @@ public final class NotifySend implements DesktopNotices {
 
     private boolean isShown(String title, String text) {
         try {
-            // Desktops read markup in a text; the name of a key is none.
-            Process process = new ProcessBuilder(List.of(
-                            command, "--app-name=Ticketing", "--icon=ticketing", "--", title, Markup.escaped(text)))
+            // Desktops read markup in a text, and the command before them reads escapes; the name of a key is neither.
+            String body = Markup.escaped(text).replace("\\", "\\\\");
+            Process process = new ProcessBuilder(
+                            List.of(command, "--app-name=Ticketing", "--icon=ticketing", "--", title, body))
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();

@@ -5,6 +5,7 @@ import io.ticketing.observer.proto.Mode;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.protocol.AddressText;
 import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.KeyText;
 import java.net.InetSocketAddress;
 import java.util.Locale;
 import java.util.Optional;
@@ -55,7 +56,7 @@ final class ObserverChecks {
     private void welcomed(HostPort address, Welcome welcome) {
         diagnosis.passed(
                 OBSERVER,
-                address + ", server version " + welcome.getServerVersion() + ", "
+                address + ", server version " + KeyText.escaped(welcome.getServerVersion()) + ", "
                         + (welcome.getMode() == Mode.MODE_CLUSTER
                                 ? "slot " + welcome.getSlot() + " of a cluster of " + welcome.getNodesCount()
                                 : "single mode"));

@@ -31,11 +31,11 @@ class NotifySendTest {
     void theDesktopGetsTheTextWithoutMarksOfItsOwn() throws Exception {
         Path written = folder.resolve("written");
         Path command = command("printf '%s\\n' \"$@\" > " + written + ".part && mv " + written + ".part " + written);
-        new NotifySend(command.toString(), handedBack::add).offer("prod-eu", "Alarm: <b>a&b", () -> {});
+        new NotifySend(command.toString(), handedBack::add).offer("prod-eu", "Alarm: <b>a&b \\074", () -> {});
         await().until(() -> Files.exists(written));
 
         await().untilAsserted(() ->
-                assertThat(Files.readAllLines(written)).endsWith("--", "prod-eu", "Alarm: &lt;b&gt;a&amp;b"));
+                assertThat(Files.readAllLines(written)).endsWith("--", "prod-eu", "Alarm: &lt;b&gt;a&amp;b \\\\074"));
         assertThat(handedBack).isEmpty();
     }
 

@@ -63,7 +63,7 @@ public final class AuditColumns extends Columns<AuditRow> {
     private static Cell time(String text) {
         try {
             return new Cell.Time(Instant.parse(text).toEpochMilli());
-        } catch (DateTimeException unreadable) {
+        } catch (DateTimeException | ArithmeticException unreadable) {
             return Cell.text(text);
         }
     }

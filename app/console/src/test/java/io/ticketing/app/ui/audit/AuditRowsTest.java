@@ -38,6 +38,18 @@ class AuditRowsTest {
     }
 
     @Test
+    void aTimeBeyondAnyClockIsShownAsItStands() {
+        String time = "+999999999-01-01T00:00:00Z";
+        AuditLine line =
+                new AuditLine("a", AuditLine.Stage.INTENT, time, "", "", "", "", "k", List.of(), "", "", "", "", "");
+
+        assertThat(new AuditColumns()
+                        .get("time")
+                        .text(AuditRow.of(List.of(line)).getFirst(), 0))
+                .isEqualTo(time);
+    }
+
+    @Test
     void aStoredDetailIsShownInGermanAndExportedAsStored() {
         AuditLine line = new AuditLine(
                 "a",
