@@ -77,7 +77,8 @@ final class Dispatcher implements SessionEvents {
 
     private void giveUpOn(Pending pending) {
         if (parked.remove(pending)) {
-            pending.decline(noConnection());
+            // That node may be the leader, or the only one that is up.
+            pending.decline(reconnector.passedOver().orElseGet(this::noConnection));
         }
     }
 
@@ -168,6 +169,7 @@ final class Dispatcher implements SessionEvents {
         lastEnd = refusalAfter(end);
         if (end instanceof SessionEnd.Rejected) {
             rejection = end.refusal();
+            standbys.close();
             declineParked(end.refusal());
         }
         unanswered.forEach(pending -> unanswered(pending, end));
@@ -188,7 +190,8 @@ final class Dispatcher implements SessionEvents {
                 switch (end.type()) {
                     case REJECTED -> () -> pending.decline(end.refusal());
                     case REDIRECTED -> () -> redirect(pending, (SessionEnd.Redirected) end);
-                    case LOST, DECLINED -> () -> retry(pending, end);
+                    case LOST, DECLINED -> () -> retryIf(pending.isWorthAnotherTry(runtime.now()), pending, end);
+                    case PASSED_OVER -> () -> retryIf(true, pending, end);
                 };
         next.run();
     }
@@ -201,8 +204,8 @@ final class Dispatcher implements SessionEvents {
         }
     }
 
-    private void retry(Pending pending, SessionEnd end) {
-        if (options.retry() && !reconnector.isClosed() && pending.isWorthAnotherTry(runtime.now())) {
+    private void retryIf(boolean isWorthIt, Pending pending, SessionEnd end) {
+        if (isWorthIt && options.retry() && !reconnector.isClosed()) {
             park(pending);
         } else {
             pending.decline(end.refusal());

@@ -40,8 +40,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  * <tr><td>any</td><td>0.3: M to an address of the list, retry on</td><td>sent again there; has not acted if the node answered
  *     nothing on this connection before</td></tr>
  * <tr><td>any</td><td>0.3: M, otherwise</td><td>moved*</td></tr>
- * <tr><td>any</td><td>E auth_failed, a refused certificate, or no Ticketing server</td><td>has not acted, and goes on as with a
- *     lost connection; when that is so at most addresses: refused*, and so are all later ones</td></tr>
+ * <tr><td>any</td><td>E auth_failed, a refused certificate, or no Ticketing server</td><td>has not acted; with retry on it is
+ *     sent to the next node. When that is so at most addresses: refused*, and so are all later ones</td></tr>
  * <tr><td>any</td><td>no reply within wait and grace, though something came meanwhile</td><td>unknown; a grant that still comes
  *     is given back</td></tr>
  * <tr><td>any</td><td>no reply within wait and grace, and nothing else came since it was sent</td><td>the connection counts as

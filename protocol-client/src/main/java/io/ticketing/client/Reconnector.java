@@ -16,6 +16,7 @@ import io.ticketing.tls.TlsSetup;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -30,6 +31,7 @@ final class Reconnector implements SessionEvents {
     private final ClientOptions options;
     private final TlsSetup tls;
     private final Targets targets;
+    private final Rejections rejections;
     private final SessionEvents listener;
     private Backoff backoff = Backoff.NONE;
     private HostPort target;
@@ -53,6 +55,7 @@ final class Reconnector implements SessionEvents {
         this.options = options;
         this.tls = tls;
         this.targets = new Targets(addresses);
+        this.rejections = new Rejections(options.addresses());
         this.listener = listener;
         this.target = targets.current();
         this.state = new ConnectionState.Connecting(target, 1);
@@ -69,6 +72,11 @@ final class Reconnector implements SessionEvents {
     @Nullable
     Session session() {
         return session;
+    }
+
+    /** Why a node was passed over, since the last session that lasted. */
+    Optional<Refusal> passedOver() {
+        return rejections.any();
     }
 
     void connect() {
@@ -153,7 +161,7 @@ final class Reconnector implements SessionEvents {
     @Override
     public void ended(SessionEnd ofNode, List<Pending> unanswered) {
         noteLength();
-        SessionEnd end = forAllNodes(ofNode);
+        SessionEnd end = rejections.note(target, ofNode);
         if (!isClosed()) {
             planNext(end);
         }
@@ -162,19 +170,12 @@ final class Reconnector implements SessionEvents {
         listener.ended(end, unanswered);
     }
 
-    /** One node with an expired certificate or another token does not speak for its cluster. */
-    private SessionEnd forAllNodes(SessionEnd end) {
-        return end instanceof SessionEnd.Rejected && !targets.isRejectedByMostWith(target)
-                ? new SessionEnd.Declined(end.refusal(), false)
-                : end;
-    }
-
     private void planNext(SessionEnd end) {
         Runnable next =
                 switch (end.type()) {
                     case REJECTED -> () -> become(new ConnectionState.Rejected(target, end.refusal()));
                     case REDIRECTED -> () -> planRedirect((SessionEnd.Redirected) end);
-                    case LOST, DECLINED -> () -> waitAndConnect(end.problem());
+                    case LOST, DECLINED, PASSED_OVER -> () -> waitAndConnect(end.problem());
                 };
         next.run();
     }
@@ -185,7 +186,7 @@ final class Reconnector implements SessionEvents {
         } else if (follows(redirected.leader())) {
             runtime.loop().execute(this::connect);
         } else {
-            waitAndConnect(CIRCLE);
+            waitAndConnect(rejections.any().map(Refusal::problem).orElse(CIRCLE));
         }
     }
 
@@ -194,7 +195,7 @@ final class Reconnector implements SessionEvents {
         if (session != null && Backoff.isLong(sessionLength())) {
             attempt = 0;
             redirectsInARow = 0;
-            targets.forgetRejections();
+            rejections.forget();
         }
     }
 

@@ -11,6 +11,7 @@ sealed interface SessionEnd {
         LOST,
         DECLINED,
         REDIRECTED,
+        PASSED_OVER,
         REJECTED
     }
 
@@ -77,6 +78,19 @@ sealed interface SessionEnd {
         @Override
         public Type type() {
             return Type.REDIRECTED;
+        }
+    }
+
+    /** The node rejects the client, but others may serve it. */
+    record PassedOver(Refusal refusal) implements SessionEnd {
+        @Override
+        public boolean mayHaveActed() {
+            return false;
+        }
+
+        @Override
+        public Type type() {
+            return Type.PASSED_OVER;
         }
     }
 

@@ -1,14 +1,11 @@
 package io.ticketing.client;
 
 import io.ticketing.protocol.HostPort;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 
 /** Which address to try next: the leader where one is known, otherwise all in turn. */
 final class Targets {
     private final List<HostPort> addresses;
-    private final Set<HostPort> rejecting = new HashSet<>();
     private int next;
 
     Targets(List<HostPort> addresses) {
@@ -28,16 +25,6 @@ final class Targets {
         if (current().equals(failed)) {
             next = (next + 1) % addresses.size();
         }
-    }
-
-    /** Notes that this address has rejected the client; true when most have, since {@link #forgetRejections}. */
-    boolean isRejectedByMostWith(HostPort address) {
-        rejecting.add(address);
-        return rejecting.size() > new HashSet<>(addresses).size() / 2;
-    }
-
-    void forgetRejections() {
-        rejecting.clear();
     }
 
     /** Goes to the address that a server named, if it is one of the list. */

@@ -199,7 +199,7 @@ class ReconnectTest {
         ScriptedServer odd = stage.serve(a);
         ScriptedServer sound = stage.serve(b);
         NettyTicketingClient client = stage.open(to(a, b, stage.address("c")));
-        var acquire = client.acquire(acquire("k", 5, 1));
+        var acquire = client.acquire(acquire("k", 0, 1));
         stage.settle();
         odd.peer().reply(new ErrorReply(ErrorReply.AUTH_FAILED));
         stage.pass(Duration.ofMillis(100));
@@ -221,6 +221,38 @@ class ReconnectTest {
         assertThat(((AcquireOutcome.Refused) acquire.getNow(null)).refusal().reason())
                 .isEqualTo(Refusal.Reason.AUTH_FAILED);
         assertThat(client.connection()).isInstanceOf(ConnectionState.Rejected.class);
+    }
+
+    @Test
+    void whoGetsNoConnectionHearsOfTheRefusalAndNotOfTheNodesThatAreDown() {
+        ScriptedServer odd = stage.serve(a);
+        NettyTicketingClient client = stage.open(to(a, b, stage.address("c")));
+        var acquire = client.acquire(acquire("k", 0, 1));
+        stage.pass(Duration.ofMillis(900));
+        odd.greetingWith("").peer().reply(new ErrorReply(ErrorReply.AUTH_FAILED));
+        stage.pass(Duration.ofMillis(1_200));
+
+        assertThat(((AcquireOutcome.Refused) acquire.getNow(null)).refusal().reason())
+                .isEqualTo(Refusal.Reason.AUTH_FAILED);
+    }
+
+    @Test
+    void theOtherNodesAreListenedToAgainAfterARefusalButNotWhenTheClientHasGivenUp() {
+        ScriptedServer first = stage.serve(a);
+        ScriptedServer second = stage.serve(b);
+        NettyTicketingClient client = stage.open(to(a, b));
+        Peer working = first.peer();
+        client.openStandbyConnections();
+        stage.settle();
+        second.peer().reply(new ErrorReply(ErrorReply.AUTH_FAILED));
+        stage.pass(Duration.ofMillis(100));
+        Peer standby = second.peer();
+        assertThat(standby.isOpen()).isTrue();
+
+        working.reply(new ErrorReply(ErrorReply.AUTH_FAILED));
+        stage.pass(Duration.ofMillis(100));
+        second.peer().reply(new ErrorReply(ErrorReply.AUTH_FAILED));
+        assertThat(standby.isOpen()).isFalse();
     }
 
     @Test
