@@ -119,13 +119,18 @@ public record Profile(
     /** This imported one in place of ours of the same addresses, without taking a safeguard away. */
     Profile importedOver(Profile ours) {
         return new Profile(
-                name,
+                ours.name,
                 folder,
                 access.importedOver(ours.access),
                 marks.asCarefulAs(ours.marks),
                 ours.tokens,
                 ours.used,
                 ours.layout);
+    }
+
+    /** This imported one beside ours that has some of its addresses, and for which it may be taken when those are named. */
+    Profile importedBeside(Profile ours) {
+        return new Profile(name, folder, access.importedOver(ours.access), marks, tokens, used, layout);
     }
 
     /** With what only this console knows of the one before it. */

@@ -132,8 +132,12 @@ public record Profiles(@JsonValue List<Profile> all) {
     /** With those of a file that somebody handed on. New ones come last, so that a name still leads to our server of that name. */
     public Profiles withImported(List<Profile> more) {
         Map<String, Profile> next = new LinkedHashMap<>();
-        Stream.concat(all.stream(), more.stream())
-                .forEach(profile -> next.merge(profile.client(), profile, (ours, theirs) -> theirs.importedOver(ours)));
+        all.forEach(ours -> next.put(ours.client(), ours));
+        for (Profile theirs : more) {
+            Profile careful =
+                    known(theirs.clients()).map(theirs::importedBeside).orElse(theirs);
+            next.merge(theirs.client(), careful, (ours, _) -> theirs.importedOver(ours));
+        }
         return new Profiles(List.copyOf(next.values()));
     }
 

@@ -55,13 +55,13 @@ class ProfileExchangeTest {
     }
 
     @Test
-    void anImportTakesNeitherCareNorTokensNorLayoutAway() {
+    void anImportTakesNeitherNameNorCareNorTokensNorLayoutAway() {
         Layout mine = Layout.FIRST.withSplit("events", 0.5);
         Profiles before = Profiles.NONE.with(PROD.with(TokenPlace.KEY_RING).with(mine));
         Profile renamed = profile("renamed", "off", new Marks(Marks.Colour.BLUE, false, true));
 
         assertThat(before.withImported(List.of(renamed)).all())
-                .containsExactly(profile("renamed", "system", new Marks(Marks.Colour.BLUE, true, true))
+                .containsExactly(profile("prod", "system", new Marks(Marks.Colour.BLUE, true, true))
                         .with(TokenPlace.KEY_RING)
                         .with(mine));
     }
@@ -83,6 +83,18 @@ class ProfileExchangeTest {
         Profiles after = Profiles.NONE.with(profile("prod", ours, Marks.NONE)).withImported(List.of(handedOn));
 
         assertThat(after.all()).extracting(Profile::access).containsExactly(new Access("a:1", "a:2", kept, "0.3"));
+    }
+
+    @Test
+    void anImportedNodeOfOurClusterIsReachedAsTheClusterIs() {
+        Access cluster = new Access("a:1, b:1, c:1", "a:2, b:2, c:2", "system", "0.4");
+        Access node = new Access("b:1", "other:2", "off", "0.4");
+        Profiles ours = Profiles.NONE.with(new Profile("prod", "", cluster, Marks.NONE, TokenPlace.NONE, null, null));
+
+        Profiles after =
+                ours.withImported(List.of(new Profile("b", "", node, Marks.NONE, TokenPlace.NONE, null, null)));
+
+        assertThat(after.at("b:1").map(Profile::access)).contains(new Access("b:1", "b:2", "system", "0.4"));
     }
 
     @Test
