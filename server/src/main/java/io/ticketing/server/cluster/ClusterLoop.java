@@ -377,7 +377,7 @@ public final class ClusterLoop extends LockService {
 
     private void expire() {
         if (term != null) {
-            term.expiry().due(nowNanos()).ifPresent(this::apply);
+            term.expiry().takeDue(nowNanos()).ifPresent(this::apply);
         }
         flush();
     }

@@ -349,6 +349,19 @@ class ClusterLoopTest {
     }
 
     @Test
+    void aLeaderWhoseLogNeverCatchesUpStillEndsLeases() {
+        Bench node = Bench.leading();
+        node.acquire("dead", 0, 1);
+        node.commitAll();
+        node.acquire("dead", 60, 60);
+        IntStream.range(0, LeaderTerm.MOST_WAITING * 3 / 4).forEach(i -> node.acquire("k" + i, 0, 60));
+
+        node.thread.advanceSeconds(2);
+
+        assertThat(node.loop.state().waiterCount()).isZero();
+    }
+
+    @Test
     void refusalsForPipeliningAreBoundedAsWell() {
         Bench node = Bench.leading();
         for (int i = 0; i < 20_000; i++) {
