@@ -159,6 +159,7 @@ final class AcquireRules {
         for (Key key : request.keys().keys()) {
             needed += registry.find(key) == null ? 1 : 0;
         }
-        return registry.keys() + needed > limits.keys();
+        // A new leader may inherit more keys than its limit; who needs none is served all the same.
+        return needed > 0 && registry.keys() + needed > limits.keys();
     }
 }

@@ -4,6 +4,7 @@ import static io.ticketing.server.lock.TableDriver.keys;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ticketing.server.config.LockLimits;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -44,6 +45,15 @@ class LeaderTableTest {
 
         table.beginLease(keys("c"), 8, 40);
         assertThat(table.nextDeadlineNanos()).isEqualTo(140);
+    }
+
+    @Test
+    void aTableThatInheritsMoreKeysThanItsLimitStillQueuesForThem() {
+        LockTable beyond = new LockTable(new LockLimits(9, 9, 1, 9, 9), 7, List.of(INHERITED), _ -> {});
+
+        beyond.apply(new Command.Acquire(new Requester(2, 1), keys("a"), 2, 5_000, 100), 20);
+
+        assertThat(beyond.waiterCount()).isOne();
     }
 
     @Test
