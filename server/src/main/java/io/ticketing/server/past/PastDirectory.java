@@ -18,9 +18,12 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
@@ -185,7 +188,7 @@ public final class PastDirectory {
             writtenBytes = 0;
         }
         ByteString rest = segment.bytes().substring(writtenBytes);
-        checkRoom(freeBytes.applyAsLong(path) - rest.size());
+        makeRoom(rest.size());
         if (segment.bytes().size() > limits.diskBytes()) {
             writingStartNanos++;
             throw new IOException("one file would exceed --history-size; raise it");
@@ -203,17 +206,51 @@ public final class PastDirectory {
         writtenBytes = segment.bytes().size();
     }
 
+    /** Its own files give way, or a disk smaller than the limit would keep yesterday and lack today; not in vain, though. */
+    private void makeRoom(int bytes) throws IOException {
+        long lackingBytes = RESERVE_BYTES + bytes - freeBytes.applyAsLong(path);
+        if (lackingBytes > 0) {
+            long finishedBytes = finished().stream()
+                    .mapToLong(file -> file.getValue().bytes())
+                    .sum();
+            checkRoom(RESERVE_BYTES + finishedBytes - lackingBytes);
+            deleteFinished(lackingBytes);
+        }
+    }
+
     private void trim(long nowNanos) throws IOException {
+        while (!files.isEmpty() && files.firstKey() < nowNanos - limits.age().toNanos()) {
+            delete(files.firstKey());
+        }
         long bytes = files.values().stream().mapToLong(SegmentFile::bytes).sum();
-        for (var oldestFirst = files.entrySet().iterator(); oldestFirst.hasNext(); ) {
-            var file = oldestFirst.next();
-            boolean isTooOld = file.getKey() < nowNanos - limits.age().toNanos();
-            if (isTooOld || (bytes > limits.diskBytes() && file.getKey() != writingStartNanos)) {
-                Files.deleteIfExists(file.getValue().path());
-                bytes -= file.getValue().bytes();
-                oldestFirst.remove();
+        if (bytes > limits.diskBytes()) {
+            deleteFinished(bytes - limits.diskBytes());
+        }
+    }
+
+    /** At least so many bytes, as far as there are. */
+    private void deleteFinished(long bytes) throws IOException {
+        long leftBytes = bytes;
+        for (var file : finished()) {
+            if (leftBytes > 0) {
+                leftBytes -= file.getValue().bytes();
+                delete(file.getKey());
             }
         }
+    }
+
+    /** In the order in which they give way: those that nobody can read, then the oldest. */
+    private List<Map.Entry<Long, SegmentFile>> finished() {
+        return files.entrySet().stream()
+                .filter(file -> file.getKey() != writingStartNanos)
+                .map(Map.Entry::copyOf)
+                .sorted(Comparator.comparing(file -> file.getValue().isOffered()))
+                .toList();
+    }
+
+    private void delete(long startNanos) throws IOException {
+        Files.deleteIfExists(Objects.requireNonNull(files.get(startNanos)).path());
+        files.remove(startNanos);
     }
 
     Optional<Long> startNanos() {

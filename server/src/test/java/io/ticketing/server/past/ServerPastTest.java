@@ -8,6 +8,7 @@ import io.ticketing.observer.proto.ReadHistory;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.recording.Block;
 import io.ticketing.recording.RecordedSignal;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,6 +36,7 @@ class ServerPastTest {
     private final List<ServerPast> opened = new ArrayList<>();
     private long now;
     private long wallMillis = 1_764_590_400_000L;
+    /** Before the history has taken any. */
     private long freeBytes = Long.MAX_VALUE;
 
     @AfterEach
@@ -45,7 +47,7 @@ class ServerPastTest {
     private ServerPast history(long memoryBytes, long diskBytes, int minutes) {
         opened.add(new ServerPast(
                 new PastLimits(memoryBytes, Optional.of(folder), diskBytes, Duration.ofMinutes(minutes), 1),
-                _ -> freeBytes));
+                _ -> freeBytes - bytesOnDisk()));
         return opened.getLast();
     }
 
@@ -73,10 +75,9 @@ class ServerPastTest {
         return ByteString.copyFrom(segments(history)).size();
     }
 
-    private long bytesOnDisk() throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
-            return files.mapToLong(file -> file.toFile().length()).sum();
-        }
+    private long bytesOnDisk() {
+        File[] files = folder.toFile().listFiles();
+        return files == null ? 0 : Stream.of(files).mapToLong(File::length).sum();
     }
 
     @Test
@@ -96,6 +97,33 @@ class ServerPastTest {
 
         assertThat(bytes(history)).isBetween(14_500L, 16_000L).isEqualTo(bytesOnDisk());
         assertThat(other).exists();
+    }
+
+    @Test
+    void aDiskSmallerThanTheLimitKeepsTheNewest() throws IOException {
+        freeBytes = PastDirectory.RESERVE_BYTES + 16_000;
+        ServerPast history = run(history(8_000, 80_000, 60), 1_000);
+
+        assertThat(bytes(history)).isBetween(14_500L, 16_000L).isEqualTo(bytesOnDisk());
+    }
+
+    @Test
+    void filesStayWhereEvenAllOfThemWouldNotMakeRoom() throws IOException {
+        ServerPast history = run(history(8_000, 80_000, 60), 200);
+        long before = bytesOnDisk();
+        freeBytes = PastDirectory.RESERVE_BYTES - 1;
+
+        run(history, 100);
+
+        assertThat(bytesOnDisk()).isEqualTo(before);
+    }
+
+    @Test
+    void filesOfAClockThatWasAheadGiveWayFirst() throws IOException {
+        run(history(8_000, 16_000, 60), 500).close();
+        wallMillis -= Duration.ofDays(365).toMillis();
+
+        assertThat(bytes(run(history(8_000, 16_000, 60), 500))).isBetween(14_500L, 16_000L);
     }
 
     @Test
