@@ -191,13 +191,11 @@ final class StateFeed implements LockWatcher {
 
     /** To pass over the keys that have another prefix takes time too. */
     private int mostShards(int keyCount) {
-        return looksAtEveryKey()
-                ? 1
-                        + KeyMap.SHARDS
-                                * SLICE_LOOKS
-                                / (keyCount + 1)
-                                / scope.prefixes().size()
-                : KeyMap.SHARDS;
+        if (!looksAtEveryKey()) {
+            return KeyMap.SHARDS;
+        }
+        int looksInAShard = (keyCount / KeyMap.SHARDS + 1) * scope.prefixes().size();
+        return 1 + SLICE_LOOKS / looksInAShard;
     }
 
     private boolean looksAtEveryKey() {

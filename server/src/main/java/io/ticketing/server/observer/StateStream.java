@@ -2,6 +2,7 @@ package io.ticketing.server.observer;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
+import io.ticketing.observer.ObserverFrames;
 import io.ticketing.observer.proto.Clock;
 import io.ticketing.observer.proto.Delta;
 import io.ticketing.observer.proto.KeyState;
@@ -25,6 +26,9 @@ import java.util.function.Supplier;
  */
 final class StateStream {
     private static final int FRAME_KEYS = 1_000;
+    /** A frame ends with the key that passes this: long queues for sets of long keys would not fit the protocol's limit. */
+    private static final int FRAME_BYTES = ObserverFrames.MAX_REPLY_BYTES / 4;
+
     private static final int FRAMES_A_TICK = 50;
     /** Looking who is among the first few goes over all keys; it is not done more often than this. */
     private static final long WINDOW_EVERY_NANOS = 200_000_000L;
@@ -201,11 +205,14 @@ final class StateStream {
     private void sendPart(long nowNanos) {
         SnapshotPart.Builder part =
                 SnapshotPart.newBuilder().setGeneration(generation).setClock(clock.get());
-        for (int i = 0; i < FRAME_KEYS && !snapshot.isEmpty(); i++) {
+        int bytes = 0;
+        for (int i = 0; i < FRAME_KEYS && bytes < FRAME_BYTES && !snapshot.isEmpty(); i++) {
             KeySnapshot row = mirror.find(snapshot.remove());
             if (row != null) {
                 shown.add(row.key());
-                part.addKeys(translate(row, nowNanos));
+                KeyState state = translate(row, nowNanos);
+                part.addKeys(state);
+                bytes += state.getSerializedSize();
             }
         }
         snapshotRunning = !snapshot.isEmpty();
@@ -252,8 +259,9 @@ final class StateStream {
 
     private boolean sendDelta(long nowNanos) {
         Delta.Builder delta = newDelta();
-        for (int i = 0; i < FRAME_KEYS && !pending.isEmpty(); i++) {
-            addChange(pending.removeFirst(), delta, nowNanos);
+        int bytes = 0;
+        for (int i = 0; i < FRAME_KEYS && bytes < FRAME_BYTES && !pending.isEmpty(); i++) {
+            bytes += addChange(pending.removeFirst(), delta, nowNanos);
         }
         if (delta.getChangedCount() + delta.getGoneCount() == 0) {
             return false;
@@ -262,14 +270,19 @@ final class StateStream {
         return true;
     }
 
-    private void addChange(Key key, Delta.Builder delta, long nowNanos) {
+    /** Returns the bytes of the state that it added. */
+    private int addChange(Key key, Delta.Builder delta, long nowNanos) {
         KeySnapshot row = mirror.find(key);
         if (row != null && belongs(row, nowNanos)) {
             shown.add(key);
-            delta.addChanged(translate(row, nowNanos));
-        } else if (shown.remove(key)) {
+            KeyState state = translate(row, nowNanos);
+            delta.addChanged(state);
+            return state.getSerializedSize();
+        }
+        if (shown.remove(key)) {
             delta.addGone(EventTranslator.bytes(key));
         }
+        return 0;
     }
 
     /** Says that nothing has changed. Only when {@link #isUpToDate}. */

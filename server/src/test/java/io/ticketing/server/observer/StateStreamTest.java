@@ -6,16 +6,19 @@ import com.google.protobuf.ByteString;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
+import io.ticketing.observer.ObserverFrames;
 import io.ticketing.observer.proto.Holding;
 import io.ticketing.observer.proto.KeyOrder;
 import io.ticketing.observer.proto.ObserverReply;
 import io.ticketing.observer.proto.Row;
 import io.ticketing.observer.proto.StateFilter;
 import io.ticketing.observer.proto.Subscribe;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -46,6 +49,26 @@ class StateStreamTest {
             assertThat(state.getLastRow()).isEqualTo(Row.ROW_A4);
             assertThat(state.getQueueList()).isEmpty();
         });
+    }
+
+    @Test
+    void longQueuesForSetsOfLongKeysComeInFramesThatAnObserverTakes() {
+        String[] keys =
+                IntStream.range(10, 74).mapToObj(i -> "k".repeat(126) + i).toArray(String[]::new);
+        observer.watchQueues(100, keys);
+        subscribeToAll();
+        for (int first = 0; first < keys.length; first += 16) {
+            String[] set = Arrays.copyOfRange(keys, first, first + 16);
+            bench.hold(7, 30, set);
+            IntStream.range(0, 100).forEach(owner -> bench.acquire(2, owner, 20, 10, set));
+        }
+        settle();
+        subscribeToAll();
+
+        assertThat(keys).allMatch(key -> observer.key(key).getQueueCount() == 100);
+        assertThat(observer.replies.stream().map(ObserverReply::getSerializedSize))
+                .as("13 MB in all")
+                .allMatch(bytes -> bytes < ObserverFrames.MAX_REPLY_BYTES / 2);
     }
 
     @Test
