@@ -86,7 +86,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
         replies.write(reply);
     }
 
-    /** The peer does not speak this wire: what was asked before is answered, the last reply follows, then the end. */
+    /** The peer does not speak this wire: what was asked before is answered unless it waits for a log, the last reply follows, then the end. */
     public void end(String reason, Consumer<ByteBuf> lastReply) {
         ended = true;
         complain(reason);
