@@ -79,7 +79,8 @@ final class AlarmTracker {
         if (current.containsKey(cause)) {
             return Optional.empty();
         }
-        if (current.size() >= MAX_CURRENT) {
+        // Alarms of keys cannot end while the server is down, and must not keep that from being told.
+        if (current.size() >= MAX_CURRENT && cause.about() instanceof AlarmSubject.OfKey) {
             more++;
             return Optional.empty();
         }

@@ -119,6 +119,23 @@ class ThresholdMonitorTest {
     }
 
     @Test
+    void aNodeThatGoesDownIsToldHoweverManyKeysAre() {
+        server.watch("waiters>0", "node-down");
+        server.cluster();
+        List<ObservedKey> keys = IntStream.range(0, AlarmTracker.MAX_CURRENT)
+                .mapToObj(i -> server.waitedFor("k" + i, 1))
+                .toList();
+        server.node(
+                0,
+                new ObserverSignal.Snapshot(keys, keys.size(), server.moment().nanos()));
+        assertThat(server.evaluate()).hasSize(AlarmTracker.MAX_CURRENT);
+
+        server.loseNode(2);
+
+        assertThat(server.looks(4)).extracting(Alarm::about).singleElement().isInstanceOf(AlarmSubject.OfNode.class);
+    }
+
+    @Test
     void thoseThatEndedAreABoundedNumberNewestFirst() {
         server.watch("waiters>0");
         server.single();
