@@ -17,15 +17,17 @@ import java.util.stream.Stream;
 final class ClientAddresses {
     private ClientAddresses() {}
 
-    static List<HostPort> of(Target target, Nodes nodes, ConnectionState client) {
+    /** @param before where they went until now */
+    static List<HostPort> of(Target target, Nodes nodes, ConnectionState client, List<HostPort> before) {
         return nodes.all().stream()
                 .filter(node -> node.isOfCluster() && !node.isRefused())
                 .findFirst()
-                .flatMap(node -> told(target, node.facts().welcome(), client))
+                .flatMap(node -> told(target, node.facts().welcome(), client, before))
                 .orElseGet(target::clients);
     }
 
-    private static Optional<List<HostPort>> told(Target target, Welcome welcome, ConnectionState client) {
+    private static Optional<List<HostPort>> told(
+            Target target, Welcome welcome, ConnectionState client, List<HostPort> before) {
         List<HostPort> named = target.clients();
         List<List<HostPort>> each = wires(welcome)
                 .map(wire -> addresses(welcome, wire))
@@ -34,8 +36,13 @@ final class ClientAddresses {
         Optional<List<HostPort>> matching = each.stream()
                 .filter(list -> new HashSet<>(list).containsAll(named))
                 .findFirst();
-        return matching.isPresent() || named.size() > 1
-                ? matching
+        if (matching.isPresent() || named.size() > 1) {
+            return matching;
+        }
+        // Other addresses mean a new connection; what the wire has decided must outlast that, or it would go round and
+        // round.
+        return each.contains(before) && !(client instanceof ConnectionState.Connected)
+                ? Optional.of(before)
                 : ofWireSpoken(target.client(), welcome, client, each);
     }
 

@@ -109,8 +109,8 @@ public record ConsoleState(
 
     /** With the client addresses that follow from what the nodes tell. */
     ConsoleState addressed() {
-        List<HostPort> next =
-                target.map(chosen -> ClientAddresses.of(chosen, nodes, client)).orElse(List.of());
+        List<HostPort> next = target.map(chosen -> ClientAddresses.of(chosen, nodes, client, clientAddresses))
+                .orElse(List.of());
         return next.equals(clientAddresses)
                 ? this
                 : new ConsoleState(target, sandbox, problem, nodes, replica, client, next, requests, earlier);

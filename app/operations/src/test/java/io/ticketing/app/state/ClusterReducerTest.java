@@ -174,6 +174,17 @@ class ClusterReducerTest {
     }
 
     @Test
+    void whatTheWireHasDecidedStaysWhileTheClientConnectsAnew() {
+        HostPort tunnel = new HostPort("localhost", 7001);
+        choose(Target.at(tunnel));
+        reduce(new Action.Observed(target(), new ObserverSignal.Connected(target().observer(), welcome(1))));
+        reduce(new Action.ClientChanged(target(), new ConnectionState.Connected(tunnel, WireVersion.V0_4, 0)));
+        reduce(new Action.ClientChanged(target(), new ConnectionState.Closed()));
+
+        assertThat(state.clientAddresses()).containsExactly(client(0), client(1), client(2));
+    }
+
+    @Test
     void addressesThatTheOperatorListedStayWhereTheNodesHaveOthers() {
         Target behindTunnels = new Target(
                 "tunnels",
