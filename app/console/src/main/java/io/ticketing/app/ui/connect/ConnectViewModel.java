@@ -197,7 +197,12 @@ public final class ConnectViewModel {
                         target -> connect(profiles.get().leadingTo(target), Tokens.NONE), () -> connect(form, typed));
     }
 
-    /** Saves a server and connects to it; typed tokens count before all others. */
+    /** Connects to a saved server, whatever the form shows. */
+    public void open(Profile saved) {
+        saved.target().ifPresent(target -> connect(target, Tokens.NONE));
+    }
+
+    /** Saves what the form says and connects to it; typed tokens count before all others. */
     public void connect(Profile profile, Tokens typed) {
         boolean asks = profile.tokens() == TokenPlace.NONE && !typed.isNone();
         Profile form = asks ? profile.with(TokenPlace.ASKED) : profile;

@@ -1,7 +1,6 @@
 package io.ticketing.app.ui.start;
 
 import io.ticketing.app.settings.Profile;
-import io.ticketing.app.state.Tokens;
 import io.ticketing.app.ui.connect.ConnectViewModel;
 import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.Labels;
@@ -63,7 +62,7 @@ public final class StartView extends ScrollPane implements View {
     private static Node link(Profile profile, ConnectViewModel servers) {
         Hyperlink link = new Hyperlink(profile.name());
         link.setMnemonicParsing(false);
-        link.setOnAction(_ -> servers.connect(profile, Tokens.NONE));
+        link.setOnAction(_ -> servers.open(profile));
         return link;
     }
 }

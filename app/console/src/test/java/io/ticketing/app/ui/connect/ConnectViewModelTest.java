@@ -118,6 +118,19 @@ class ConnectViewModelTest {
     }
 
     @Test
+    void toOpenASavedServerDoesNotPutItInThePlaceOfItsNamesakeInTheForm() {
+        Profile shown = profile(TokenPlace.NONE);
+        Profile namesake = Profile.of(target("prod", 2), "", Marks.NONE, TokenPlace.NONE);
+        assertThat(model.take(List.of(shown, namesake))).isEmpty();
+        model.edit(shown);
+
+        model.open(namesake);
+
+        assertThat(settings.now().profiles().all()).containsExactly(namesake.usedAt(NOW), shown);
+        assertThat(intents).hasSize(1);
+    }
+
+    @Test
     void aServerThatAsksEachTimeIsNotConnectedToWithoutTokens() {
         model.connect(profile(TokenPlace.ASKED), Tokens.NONE);
         assertThat(intents).isEmpty();
