@@ -12,9 +12,12 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The files of the archive: each time that keeping begins has one of its own, and a {@code .1} beside it once that is full. */
@@ -90,10 +93,14 @@ record ArchiveFolder(Path path) {
         }
     }
 
-    /** Removes the oldest files until the rest has no more bytes than this. */
+    /** Removes the files that were written longest ago, until the rest has no more bytes than this. Another console may write an early one. */
     void shrink(long limitBytes) throws IOException {
         long bytes = bytes();
-        for (Path oldest : newestFirst().reversed()) {
+        List<Path> files = new ArrayList<>(newestFirst().reversed());
+        Map<Path, Long> writtenMillis = files.stream()
+                .collect(Collectors.toMap(file -> file, file -> file.toFile().lastModified()));
+        files.sort(Comparator.comparing(writtenMillis::get));
+        for (Path oldest : files) {
             if (bytes <= limitBytes) {
                 return;
             }

@@ -11,6 +11,7 @@ import io.ticketing.protocol.HostPort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -276,5 +277,16 @@ class ArchiveTest {
 
         assertThat(folder.newestFirst()).isEmpty();
         assertThat(find(_ -> true, 10)).isEqualTo(new Archive.Found(List.of(), false, 0, List.of()));
+    }
+
+    @Test
+    void theFileThatALongRunningConsoleWritesOutlastsThoseOfLaterOnesThatHaveEnded() throws IOException {
+        Path running = Files.write(folder.fresh(1_000), new byte[100]);
+        Path ended = Files.write(folder.fresh(2_000), new byte[100]);
+        Files.setLastModifiedTime(ended, FileTime.fromMillis(3_000));
+
+        folder.shrink(100);
+
+        assertThat(folder.newestFirst()).containsExactly(running);
     }
 }
