@@ -34,6 +34,9 @@ final class GuardedProgram {
         if (toldToEnd.isDone() && after == ExitCode.OK) {
             err.line("ticketing: Told to end. Nothing of " + command.getFirst() + " runs, and the lock is released.");
         }
+        if (!toldToEnd.isDone() && ran == ExitCode.OK && after != ExitCode.OK) {
+            err.line("ticketing: That is about the release: " + command.getFirst() + " has run, and ended with 0.");
+        }
         return ran == ExitCode.OK ? after : ran;
     }
 

@@ -212,6 +212,7 @@ class CommandLinesTest {
 
             Files.delete(busy);
             outlived.endedWith(ExitCode.NOT_CURRENT.number());
+            assertThat(outlived.err()).contains("sh has run, and ended with 0");
         }
     }
 
