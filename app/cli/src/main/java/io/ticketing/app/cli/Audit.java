@@ -27,7 +27,7 @@ final class Audit {
 
     Audit(ServerOption server, Printer errors) {
         this.errors = errors;
-        this.target = Target.at(server.client());
+        this.target = server.target();
         AuditLog file = SettingsFile.standard()
                 .<AuditLog>map(settings -> new AuditFile(settings.auditPath()))
                 .orElse(_ -> Optional.of(AppProblem.of("audit.homeless")));
@@ -65,7 +65,7 @@ final class Audit {
     }
 
     private Optional<String> begin(RequestEntry entry, KeySet keys) {
-        return trail.begin(target, target.client().toString(), entry, keys).map(Problem::toString);
+        return trail.begin(target, target.clientText(), entry, keys).map(Problem::toString);
     }
 
     /** What became of the last request, as far as it is known by now. */

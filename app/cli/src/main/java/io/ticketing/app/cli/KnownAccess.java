@@ -8,6 +8,7 @@ import io.ticketing.protocol.HostPort;
 import io.ticketing.tls.ClientTls;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** How the console has saved the servers that a command names by their addresses. */
@@ -21,18 +22,18 @@ final class KnownAccess {
      * @param named all client addresses that were named, of which the target may have only some
      */
     static Target to(Target typed, List<HostPort> named) {
-        return SettingsFile.standard()
-                .map(KnownAccess::profilesIfReadable)
-                .flatMap(profiles -> profiles.known(named))
+        return profilesIfReadable()
+                .known(named)
                 .flatMap(Profile::target)
                 .map(saved -> like(saved, typed))
                 .orElse(typed);
     }
 
     /** Looking at a server does no harm, whatever its marks are. */
-    private static Profiles profilesIfReadable(SettingsFile settings) {
+    static Profiles profilesIfReadable() {
+        Optional<SettingsFile> settings = SettingsFile.standard();
         try {
-            return settings.profiles();
+            return settings.isPresent() ? settings.get().profiles() : Profiles.NONE;
         } catch (IOException _) {
             return Profiles.NONE;
         }

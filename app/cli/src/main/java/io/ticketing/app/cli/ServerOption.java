@@ -3,6 +3,7 @@ package io.ticketing.app.cli;
 import io.ticketing.app.keyring.TokenStore;
 import io.ticketing.app.names.Names;
 import io.ticketing.app.settings.Profile;
+import io.ticketing.app.settings.Profiles;
 import io.ticketing.app.settings.SettingsFile;
 import io.ticketing.app.state.Endpoint;
 import io.ticketing.app.state.Safeguards;
@@ -71,13 +72,15 @@ final class ServerOption extends CommandPart {
         SAID_BY_PROFILE.stream().filter(this::isGiven).findFirst().ifPresent(option -> {
             throw wrong("Give --profile or " + option + ", not both.");
         });
-        return KnownAccess.profiles(settings, this::wrong)
-                .named(name)
+        Profiles profiles = KnownAccess.profiles(settings, this::wrong);
+        return profiles.named(name)
+                .map(profiles::withAllMarks)
                 .orElseThrow(
                         () -> wrong("The console has saved no server with the name \"" + name + "\" on this machine."));
     }
 
-    private Target target() {
+    /** Without tokens. */
+    Target target() {
         return saved().map(SavedServer::target).orElseGet(this::named);
     }
 
@@ -121,7 +124,7 @@ final class ServerOption extends CommandPart {
 
     /** Whether people depend on it, by its own mark or by that of one of these nodes of its cluster. */
     boolean isProduction(List<HostPort> nodes) {
-        return target().safeguards().production() || safeguardsOf(nodes).production();
+        return safeguardsOf(nodes).production();
     }
 
     /** Refuses where one of these nodes of its cluster is marked as read-only. */
@@ -129,9 +132,8 @@ final class ServerOption extends CommandPart {
         checkWritable(safeguardsOf(nodes));
     }
 
-    /** A profile speaks for its whole cluster. */
     private Safeguards safeguardsOf(List<HostPort> nodes) {
-        return (saved().isPresent() ? target() : KnownAccess.to(typed(), nodes)).safeguards();
+        return target().safeguards().and(KnownAccess.profilesIfReadable().safeguardsOf(nodes));
     }
 
     private void checkWritable(Safeguards safeguards) {

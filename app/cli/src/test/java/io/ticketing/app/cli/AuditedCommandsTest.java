@@ -5,7 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.app.audit.AuditFile;
 import io.ticketing.app.audit.AuditLine;
 import io.ticketing.app.sandbox.Servers;
+import io.ticketing.app.settings.Marks;
+import io.ticketing.app.settings.Profile;
+import io.ticketing.app.settings.Profiles;
+import io.ticketing.app.settings.Settings;
 import io.ticketing.app.settings.SettingsFile;
+import io.ticketing.app.settings.TokenPlace;
+import io.ticketing.app.state.Target;
 import io.ticketing.server.TicketingServer;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -58,6 +64,23 @@ class AuditedCommandsTest {
             assertThat(line.outcome()).isEqualTo("not current");
             assertThat(line.tokenSeen()).isEqualTo("99");
         });
+    }
+
+    @Test
+    void aSavedServerIsWrittenByItsName() throws IOException {
+        SettingsFile settings = SettingsFile.standard().orElseThrow();
+        Target saved = Target.at(server.addresses().getFirst().address()).named("orders");
+        assertThat(settings.save(
+                        Settings.FIRST.with(Profiles.NONE.with(Profile.of(saved, "", Marks.NONE, TokenPlace.NONE)))))
+                .isEmpty();
+        PrintWriter out = new PrintWriter(said, true);
+        try {
+            CommandLines.run(out, out, "acquire", key, "--profile", "orders");
+        } finally {
+            settings.save(Settings.FIRST);
+        }
+
+        assertThat(written()).extracting(AuditLine::profile).containsOnly("orders");
     }
 
     private List<AuditLine> written() throws IOException {

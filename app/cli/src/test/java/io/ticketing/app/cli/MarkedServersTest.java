@@ -92,6 +92,20 @@ class MarkedServersTest {
         assertThat(said.toString()).contains("marked as read-only");
     }
 
+    @Test
+    void anUnmarkedProfileIsNoWayPastTheMarkOfItsCluster() throws IOException {
+        mark(false, true, Endpoint.at(new HostPort("db8", 5225)));
+        Target node = Target.at(server.addresses().getFirst().address()).named("node");
+        assertThat(settings.save(Settings.FIRST.with(
+                        settings.profiles().with(Profile.of(node, "", Marks.NONE, TokenPlace.NONE)))))
+                .isEmpty();
+        PrintWriter out = new PrintWriter(said, true);
+
+        assertThat(CommandLines.run(out, out, "acquire", "k", "--profile", "node"))
+                .isEqualTo(ExitCode.USAGE.number());
+        assertThat(said.toString()).contains("marked as read-only");
+    }
+
     @ParameterizedTest
     @CsvSource({"true, false", "false, true"})
     void noDrillPutsLoadOnAMarkedCluster(boolean production, boolean readOnly) {

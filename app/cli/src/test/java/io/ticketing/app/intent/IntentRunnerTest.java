@@ -46,7 +46,7 @@ class IntentRunnerTest {
             new EmbeddedSandbox(this::startLoad),
             System::nanoTime,
             AuditTrails.inMemory(),
-            false);
+            new Permission(false));
     private final AtomicInteger waiters = new AtomicInteger();
     private final List<TicketingClient> others = new ArrayList<>();
 
@@ -235,7 +235,7 @@ class IntentRunnerTest {
                         new NoRoom(),
                         System::nanoTime,
                         AuditTrails.inMemory(),
-                        false)) {
+                        new Permission(false))) {
             failing.run(new Intent.StartSandbox(true));
             eventually(() ->
                     assertThat(other.state().link()).isEqualTo(new Link.Refused(Problem.verbatim("No port is free."))));

@@ -12,6 +12,7 @@ import io.ticketing.app.fx.FxBridge;
 import io.ticketing.app.insight.InsightFeed;
 import io.ticketing.app.intent.Intent;
 import io.ticketing.app.intent.IntentRunner;
+import io.ticketing.app.intent.Permission;
 import io.ticketing.app.intent.TappedNetwork;
 import io.ticketing.app.intent.TcpNetwork;
 import io.ticketing.app.keyring.TokenStore;
@@ -108,7 +109,8 @@ public final class ConsoleApp extends Application {
         if (loaded instanceof SettingsFile.Loaded.Unreadable unreadable) {
             settingsProblem = Optional.of(unreadable.problem());
         }
-        settings = new SettingsKeeper(file, loaded.settings(), this::complainLater);
+        SettingsKeeper saved = new SettingsKeeper(file, loaded.settings(), this::complainLater);
+        settings = saved;
         servers = new ConnectViewModel(
                 settings,
                 TokenStore.beside(file),
@@ -131,7 +133,9 @@ public final class ConsoleApp extends Application {
                 sandbox,
                 nanoTime,
                 AuditTrail.ofThisProcess(audit, this::complainLater),
-                named().containsKey("read-only"));
+                new Permission(
+                        named().containsKey("read-only"),
+                        nodes -> saved.now().profiles().safeguardsOf(nodes)));
     }
 
     private void complainLater(Problem problem) {

@@ -33,7 +33,7 @@ class TokensTest {
             new EmbeddedSandbox(_ -> () -> {}),
             System::nanoTime,
             AuditTrails.inMemory(),
-            false);
+            new Permission(false));
     private TicketingServer server;
 
     @BeforeEach

@@ -15,6 +15,7 @@ import io.ticketing.client.ReleaseRequest;
 import io.ticketing.client.TicketingClient;
 import io.ticketing.client.WireTap;
 import io.ticketing.problem.Problem;
+import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.WireVersion;
@@ -49,15 +50,16 @@ public final class IntentRunner implements AutoCloseable {
     /** On the state thread only. */
     private List<RequestEntry> lastRequests = List.of();
 
-    /**
-     * A runner that has nothing open.
-     *
-     * @param readOnly whether nothing may be sent, whatever a target allows
-     */
+    /** A runner that has nothing open. */
     public IntentRunner(
-            Store store, Network network, Sandbox sandbox, LongSupplier nanoTime, AuditTrail audit, boolean readOnly) {
+            Store store,
+            Network network,
+            Sandbox sandbox,
+            LongSupplier nanoTime,
+            AuditTrail audit,
+            Permission permission) {
         this.audit = audit;
-        this.permission = new Permission(readOnly);
+        this.permission = permission;
         this.store = store;
         this.network = network;
         this.sandbox = sandbox;
@@ -81,8 +83,19 @@ public final class IntentRunner implements AutoCloseable {
 
     private void adjust(WantedConnections wanted) {
         Connections current = connections;
-        if (current != null && wanted.target().filter(current::isTo).isPresent()) {
+        if (current == null || wanted.target().filter(current::isTo).isEmpty()) {
+            return;
+        }
+        // A node that the others have told of may be marked; all views go by the target, so that is chosen anew.
+        Target target = current.target();
+        List<HostPort> found = wanted.clientAddresses().stream()
+                .filter(node -> !target.clients().contains(node))
+                .toList();
+        Target marked = permission.withMarksOf(found, target);
+        if (marked.equals(target)) {
             current.become(wanted);
+        } else {
+            connect(marked, false);
         }
     }
 
@@ -93,7 +106,8 @@ public final class IntentRunner implements AutoCloseable {
 
     private void carryOut(Intent intent) {
         switch (intent) {
-            case Intent.Connect connect -> connect(connect.target(), false);
+            case Intent.Connect connect ->
+                connect(permission.withMarksOf(connect.target().clients(), connect.target()), false);
             case Intent.StartSandbox start -> startSandbox(start.withLoad());
             case Intent.StartLocalCluster start -> startLocalCluster(start.nodes());
             case Intent.Disconnect _ -> disconnect();

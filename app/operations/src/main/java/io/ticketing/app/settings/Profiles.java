@@ -2,6 +2,7 @@ package io.ticketing.app.settings;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
+import io.ticketing.app.state.Safeguards;
 import io.ticketing.app.state.Target;
 import io.ticketing.protocol.HostPort;
 import java.time.Instant;
@@ -69,6 +70,21 @@ public record Profiles(@JsonValue List<Profile> all) {
         return smallestWith(named, sharing)
                 .or(() -> sharing.stream().findFirst())
                 .map(profile -> profile.at(named).asCarefulAs(sharing));
+    }
+
+    /** Of all saved servers that have one of these client addresses. */
+    public Safeguards safeguardsOf(List<HostPort> addresses) {
+        return all.stream()
+                .filter(profile -> profile.hasAnyOf(addresses))
+                .map(profile -> profile.marks().safeguards())
+                .reduce(Safeguards.USUAL, Safeguards::and);
+    }
+
+    /** This one with the safeguards of all that share an address with it. */
+    public Profile withAllMarks(Profile profile) {
+        List<HostPort> addresses = profile.clients();
+        return profile.asCarefulAs(
+                all.stream().filter(other -> other.hasAnyOf(addresses)).toList());
     }
 
     /** What these addresses lead to: what is {@linkplain #known known} of them, under its saved name, or they themselves. */

@@ -9,4 +9,9 @@ package io.ticketing.app.state;
 public record Safeguards(boolean production, boolean readOnly) {
     /** No more than usual. */
     public static final Safeguards USUAL = new Safeguards(false, false);
+
+    /** As careful as both. */
+    public Safeguards and(Safeguards other) {
+        return new Safeguards(production || other.production, readOnly || other.readOnly);
+    }
 }

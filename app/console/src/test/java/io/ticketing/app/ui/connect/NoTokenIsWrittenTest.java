@@ -12,6 +12,7 @@ import io.ticketing.app.audit.AuditFile;
 import io.ticketing.app.audit.AuditTrail;
 import io.ticketing.app.intent.Intent;
 import io.ticketing.app.intent.IntentRunner;
+import io.ticketing.app.intent.Permission;
 import io.ticketing.app.intent.TcpNetwork;
 import io.ticketing.app.keyring.FakeKeyRing;
 import io.ticketing.app.sandbox.EmbeddedSandbox;
@@ -90,7 +91,7 @@ class NoTokenIsWrittenTest {
                 new EmbeddedSandbox(_ -> () -> {}),
                 System::nanoTime,
                 new AuditTrail(audit, InstantSource.system(), "operator", "run", _ -> {}),
-                false);
+                new Permission(false));
         settings = new SettingsKeeper(new SettingsFile(folder.resolve("console.json")), Settings.FIRST, _ -> {});
         model = new ConnectViewModel(
                 settings,

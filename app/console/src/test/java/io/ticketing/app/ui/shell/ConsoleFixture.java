@@ -14,6 +14,7 @@ import io.ticketing.app.fx.Ticker;
 import io.ticketing.app.insight.InsightFeed;
 import io.ticketing.app.intent.Intent;
 import io.ticketing.app.intent.IntentRunner;
+import io.ticketing.app.intent.Permission;
 import io.ticketing.app.intent.Sandbox;
 import io.ticketing.app.intent.TappedNetwork;
 import io.ticketing.app.intent.TcpNetwork;
@@ -88,7 +89,7 @@ final class ConsoleFixture {
                 new PretendedSandbox(),
                 System::nanoTime,
                 trail,
-                false);
+                new Permission(false));
         keeper = new SettingsKeeper(
                 new SettingsFile(settings),
                 new SettingsFile(settings).load().settings().withTheme(theme),

@@ -7,6 +7,8 @@ import io.ticketing.app.audit.AuditLine;
 import io.ticketing.app.audit.AuditTrail;
 import io.ticketing.app.intent.Intent;
 import io.ticketing.app.intent.IntentRunner;
+import io.ticketing.app.intent.Permission;
+import io.ticketing.app.state.ClusterObservations;
 import io.ticketing.app.state.RequestEntry;
 import io.ticketing.app.state.RequestStatus;
 import io.ticketing.app.state.Safeguards;
@@ -38,7 +40,17 @@ class RefusedIntentsTest {
         AuditTrail trail = new AuditTrail(
                 line -> append(line).map(Problem::verbatim), InstantSource.system(), "ada", "run", _ -> {});
         return new IntentRunner(
-                store, network, new ConsoleFixture.PretendedSandbox(), System::nanoTime, trail, readOnly);
+                store,
+                network,
+                new ConsoleFixture.PretendedSandbox(),
+                System::nanoTime,
+                trail,
+                new Permission(readOnly, this::marksOf));
+    }
+
+    /** The last node of the cluster is saved as read-only. */
+    private Safeguards marksOf(List<HostPort> nodes) {
+        return new Safeguards(false, nodes.contains(ClusterObservations.client(2)));
     }
 
     private Optional<String> append(AuditLine line) {
@@ -80,6 +92,30 @@ class RefusedIntentsTest {
     void aReadOnlyProfileSendsNoRelease() {
         isRefused(ended(new Safeguards(false, true), new Intent.Release(KEY, 12)), "is read-only");
         assertThat(written).isEmpty();
+    }
+
+    @Test
+    void theMarkOfAnotherProfileWithThatAddressCounts() {
+        runner.run(new Intent.Connect(ClusterObservations.cluster()));
+
+        await().until(() -> store.state().target().isPresent());
+        assertThat(store.state().target().map(Target::safeguards)).contains(new Safeguards(false, true));
+    }
+
+    @Test
+    void theMarkOfANodeThatAnotherTellsOfCounts() {
+        runner.run(new Intent.Connect(Target.at(ClusterObservations.client(0))));
+        await().until(() -> {
+            network.say(ClusterObservations.observer(0), ClusterObservations.connected(0));
+            return store.state()
+                    .target()
+                    .filter(target -> target.safeguards().readOnly())
+                    .isPresent();
+        });
+        runner.run(new Intent.Release(KEY, 12));
+
+        await().until(() -> store.state().requests().stream().anyMatch(entry -> !entry.isRunning()));
+        isRefused(store.state().requests().getFirst(), "is read-only");
     }
 
     @Test

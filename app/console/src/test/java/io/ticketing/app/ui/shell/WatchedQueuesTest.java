@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.ticketing.app.audit.AuditTrail;
 import io.ticketing.app.intent.Intent;
 import io.ticketing.app.intent.IntentRunner;
+import io.ticketing.app.intent.Permission;
 import io.ticketing.app.state.Store;
 import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.protocol.Key;
@@ -24,7 +25,12 @@ class WatchedQueuesTest {
         AuditTrail trail = new AuditTrail(_ -> Optional.empty(), InstantSource.system(), "ada", "run", _ -> {});
         try (Store store = new Store(System::nanoTime);
                 IntentRunner runner = new IntentRunner(
-                        store, network, new ConsoleFixture.PretendedSandbox(), System::nanoTime, trail, false)) {
+                        store,
+                        network,
+                        new ConsoleFixture.PretendedSandbox(),
+                        System::nanoTime,
+                        trail,
+                        new Permission(false))) {
             runner.run(new Intent.Connect(ConsoleFixture.TARGET));
             runner.run(new Intent.WatchQueues(Set.of(KEY)));
             runner.run(new Intent.Connect(ConsoleFixture.TARGET));
