@@ -42,10 +42,34 @@ final class StoredData {
      * @throws DamagedData if the node must not start with it
      */
     void check() throws IOException {
+        restoreSnapshots();
         if (isThere() || hasData()) {
-            checkLog();
+            long lastLogged = checkLog();
             mendMetadata();
             metadata.check();
+            dropLogBeforeSnapshot(lastLogged);
+        }
+    }
+
+    /** Ratis moves the snapshots aside to put one that it has received in their place; the node may have ended in between. */
+    private void restoreSnapshots() throws IOException {
+        String aside = files.snapshots().getFileName() + ".tmp";
+        Optional<Path> newest = filesIn(files.directory()).stream()
+                .filter(path -> path.getFileName().toString().startsWith(aside))
+                .max(Comparator.naturalOrder());
+        if (newest.isPresent() && Files.notExists(files.snapshots())) {
+            Files.move(newest.get(), files.snapshots());
+        }
+    }
+
+    /**
+     * Of a node that ended just after it had received a snapshot. Ratis would keep the open file, and never append to it again.
+     */
+    private void dropLogBeforeSnapshot(long lastLogged) throws IOException {
+        if (lastLogged < newestSnapshot().map(SnapshotFile::index).orElse(-1L)) {
+            for (LogSegmentFile file : logFiles()) {
+                Files.delete(file.path());
+            }
         }
     }
 
@@ -76,7 +100,7 @@ final class StoredData {
      * @throws DamagedData if they are not what was written
      */
     long replay(Replica replica, long nowNanos) throws IOException {
-        checkLog();
+        var _ = checkLog();
         long term = 0;
         Optional<SnapshotFile> snapshot = newestSnapshot();
         if (snapshot.isPresent()) {
@@ -107,16 +131,19 @@ final class StoredData {
         return entries;
     }
 
-    private void checkLog() throws IOException {
+    /** Returns the index of the last entry in the log's files, -1 without any. */
+    private long checkLog() throws IOException {
         Optional<SnapshotFile> snapshot = newestSnapshot();
         long covered = -1;
         if (snapshot.isPresent()) {
             snapshot.get().check();
             covered = snapshot.get().index();
         }
+        long last = -1;
         for (LogSegmentFile file : logFiles()) {
-            covered = Math.max(covered, checked(file, covered));
+            last = checked(file, Math.max(covered, last));
         }
+        return last;
     }
 
     private static long checked(LogSegmentFile file, long covered) throws IOException {

@@ -13,6 +13,7 @@ import io.ticketing.server.TicketingServer;
 import io.ticketing.server.endtoend.LogLines;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -39,15 +40,19 @@ final class DamagedDataTest {
     void grantAndStopAFollower() {
         cluster = TestCluster.start(directory);
         victim = (cluster.awaitLeader() + 1) % TestCluster.SIZE;
+        grant("key-");
+        cluster.stop(victim);
+    }
+
+    private void grant(String prefix) {
         try (TicketingClient client = cluster.client(WireVersion.V0_4)) {
             for (int i = 0; i < KEYS; i++) {
-                AcquireRequest request = new AcquireRequest(KeySet.of(Key.of("key-" + i)), 20, 200, 1);
+                AcquireRequest request = new AcquireRequest(KeySet.of(Key.of(prefix + i)), 20, 200, 1);
                 assertThat(Optional.of(client.acquire(request).join()))
                         .containsInstanceOf(AcquireOutcome.Granted.class);
             }
         }
         cluster.awaitAgreement();
-        cluster.stop(victim);
     }
 
     @AfterEach
@@ -59,15 +64,16 @@ final class DamagedDataTest {
     void aTornLastEntryIsCutAndTheNodeCatchesUp() throws IOException {
         byte[] whole = written();
         Files.write(logFile(), Arrays.copyOf(whole, whole.length - 3));
-        startsAndHasAll();
+        startsAndHas(KEYS);
+        grant("later-");
 
         cluster.stop(victim);
         byte[] again = written();
         Files.write(logFile(), Arrays.copyOf(Arrays.copyOf(again, again.length - 5), again.length + 100_000));
-        startsAndHasAll();
+        startsAndHas(2 * KEYS);
     }
 
-    private void startsAndHasAll() throws IOException {
+    private void startsAndHas(int keys) throws IOException {
         try (LogLines log = new LogLines()) {
             cluster.start(victim);
             assertThat(log.lines()).anyMatch(line -> line.contains("it is cut at byte"));
@@ -75,7 +81,7 @@ final class DamagedDataTest {
         cluster.awaitAgreement();
         assertThat(cluster.<Integer>onLoop(
                         victim, server -> server.loop().state().keyCount()))
-                .isEqualTo(KEYS);
+                .isEqualTo(keys);
     }
 
     @Test
@@ -99,6 +105,29 @@ final class DamagedDataTest {
         assertThat(cluster.<Integer>onLoop(
                         victim, server -> server.loop().state().keyCount()))
                 .isEqualTo(KEYS);
+    }
+
+    /** As a node leaves it that is killed when it has just received a snapshot. */
+    @Test
+    void aLogThatEndsBeforeItsSnapshotIsGoneOnFrom() throws IOException {
+        Path early = logFile();
+        byte[] earlyEntries = written();
+        cluster.start(victim);
+        grant("later-");
+        cluster.stop(victim);
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(early.getParent(), "log_*")) {
+            for (Path file : files) {
+                Files.delete(file);
+            }
+        }
+        Files.write(early, earlyEntries);
+
+        cluster.start(victim);
+        grant("last-");
+
+        assertThat(cluster.<Integer>onLoop(
+                        victim, server -> server.loop().state().keyCount()))
+                .isEqualTo(3 * KEYS);
     }
 
     @Test

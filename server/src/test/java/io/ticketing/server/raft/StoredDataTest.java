@@ -99,6 +99,31 @@ class StoredDataTest {
         isRefused("what comes after entry 10 is missing");
     }
 
+    @Test
+    void snapshotsThatWereMovedAsideForOneThatNeverCameAreBack() throws IOException {
+        metadata();
+        emptyLog(11);
+        Path snapshot = snapshot();
+        Files.move(directory.resolve("sm"), directory.resolve("sm.tmp20260302-120307-114"));
+
+        stored.check();
+
+        assertThat(snapshot).exists();
+    }
+
+    @Test
+    void aLogThatEndsBeforeItsSnapshotGoesAndOneThatFollowsItStays() throws IOException {
+        metadata();
+        snapshot();
+        emptyLog(4);
+        stored.check();
+        assertThat(directory.resolve("current")).isDirectoryNotContaining("glob:**/log_*");
+
+        emptyLog(11);
+        stored.check();
+        assertThat(directory.resolve("current").resolve("log_inprogress_11")).exists();
+    }
+
     private void isRefused(String words) {
         assertThatThrownBy(stored::check).isInstanceOf(DamagedData.class).hasMessageContaining(words);
     }
