@@ -85,6 +85,12 @@ final class Participation implements PeerRules {
         enter(term);
     }
 
+    /** Ratis renames the file of the vote, and does not flush its directory: a power cut could bring the one before back. */
+    @Override
+    public void afterVoting() throws IOException {
+        WholeFile.flushDirectory(files.log());
+    }
+
     @Override
     public void beforeFollowing(long term) throws IOException {
         if (term < lowestTermToFollow) {

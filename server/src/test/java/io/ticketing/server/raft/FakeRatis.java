@@ -2,8 +2,10 @@ package io.ticketing.server.raft;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.ticketing.server.replica.Replica;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +13,8 @@ import java.util.Objects;
 import java.util.UUID;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -22,6 +26,7 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.apache.ratis.server.storage.RaftStorageMetadataFile;
+import org.apache.ratis.util.ProtoUtils;
 
 /** A follower's log that agrees to all that its peers ask, writes none of it, and keeps what it was asked. */
 final class FakeRatis {
@@ -29,6 +34,14 @@ final class FakeRatis {
     static final RaftPeerId ID = Peers.idOf(1);
     static final long TERM = 2;
     static final long LAST_INDEX = 7;
+    static final RaftRpcRequestProto TO_IT = RaftRpcRequestProto.newBuilder()
+            .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(GROUP))
+            .setReplyId(ID.toByteString())
+            .build();
+
+    private static final RequestVoteReplyProto GRANTED = RequestVoteReplyProto.newBuilder()
+            .setServerReply(RaftRpcReplyProto.newBuilder().setSuccess(true))
+            .build();
 
     /** Ratis' messages, in order. */
     final List<Object> heard = new ArrayList<>();
@@ -49,7 +62,7 @@ final class FakeRatis {
                     "appendEntriesAsync",
                     agreeing(completedFuture(AppendEntriesReplyProto.getDefaultInstance())),
                     "requestVote",
-                    agreeing(RequestVoteReplyProto.getDefaultInstance()),
+                    agreeing(GRANTED),
                     "installSnapshot",
                     agreeing(InstallSnapshotReplyProto.getDefaultInstance()),
                     "startLeaderElection",
@@ -60,6 +73,15 @@ final class FakeRatis {
                     FakeRatis::refuse,
                     "transferLeadershipAsync",
                     FakeRatis::refuse));
+
+    /** The rules of a node with these files that has this log open. */
+    Participation rules(NodeFiles files) throws IOException {
+        Files.writeString(files.termCeiling(), "1000\n");
+        Participation rules =
+                new Participation(files, new Disk(files, () -> Long.MAX_VALUE, () -> 0), new Replica(), () -> 0);
+        rules.begin(new StatusReader(division), () -> {});
+        return rules;
+    }
 
     private interface Answer {
         Object to(Object[] arguments) throws IOException;

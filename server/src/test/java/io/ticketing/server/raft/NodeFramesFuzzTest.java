@@ -8,7 +8,6 @@ import io.ticketing.server.raft.rpc.NodeInfo;
 import io.ticketing.server.raft.rpc.PeerMap;
 import io.ticketing.server.raft.rpc.PeerSecurity;
 import io.ticketing.server.replica.GrantTimes;
-import io.ticketing.server.replica.Replica;
 import io.ticketing.testing.FuzzTarget;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,7 +24,6 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerReplyProto;
 import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerRequestProto;
-import org.apache.ratis.util.ProtoUtils;
 
 /**
  * What another node says of itself is understood and can be passed on, or counts as no answer. What it asks is always answered, and
@@ -64,10 +62,7 @@ class NodeFramesFuzzTest extends FuzzTarget {
 
     /** Each kind in turn, as each replaces the one before in the builder. */
     private static List<RaftNettyServerRequestProto> requests() {
-        RaftRpcRequestProto to = RaftRpcRequestProto.newBuilder()
-                .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(FakeRatis.GROUP))
-                .setReplyId(FakeRatis.ID.toByteString())
-                .build();
+        RaftRpcRequestProto to = FakeRatis.TO_IT;
         var request = RaftNettyServerRequestProto.newBuilder();
         var entry = LogEntryProto.newBuilder().setIndex(FakeRatis.LAST_INDEX);
         var append = AppendEntriesRequestProto.newBuilder()
@@ -90,7 +85,11 @@ class NodeFramesFuzzTest extends FuzzTarget {
     @Override
     protected boolean read(byte[] input, Path folder) throws IOException {
         boolean isInfo = readAsInfo(input);
-        return readAsRequest(input, new NodeFiles(folder)) || isInfo;
+        NodeFiles files = new NodeFiles(folder);
+        if (!Files.isDirectory(files.log())) {
+            Files.createDirectory(files.log());
+        }
+        return readAsRequest(input, files) || isInfo;
     }
 
     private static boolean readAsInfo(byte[] input) throws IOException {
@@ -116,13 +115,9 @@ class NodeFramesFuzzTest extends FuzzTarget {
         } catch (IOException declared) {
             return false;
         }
-        Files.writeString(files.termCeiling(), "1000\n");
         FakeRatis ratis = new FakeRatis();
-        Participation rules =
-                new Participation(files, new Disk(files, () -> Long.MAX_VALUE, () -> 0), new Replica(), () -> 0);
-        rules.begin(new StatusReader(ratis.division), () -> {});
 
-        RaftNettyServerReplyProto reply = NodeFrames.answer(request, ratis.server, rules);
+        RaftNettyServerReplyProto reply = NodeFrames.answer(request, ratis.server, ratis.rules(files));
 
         assertThat(reply.hasExceptionReply() || !ratis.heard.isEmpty())
                 .as("refused or heard")

@@ -109,7 +109,11 @@ final class RpcHandler {
     private RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException {
         checkAddressee(request.getServerRequest());
         rules.beforeVoting(request.getCandidateTerm());
-        return server.requestVote(request);
+        RequestVoteReplyProto reply = server.requestVote(request);
+        if (reply.getServerReply().getSuccess() && !request.getPreVote()) {
+            rules.afterVoting();
+        }
+        return reply;
     }
 
     private InstallSnapshotReplyProto install(InstallSnapshotRequestProto request) throws IOException {

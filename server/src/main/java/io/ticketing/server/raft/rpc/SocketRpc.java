@@ -166,6 +166,9 @@ final class SocketRpc implements RaftServerRpc {
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto vote) throws IOException {
         rules.beforeAskingForVote(vote.getCandidateTerm());
+        if (!vote.getPreVote()) {
+            rules.afterVoting();
+        }
         RequestVoteReplyProto reply = ask(
                         vote.getServerRequest().getReplyId(), request().setRequestVoteRequest(vote), TIMEOUT_MILLIS)
                 .getRequestVoteReply();
