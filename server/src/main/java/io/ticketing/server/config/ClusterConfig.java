@@ -35,6 +35,11 @@ public record ClusterConfig(
         logsVia = List.copyOf(logsVia);
     }
 
+    /** Of a data directory that nobody has named: after the node's address in the first list of peers. */
+    public static String directoryNameOf(HostPort self) {
+        return self.host().replaceAll("[^A-Za-z0-9._-]", "_") + "-" + self.port();
+    }
+
     /** Where this node reaches the log of the node at this slot. */
     public HostPort logFromHere(int other) {
         return logsVia.isEmpty() || other == slot ? nodes.get(other).raft() : logsVia.get(other);

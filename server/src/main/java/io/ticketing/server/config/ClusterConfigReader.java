@@ -116,7 +116,7 @@ public final class ClusterConfigReader {
     }
 
     private static Optional<Path> dataDirectory(ConfigCheck check, HostPort self) {
-        String name = self.host().replaceAll("[^A-Za-z0-9._-]", "_") + "-" + self.port();
+        String name = ClusterConfig.directoryNameOf(self);
         if (check.isNamed(DATA_DIRECTORY)) {
             // One script may start several nodes, which then have one environment.
             boolean isShared = check.values().origin(DATA_DIRECTORY) == Stated.Origin.ENVIRONMENT;

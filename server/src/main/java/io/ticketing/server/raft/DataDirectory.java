@@ -12,12 +12,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A node's data directory, which it has to itself while this is open: the log of two writers would be no log. */
 public final class DataDirectory implements AutoCloseable {
     private static final String LOCK = "node.lock";
     private static final String OWNER = "node.txt";
+    private static final Pattern ADDRESS_NAME = Pattern.compile(".+-\\d{1,5}");
     private static final int MOST_OWNER_BYTES = 64 << 10;
 
     private final FileChannel channel;
@@ -33,6 +36,10 @@ public final class DataDirectory implements AutoCloseable {
      */
     public static DataDirectory open(ClusterConfig cluster) throws IOException {
         Path directory = cluster.dataDirectory();
+        Optional<Path> former = formerOf(cluster);
+        if (former.isPresent()) {
+            throw new IOException(renamedWords(former.get(), directory));
+        }
         try {
             Files.createDirectories(directory);
         } catch (IOException failed) {
@@ -56,6 +63,10 @@ public final class DataDirectory implements AutoCloseable {
     /** Why {@link #open} would fail, or empty. Makes nothing, and lets go at once of what it locks. */
     public static Optional<String> problemOf(ClusterConfig cluster) {
         Path directory = cluster.dataDirectory();
+        Optional<String> renamed = formerOf(cluster).map(former -> renamedWords(former, directory));
+        if (renamed.isPresent()) {
+            return renamed;
+        }
         if (!Files.exists(directory)) {
             return canBeMade(directory)
                     ? Optional.empty()
@@ -74,6 +85,43 @@ public final class DataDirectory implements AutoCloseable {
         } catch (IOException refused) {
             return Optional.of(String.valueOf(refused.getMessage()));
         }
+    }
+
+    /**
+     * A directory that is named after the node's address is a new one when that changes, and nodes that all start empty found a cluster
+     * that grants the held keys again. This finds the one of before, but not one that was put aside under a longer name.
+     */
+    private static Optional<Path> formerOf(ClusterConfig cluster) {
+        Path directory = cluster.dataDirectory().toAbsolutePath();
+        String name = String.valueOf(directory.getFileName());
+        boolean isNamedAfterAddress = cluster.self().clients().values().stream()
+                .anyMatch(address -> ClusterConfig.directoryNameOf(address).equals(name));
+        if (!isNamedAfterAddress || cluster.joins() || Files.exists(directory.resolve(OWNER))) {
+            return Optional.empty();
+        }
+        try (Stream<Path> beside = Files.list(directory.getParent())) {
+            return beside.filter(other ->
+                            ADDRESS_NAME.matcher(other.getFileName().toString()).matches())
+                    .filter(other -> !other.getFileName().toString().startsWith(name + "-"))
+                    .filter(other -> isOf(ownerOf(cluster), other))
+                    .findFirst();
+        } catch (IOException noneBeside) {
+            return Optional.empty();
+        }
+    }
+
+    private static boolean isOf(String owner, Path directory) {
+        try {
+            return readOwner(directory.resolve(OWNER)).equals(owner.strip());
+        } catch (IOException ofNoNode) {
+            return false;
+        }
+    }
+
+    private static String renamedWords(Path former, Path directory) {
+        return "This node's data are in " + former + ", and with its new address it would start without them in "
+                + directory
+                + ". Rename the first to the second; or move it elsewhere, if it is of a cluster that has ended.";
     }
 
     private static boolean canBeMade(Path directory) {

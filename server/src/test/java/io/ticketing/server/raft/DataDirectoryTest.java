@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DataDirectoryTest {
     @TempDir
@@ -64,5 +66,35 @@ class DataDirectoryTest {
         Path name = Files.write(directory.resolve("node.txt"), new byte[] {'s', (byte) 0xFF});
 
         assertThat(DataDirectory.problemOf(node(0))).get().asString().contains(name.toString(), "delete that file");
+    }
+
+    @Test
+    void aNodeWhoseAddressHasChangedDoesNotStartEmptyBesideItsData() throws IOException {
+        DataDirectory.open(namedAfter(5225)).close();
+        ClusterConfig moved = namedAfter(6225);
+
+        assertThat(DataDirectory.problemOf(moved))
+                .get()
+                .asString()
+                .contains("data are in " + directory.resolve("db7-5225"));
+        assertThatThrownBy(() -> DataDirectory.open(moved)).hasMessageContaining("Rename");
+        assertThat(DataDirectory.problemOf(ClusterConfigs.joining(moved))).isEmpty();
+        Files.move(directory.resolve("db7-5225"), moved.dataDirectory());
+        DataDirectory.open(moved).close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {".old", "-2", "-20260302"})
+    void dataThatWerePutAsideAreNotInTheWay(String ending) throws IOException {
+        DataDirectory.open(namedAfter(5225)).close();
+        Files.move(directory.resolve("db7-5225"), directory.resolve("db7-5225" + ending));
+
+        assertThat(DataDirectory.problemOf(namedAfter(5225))).isEmpty();
+    }
+
+    private ClusterConfig namedAfter(int port) {
+        HostPort address = new HostPort("db7", port);
+        ClusterNode node = new ClusterNode(Map.of(WireVersion.V0_4, address), address, address);
+        return ClusterConfigs.plain(0, List.of(node), directory.resolve("db7-" + port), node(0).fingerprint());
     }
 }
