@@ -1,6 +1,7 @@
 package io.ticketing.server.raft;
 
 import io.ticketing.file.WholeFile;
+import io.ticketing.protocol.HostPort;
 import io.ticketing.server.config.ClusterConfig;
 import io.ticketing.server.lock.Held;
 import io.ticketing.server.loop.Clocks;
@@ -8,6 +9,8 @@ import io.ticketing.server.replica.GrantTimes;
 import io.ticketing.server.replica.Replica;
 import io.ticketing.server.replica.SnapshotCodec;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -15,6 +18,7 @@ import java.nio.file.attribute.FileOwnerAttributeView;
 import java.nio.file.attribute.UserPrincipal;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
@@ -27,14 +31,33 @@ import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
  * {@link #write}. Used by one thread; instants are those of {@link System#nanoTime()}.
  */
 public final class NewGeneration implements AutoCloseable {
+    private static final String ROOT = "root";
+    private static final int CONNECT_MILLIS = 1_000;
+
     private final ClusterConfig cluster;
     private final DataDirectory directory;
     private final Replica replica = new Replica();
+    /** The data directory, or the highest folder above it that is made for it. */
+    private final Path ownersPlace;
+    /** Of that place, or of the folder in which it is made. */
+    private final UserPrincipal owner;
+
+    private List<Integer> unheard = List.of();
     private long term;
 
     private NewGeneration(ClusterConfig cluster) throws IOException {
         this.cluster = cluster;
+        this.ownersPlace = firstToBeMade(cluster.dataDirectory());
+        this.owner = Files.getOwner(Files.exists(ownersPlace) ? ownersPlace : ownersPlace.getParent());
         this.directory = DataDirectory.open(cluster);
+    }
+
+    private static Path firstToBeMade(Path directory) {
+        Path first = directory.toAbsolutePath();
+        for (Path above = first.getParent(); above != null && Files.notExists(above); above = above.getParent()) {
+            first = above;
+        }
+        return first;
     }
 
     /**
@@ -107,7 +130,29 @@ public final class NewGeneration implements AutoCloseable {
                 throw new IOException("The nodes at slots " + running
                         + " run and have data. Stop them, and run \"members recover\" on the node that knows most.");
             }
+            unheard = IntStream.range(0, cluster.nodes().size())
+                    .filter(slot -> slot != cluster.slot() && others.node(slot).isEmpty())
+                    .filter(slot -> takesConnections(cluster.logFromHere(slot)))
+                    .boxed()
+                    .toList();
         }
+    }
+
+    private static boolean takesConnections(HostPort address) {
+        try (Socket socket = new Socket()) {
+            socket.connect(new InetSocketAddress(address.host(), address.port()), CONNECT_MILLIS);
+            return true;
+        } catch (IOException nobody) {
+            return false;
+        }
+    }
+
+    /**
+     * The slots where something takes connections and did not answer: a node that is paused or wants other TLS, or only a proxy.
+     * The new generation would end such a node for good.
+     */
+    public List<Integer> unheard() {
+        return unheard;
     }
 
     /** What this node's data tell: nothing for a founding. */
@@ -144,7 +189,6 @@ public final class NewGeneration implements AutoCloseable {
         }
         Files.move(staged.directory(), current);
         WholeFile.flushDirectory(RaftSettings.directoryOf(cluster));
-        giveToOwnerOf(cluster.dataDirectory());
         return kept;
     }
 
@@ -165,22 +209,25 @@ public final class NewGeneration implements AutoCloseable {
         grantAgesIn(files).write(GrantTimes.of(state.holders(), System.nanoTime()));
     }
 
-    /** An operator does this as root, and the node runs as a user of its own. */
-    private static void giveToOwnerOf(Path data) throws IOException {
-        if (!"root".equals(System.getProperty("user.name"))) {
+    /** An operator does this as root, and the node runs as a user of its own; the lock file counts, too, when nothing is written. */
+    private void giveToOwner() throws IOException {
+        if (!ROOT.equals(System.getProperty("user.name"))) {
             return;
         }
-        UserPrincipal owner = Files.getOwner(data);
-        try (Stream<Path> all = Files.walk(data.toRealPath())) {
+        try (Stream<Path> all = Files.walk(ownersPlace.toRealPath())) {
             for (Path file : all.toList()) {
-                Files.getFileAttributeView(file, FileOwnerAttributeView.class, LinkOption.NOFOLLOW_LINKS)
-                        .setOwner(owner);
+                var view = Files.getFileAttributeView(file, FileOwnerAttributeView.class, LinkOption.NOFOLLOW_LINKS);
+                if (view.getOwner().getName().equals(ROOT)) {
+                    view.setOwner(owner);
+                }
             }
         }
     }
 
     @Override
     public void close() throws IOException {
-        directory.close();
+        try (directory) {
+            giveToOwner();
+        }
     }
 }

@@ -48,7 +48,7 @@ final class MembersFoundCommand extends NewGenerationCommand {
     ExitCode run(ClusterConfig node, ObserverToken token) throws IOException, InterruptedException {
         Optional<ObserverOptions> server = Optional.ofNullable(from).map(address -> observerAt(address, token));
         try (NewGeneration generation = NewGeneration.founding(node)) {
-            if (!isConfirmed(LOSS)) {
+            if (!isConfirmed(node, generation, LOSS)) {
                 return declined();
             }
             return server.isPresent() ? follow(server.get(), node, generation) : begin(node, generation, List.of(), 0);

@@ -24,6 +24,8 @@ final class MembersRecoverCommand extends NewGenerationCommand {
                     + known.holders().size() + "; highest fencing token: "
                     + Long.toUnsignedString(known.progress().highestToken()) + ".");
             return isConfirmed(
+                            node,
+                            generation,
                             "every grant and release after that entry. Such a key would be granted again while its holder"
                                     + " works, so start this node no sooner than the longest lease after the cluster stopped.")
                     ? begin(node, generation, known.holders(), 0)

@@ -73,10 +73,18 @@ abstract class NewGenerationCommand extends BaseCommand {
         }
     }
 
-    /** Says what is lost, and asks unless told not to. */
-    final boolean isConfirmed(String loss) {
+    /** Says where it writes and what is lost, and asks unless told not to. */
+    final boolean isConfirmed(ClusterConfig node, NewGeneration generation, String loss) {
+        words().line("Written to: " + node.dataDirectory()
+                + ", which must be the data directory that the node starts with.");
         words().line("Lost: " + loss);
         words().line("Other nodes that have data must be stopped, and emptied before they start again.");
+        if (!generation.unheard().isEmpty()) {
+            warn(
+                    "Something listens at the slots " + generation.unheard()
+                            + " and does not answer. Nodes that run there would"
+                            + " be ended for good, with their locks. Give this command the nodes' TLS settings and fingerprint.");
+        }
         if (!yes) {
             errors().line("Type yes to go on:");
         }

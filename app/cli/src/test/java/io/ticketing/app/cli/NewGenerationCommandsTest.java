@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
@@ -39,9 +40,11 @@ import io.ticketing.server.replica.Replica;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.UserPrincipal;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -114,6 +117,45 @@ final class NewGenerationCommandsTest {
                                     .endedWith(7)
                                     .err())
                             .contains("No node of this cluster answers at " + address + "."));
+        }
+    }
+
+    @Test
+    void aPortThatTakesConnectionsAndHangsUpIsWarnedOfBeforeTheQuestion() throws IOException {
+        answer("no\n");
+        try (ServerSocket wantsTls = new ServerSocket(plan.raft(1).port())) {
+            Thread.startVirtualThread(() -> hangUpOnAll(wantsTls));
+
+            assertThat(members("found").endedWith(8).err()).containsSubsequence("listens at the slots [1]", "Type yes");
+        }
+    }
+
+    private static void hangUpOnAll(ServerSocket port) {
+        try {
+            while (true) {
+                port.accept().close();
+            }
+        } catch (IOException closed) {
+            // The test is over.
+        }
+    }
+
+    @Test
+    void whatRootMakesBelongsToWhoOwnsTheFolderAboveAlsoAfterANo() throws IOException {
+        assumeTrue("root".equals(System.getProperty("user.name")), "only root can give files away");
+        UserPrincipal service =
+                directory.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("nobody");
+        Files.setOwner(directory, service);
+        directory = directory.resolve("nodes/first");
+        answer("no\n");
+
+        assertThat(members("found").endedWith(8).out()).contains("Written to: " + directory);
+
+        for (Path made : List.of(
+                directory.resolve("node.lock"),
+                directory,
+                directory.resolve("..").normalize())) {
+            assertThat(Files.getOwner(made)).isEqualTo(service);
         }
     }
 
