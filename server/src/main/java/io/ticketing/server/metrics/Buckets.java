@@ -9,7 +9,8 @@ import java.util.concurrent.TimeUnit;
 final class Buckets {
     private final long[] boundsNanos;
     private final long[] counts;
-    private long sumNanos;
+    /** No long: with 100,000 keys held, its 292 years would be full in a day. */
+    private double sumNanos;
 
     /** @param boundsMicros rising; what is longer than the last has a bucket of its own */
     Buckets(long... boundsMicros) {
@@ -31,7 +32,7 @@ final class Buckets {
     HistogramDataPointSnapshot snapshot() {
         double[] upper = new double[counts.length];
         for (int i = 0; i < boundsNanos.length; i++) {
-            upper[i] = seconds(boundsNanos[i]);
+            upper[i] = seconds((double) boundsNanos[i]);
         }
         upper[boundsNanos.length] = Double.POSITIVE_INFINITY;
         return HistogramDataPointSnapshot.builder()
@@ -40,7 +41,7 @@ final class Buckets {
                 .build();
     }
 
-    private static double seconds(long nanos) {
+    private static double seconds(double nanos) {
         return nanos / 1e9;
     }
 }

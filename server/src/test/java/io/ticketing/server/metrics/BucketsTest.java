@@ -20,4 +20,13 @@ class BucketsTest {
                 .containsExactly(1e-6, 1e-3, Double.POSITIVE_INFINITY);
         assertThat(copy.getSum()).isEqualTo(5.000002001);
     }
+
+    @Test
+    void theSumOfCenturiesGoesOnRising() {
+        Buckets buckets = new Buckets(1);
+        buckets.add(Long.MAX_VALUE);
+        buckets.add(Long.MAX_VALUE);
+
+        assertThat(buckets.snapshot().getSum()).isGreaterThan(1.8e10);
+    }
 }
