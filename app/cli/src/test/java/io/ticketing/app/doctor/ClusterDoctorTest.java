@@ -53,6 +53,11 @@ class ClusterDoctorTest {
                     .extracting(CheckResult::name)
                     .containsExactly("members", "leader", "state", "requests");
 
+            assertThat(examine(plan, addresses.subList(0, 1)).getFirst().steps())
+                    .filteredOn(step -> step.name().equals("requests"))
+                    .extracting(CheckResult::verdict)
+                    .containsExactly(CheckStatus.WARNED);
+
             List<Diagnosis> wrongOrder = examine(plan, addresses.reversed());
             assertThat(wrongOrder.getLast().steps().getFirst().detail())
                     .contains("and [")

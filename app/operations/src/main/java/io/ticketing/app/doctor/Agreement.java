@@ -19,9 +19,17 @@ record Agreement(List<Said> nodes) {
         nodes = List.copyOf(nodes);
     }
 
-    /** Whether one node says that it leads, and all say that it is this one, in the same term. */
+    /** Whether all name one leader in one term: one of them that says so itself, or a node that could not be asked. */
     boolean isOnLeader() {
-        return leaders() == 1 && allSayTheSame(NodeFigures::getLeaderSlot) && allSayTheSame(NodeFigures::getTerm);
+        return (leaders() == 1 || allFollow())
+                && allSayTheSame(NodeFigures::getLeaderSlot)
+                && allSayTheSame(NodeFigures::getTerm);
+    }
+
+    private boolean allFollow() {
+        return nodes.stream()
+                .map(Said::figures)
+                .allMatch(figures -> figures.getRole() == Role.ROLE_FOLLOWER && figures.getLeaderSlot() >= 0);
     }
 
     private boolean allSayTheSame(Function<NodeFigures, Object> figure) {
@@ -64,6 +72,15 @@ record Agreement(List<Said> nodes) {
         return nodes.stream()
                 .map(said -> said.address() + " at " + said.figures().getAppliedIndex())
                 .collect(Collectors.joining(", "));
+    }
+
+    /** Whether {@link #isDiverged} has anything to compare; under load no two may be at one index. */
+    boolean hasSharedIndex() {
+        return nodes.stream()
+                        .map(said -> said.figures().getAppliedIndex())
+                        .distinct()
+                        .count()
+                < nodes.size();
     }
 
     /** By how many entries the last is behind the first. */

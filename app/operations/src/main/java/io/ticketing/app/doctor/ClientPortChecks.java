@@ -98,12 +98,24 @@ final class ClientPortChecks {
             accepted();
         }
         if (wire == WireVersion.V0_4 && request.identity().isPresent()) {
-            diagnosis.skipped(REQUESTS, "asked of the cluster as a whole");
+            leaveToCluster();
         } else {
             HarmlessRequests.Answer answer = new HarmlessRequests(client, request.patience()).ask();
             judge(answer, wire);
         }
         return true;
+    }
+
+    /** Wire 0.4 names the leader by its slot, which means nothing without the list of all nodes. */
+    private void leaveToCluster() {
+        if (request.addresses().size() > 1) {
+            diagnosis.skipped(REQUESTS, "asked of the cluster as a whole");
+        } else {
+            diagnosis.warned(
+                    REQUESTS,
+                    "One node does not tell whether its cluster grants locks.",
+                    "Name all nodes in slot order, with commas between them.");
+        }
     }
 
     private void accepted() {

@@ -88,7 +88,12 @@ final class ClusterChecks {
         } else if (agreement.lag() > MUCH_LAG) {
             diagnosis.warned(STATE, agreement.indexWords(), "Look at the node that is behind: its disk, its network.");
         } else {
-            diagnosis.passed(STATE, agreement.indexWords());
+            diagnosis.passed(
+                    STATE,
+                    agreement.indexWords()
+                            + (agreement.hasSharedIndex()
+                                    ? ""
+                                    : "; their locks were not compared, as no two are equally far"));
         }
     }
 

@@ -38,6 +38,20 @@ class AgreementTest {
     }
 
     @Test
+    void followersAgreeOnALeaderThatCouldNotBeAskedButNotOnNobody() {
+        assertThat(new Agreement(List.of(
+                                node("a:1", Role.ROLE_FOLLOWER, 2, 4, 10, 7),
+                                node("b:1", Role.ROLE_FOLLOWER, 2, 4, 10, 7)))
+                        .isOnLeader())
+                .isTrue();
+        assertThat(new Agreement(List.of(
+                                node("a:1", Role.ROLE_FOLLOWER, -1, 4, 10, 7),
+                                node("b:1", Role.ROLE_FOLLOWER, -1, 4, 10, 7)))
+                        .isOnLeader())
+                .isFalse();
+    }
+
+    @Test
     void twoThatClaimToLeadDoNotAgree() {
         Agreement agreement = new Agreement(
                 List.of(node("a:1", Role.ROLE_LEADER, 1, 4, 10, 7), node("b:1", Role.ROLE_LEADER, 1, 4, 10, 7)));
@@ -58,6 +72,7 @@ class AgreementTest {
         Agreement agreement = new Agreement(
                 List.of(node("a:1", Role.ROLE_LEADER, 0, 4, 10, 7), node("b:1", Role.ROLE_FOLLOWER, 0, 4, 4, 8)));
         assertThat(agreement.lag()).isEqualTo(6);
+        assertThat(agreement.hasSharedIndex()).isFalse();
         assertThat(agreement.indexWords()).isEqualTo("a:1 at 10, b:1 at 4");
     }
 }
