@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Locale;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -63,5 +64,15 @@ class TimeTextTest {
         } finally {
             Locale.setDefault(before);
         }
+    }
+
+    @Test
+    void inTheRepeatedHourATimeThatIsYetToComeIsOfItsFirstRound() {
+        TimeText atTenPastTwoAgain = new TimeText(
+                ZoneId.of("Europe/Berlin"),
+                Instant.parse("2026-10-25T01:10:00Z").toEpochMilli());
+
+        assertThat(atTenPastTwoAgain.read("02:50"))
+                .hasValue(Instant.parse("2026-10-25T00:50:00Z").toEpochMilli());
     }
 }

@@ -79,11 +79,14 @@ public record TimeText(ZoneId zone, long nowMillis) {
         return ChronoField.CLOCK_HOUR_OF_AMPM.checkValidIntValue(typed) % 12 + (half.equalsIgnoreCase("p") ? 12 : 0);
     }
 
-    /** Just after midnight 23:50 is of the day before. */
+    /** Just after midnight 23:50 is of the day before; in the hour that a clock repeats, 02:50 may be of its first round. */
     private ZonedDateTime latest(LocalTime time, ZoneId where) {
         ZonedDateTime now = Instant.ofEpochMilli(nowMillis).atZone(where);
         ZonedDateTime today = now.with(time);
-        return today.isAfter(now) ? now.minusDays(1).with(time) : today;
+        return Stream.of(today, today.withEarlierOffsetAtOverlap())
+                .filter(moment -> !moment.isAfter(now))
+                .findFirst()
+                .orElseGet(() -> now.minusDays(1).with(time));
     }
 
     private LocalDate day(String typed) {
