@@ -56,7 +56,7 @@ final class EventPrinter {
                 return ExitCode.OK;
             }
         }
-        return ExitCode.OK;
+        return timer.end(err);
     }
 
     private void print(ObservedTable.Told told) {

@@ -57,14 +57,14 @@ final class TerminalWatch {
     }
 
     private ExitCode run(TableScreen taken, long seconds) throws InterruptedException, IOException {
+        WatchTimer timer = new WatchTimer(seconds, System.nanoTime());
         try (TableScreen screen = taken) {
-            draw(screen, seconds);
+            draw(screen, timer);
         }
-        return ExitCode.OK;
+        return timer.isOver(observed.nodes(), System.nanoTime()) ? timer.end(err) : ExitCode.OK;
     }
 
-    private void draw(TableScreen screen, long seconds) throws InterruptedException, IOException {
-        WatchTimer timer = new WatchTimer(seconds, System.nanoTime());
+    private void draw(TableScreen screen, WatchTimer timer) throws InterruptedException, IOException {
         while (!quit && !screen.isRestored() && !timer.isOver(observed.nodes(), System.nanoTime())) {
             screen.show(() -> lines(screen.height(), screen.width()));
             waitForFrame(screen);

@@ -13,6 +13,7 @@ final class WatchTimer {
 
     private final long seconds;
     private long startNanos;
+    private boolean hasSeen;
 
     /** @param seconds 0 for no limit */
     WatchTimer(long seconds, long nowNanos) {
@@ -24,8 +25,19 @@ final class WatchTimer {
         return seconds > 0;
     }
 
+    /** How a watch ends whose time is over: that nothing was printed must not pass for a quiet server. */
+    ExitCode end(Printer err) {
+        if (hasSeen) {
+            return ExitCode.OK;
+        }
+        err.line("ticketing: Nothing was seen of the server in " + seconds
+                + " s. \"ticketing doctor\" looks for the cause.");
+        return ExitCode.NO_CONNECTION;
+    }
+
     /** To be asked some times a second. */
     boolean isOver(Nodes nodes, long nowNanos) {
+        hasSeen |= nodes.link().isLive();
         if (nowNanos - startNanos < 0
                 && (nodes.link().isLive() || LinkProblem.of(nodes).isPresent())) {
             startNanos = nowNanos;

@@ -78,6 +78,13 @@ class WatchCommandTest {
     }
 
     @Test
+    void eventsOfAServerThatWasNeverSeenEndWithSixToo() {
+        String nobody = TestPorts.next().toString();
+        assertThat(run(nobody, nobody, "--events", "--seconds", "1")).isEqualTo(6);
+        assertThat(err.toString()).contains("Nothing was seen of the server in 1 s");
+    }
+
+    @Test
     void aThresholdThatIsNoneIsTwoAndToldWhere() {
         assertThat(watch("--fail-if", "waiters>ten")).isEqualTo(2);
         assertThat(err.toString())
