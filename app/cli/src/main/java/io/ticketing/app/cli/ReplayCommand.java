@@ -5,6 +5,7 @@ import io.ticketing.app.compare.AlignedMoment;
 import io.ticketing.app.compare.Comparison;
 import io.ticketing.app.compare.KeyFigures;
 import io.ticketing.app.compare.KeyPair;
+import io.ticketing.app.compare.RecordingTotals;
 import io.ticketing.app.export.Instants;
 import io.ticketing.app.names.NameTable;
 import io.ticketing.app.names.Names;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
@@ -97,6 +99,9 @@ final class ReplayCommand extends BaseCommand {
         if (speed != null && !(speed >= MIN_SPEED && speed <= MAX_SPEED)) {
             throw wrong("--speed is 0.1 to 100, not " + speed + ".");
         }
+        if (csv && other != null) {
+            throw wrong("A comparison is printed as text or with --json, not with --csv.");
+        }
         wanted = filter.checkedKeys();
         try (Recording recording = Recording.open(file)) {
             warn(file, recording.flaws());
@@ -141,6 +146,10 @@ final class ReplayCommand extends BaseCommand {
     }
 
     private void compareWholes(Comparison comparison) {
+        Stream.of(comparison.first(), comparison.second())
+                .filter(totals -> totals.leftOut() > 0)
+                .forEach(totals -> warn(totals.file() + " has more than " + RecordingTotals.MOST_KEYS
+                        + " keys: the later ones count in the totals, but are not listed."));
         List<KeyFigures> keys = comparison.figures().stream()
                 .filter(key -> wanted.test(key.key()))
                 .toList();
@@ -152,6 +161,7 @@ final class ReplayCommand extends BaseCommand {
     }
 
     private void compareKeys(Comparison comparison, long offsetNanos) {
+        comparison.blindAfter(offsetNanos).forEach(this::warnOfUnseen);
         AlignedMoment then = comparison.after(offsetNanos);
         List<KeyPair> keys = then.keys().stream()
                 .filter(key -> wanted.test(key.key()))
@@ -235,11 +245,18 @@ final class ReplayCommand extends BaseCommand {
                         () -> wrong("--at " + time + " is no time, such as 19:25:48, 2026-03-02 12:03, +90s or -5m."));
     }
 
+    private void warnOfUnseen(Path recording) {
+        warn(recording + " saw nothing of the server at that time: its keys are the last that it saw before, if any.");
+    }
+
     private void keys(Recording recording, long atNanos) {
-        List<ObservedKey> keys = filter.apply(new StoreSeeker(recording, 0)
-                .keysAt(atNanos).values().stream()
-                        .filter(filter.subscribedAt(atNanos))
-                        .toList());
+        StoreSeeker seeker = new StoreSeeker(recording, 0);
+        if (!seeker.isSeenAt(atNanos)) {
+            warnOfUnseen(file);
+        }
+        List<ObservedKey> keys = filter.apply(seeker.keysAt(atNanos).values().stream()
+                .filter(filter.subscribedAt(atNanos))
+                .toList());
         Instants then = new Instants(atNanos, recording.wallMillis(atNanos));
         if (csv) {
             new CsvPrinter(out(), names).keys(keys, then);

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.EventScript;
 import io.ticketing.app.Observed;
+import io.ticketing.app.compare.RecordingTotals;
 import io.ticketing.app.recording.Recorder;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.proto.Welcome;
 import io.ticketing.protocol.HostPort;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -17,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -75,6 +78,43 @@ class ReplayCommandTest {
     void aComparisonSaysWhichRecordingIsMissing() {
         assertThat(replay("full.rec --compare none.rec")).isEqualTo(ExitCode.USAGE.number());
         assertThat(err.toString()).contains("There is no file " + folder.resolve("none.rec"));
+    }
+
+    @Test
+    void keysOfATimeWhenNothingWasSeenComeWithAWarning() throws IOException {
+        long[] now = {0};
+        try (Recorder recorder = Recorder.create(
+                folder.resolve("cut.rec"), 1_000_000, () -> now[0], () -> Instant.EPOCH.plusNanos(now[0]))) {
+            recorder.accept(
+                    HostPort.DEFAULT, new ObserverSignal.Connected(HostPort.DEFAULT, Welcome.getDefaultInstance()));
+            recorder.accept(HostPort.DEFAULT, new ObserverSignal.Snapshot(List.of(), 0, 0));
+            for (now[0] = 2 * SECOND; now[0] < 30 * SECOND; now[0] += 20 * SECOND) {
+                recorder.accept(HostPort.DEFAULT, new ObserverSignal.Lost(HostPort.DEFAULT, "Gone.", now[0]));
+            }
+        }
+
+        assertThat(replay("cut.rec --at +1")).isZero();
+        assertThat(err.toString()).isEmpty();
+        assertThat(replay("cut.rec --at +20")).isZero();
+        assertThat(err.toString()).contains("cut.rec saw nothing of the server");
+        assertThat(replay("cut.rec --compare full.rec --at +20")).isZero();
+        assertThat(err.toString()).contains("full.rec saw nothing of the server");
+    }
+
+    @Test
+    void aKeyBeyondThoseThatOneRecordingCountsIsNotShownAsGone() throws IOException {
+        EventScript many = new EventScript(0);
+        IntStream.rangeClosed(1, RecordingTotals.MOST_KEYS).forEach(i -> many.granted(i, i, "order:" + i));
+        write("many.rec", many.granted(1, 1, "calm"));
+
+        assertThat(replay("full.rec --compare many.rec --prefix calm")).isZero();
+        assertThat(out.toString()).doesNotContain("calm");
+        assertThat(err.toString()).contains("many.rec has more than 10000 keys");
+    }
+
+    @Test
+    void aComparisonIsNoCsv() {
+        assertThat(replay("full.rec --compare empty.rec --csv")).isEqualTo(ExitCode.USAGE.number());
     }
 
     @Test

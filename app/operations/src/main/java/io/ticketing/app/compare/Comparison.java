@@ -9,6 +9,7 @@ import io.ticketing.protocol.Key;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -99,6 +100,18 @@ public final class Comparison implements AutoCloseable {
                 new Instants(firstNanos, first.wallMillis(firstNanos)),
                 new Instants(secondNanos, second.wallMillis(secondNanos)),
                 keys);
+    }
+
+    /** The files that do not tell how the keys stood so long after their beginnings: they have ended, or saw nothing of the server. */
+    public List<Path> blindAfter(long offsetNanos) {
+        List<Path> blind = new ArrayList<>();
+        if (!firstKeys.isSeenAt(first.startNanos() + offsetNanos)) {
+            blind.add(first.path());
+        }
+        if (!secondKeys.isSeenAt(second.startNanos() + offsetNanos)) {
+            blind.add(second.path());
+        }
+        return blind;
     }
 
     private static long instantIn(Recording recording, long offsetNanos) {

@@ -8,10 +8,11 @@ import java.util.stream.Stream;
 
 /** The figures of a key in two recordings. */
 public record KeyFigures(Key key, Totals first, Totals second) {
-    /** Of every key that something happened to in either; first those whose waits differ most, then those with other counts. */
+    /** Of every key that something happened to in either, and whose figures both know; first those whose waits differ most, then those with other counts. */
     public static List<KeyFigures> of(RecordingTotals first, RecordingTotals second) {
         return Stream.concat(first.byKey().keySet().stream(), second.byKey().keySet().stream())
                 .distinct()
+                .filter(key -> first.knows(key) && second.knows(key))
                 .map(key -> new KeyFigures(
                         key,
                         first.byKey().getOrDefault(key, Totals.NONE),

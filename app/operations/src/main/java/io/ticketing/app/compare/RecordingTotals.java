@@ -21,7 +21,13 @@ import java.util.stream.Collectors;
  */
 public record RecordingTotals(
         Path file, long lengthNanos, long events, long missed, Totals all, Map<Key, Totals> byKey, long leftOut) {
-    private static final int MOST_KEYS = 10_000;
+    /** So many have figures of their own: the first that something happens to. */
+    public static final int MOST_KEYS = 10_000;
+
+    /** Whether its figures of this key are known, if only to be none. */
+    boolean knows(Key key) {
+        return leftOut == 0 || byKey.containsKey(key);
+    }
 
     /**
      * Reads all of it.

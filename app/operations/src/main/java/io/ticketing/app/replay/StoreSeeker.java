@@ -92,11 +92,21 @@ public final class StoreSeeker {
 
     /** Goes all the way to this instant, and returns the keys as they were shown then. Throws as {@link #goTowards}. */
     public Map<Key, ObservedKey> keysAt(long nanos) {
+        goTo(nanos);
+        return Map.copyOf(store.keys().all());
+    }
+
+    /** Whether {@link #keysAt} this instant are the server's of then, and not older ones or none. Goes there, too. */
+    public boolean isSeenAt(long nanos) {
+        goTo(Math.min(nanos, recording.endNanos()));
+        return nanos <= recording.endNanos() && store.state().link().isLive();
+    }
+
+    private void goTo(long nanos) {
         boolean hasArrived = false;
         while (!hasArrived) {
             hasArrived = goTowards(nanos, Integer.MAX_VALUE);
         }
-        return Map.copyOf(store.keys().all());
     }
 
     /** Whether beginning anew leads there sooner. */

@@ -10,6 +10,8 @@ import io.ticketing.app.ui.kit.View;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -64,11 +66,21 @@ public final class ComparisonView extends BorderPane implements View {
     @Override
     public void tick(long nowNanos) {
         model.tick(replay.offsetNanos());
-        flaws.setText(model.totals().map(both -> flawsOf(both.getLast())).orElse(""));
+        flaws.setText(model.totals().map(this::limitsOf).orElse(""));
         state.setText(
                 model.openingProperty().get() instanceof Opening.Shown
                         ? model.totals().map(this::lengths).orElse("")
                         : words.opening(model.openingProperty().get()));
+    }
+
+    private String limitsOf(List<RecordingTotals> both) {
+        Stream<String> tooMany = both.stream()
+                .filter(totals -> totals.leftOut() > 0)
+                .map(totals -> texts.text(
+                        "compare.many", totals.file().getFileName(), Formats.count(RecordingTotals.MOST_KEYS)));
+        return Stream.concat(Stream.of(flawsOf(both.getLast())), tooMany)
+                .collect(Collectors.joining(" "))
+                .strip();
     }
 
     private String flawsOf(RecordingTotals other) {
