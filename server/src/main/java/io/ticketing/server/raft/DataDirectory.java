@@ -11,6 +11,7 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class DataDirectory implements AutoCloseable {
     private static final String LOCK = "node.lock";
     private static final String OWNER = "node.txt";
-    private static final Pattern ADDRESS_NAME = Pattern.compile(".+-\\d{1,5}");
+    private static final Pattern ADDRESS_NAME = Pattern.compile(".+-\\d{3,5}");
     private static final int MOST_OWNER_BYTES = 64 << 10;
 
     private final FileChannel channel;
@@ -60,6 +61,11 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
+    /** What {@link #open} leaves in a directory. */
+    static List<Path> ownFilesIn(Path directory) {
+        return List.of(directory.resolve(LOCK), directory.resolve(OWNER));
+    }
+
     /** Why {@link #open} would fail, or empty. Makes nothing, and lets go at once of what it locks. */
     public static Optional<String> problemOf(ClusterConfig cluster) {
         Path directory = cluster.dataDirectory();
@@ -89,7 +95,7 @@ public final class DataDirectory implements AutoCloseable {
 
     /**
      * A directory that is named after the node's address is a new one when that changes, and nodes that all start empty found a cluster
-     * that grants the held keys again. This finds the one of before, but not one that was put aside under a longer name.
+     * that grants the held keys again. This finds the one of before, but no copy that has the present name in its own.
      */
     private static Optional<Path> formerOf(ClusterConfig cluster) {
         Path directory = cluster.dataDirectory().toAbsolutePath();
@@ -102,17 +108,19 @@ public final class DataDirectory implements AutoCloseable {
         try (Stream<Path> beside = Files.list(directory.getParent())) {
             return beside.filter(other ->
                             ADDRESS_NAME.matcher(other.getFileName().toString()).matches())
-                    .filter(other -> !other.getFileName().toString().startsWith(name + "-"))
-                    .filter(other -> isOf(ownerOf(cluster), other))
+                    .filter(other -> !other.getFileName().toString().matches(".*" + Pattern.quote(name) + "(\\D.*)?"))
+                    .filter(other -> hasDataOf(cluster, other))
                     .findFirst();
         } catch (IOException noneBeside) {
             return Optional.empty();
         }
     }
 
-    private static boolean isOf(String owner, Path directory) {
+    private static boolean hasDataOf(ClusterConfig cluster, Path directory) {
+        Path within = cluster.dataDirectory().relativize(NodeFiles.of(cluster).directory());
         try {
-            return readOwner(directory.resolve(OWNER)).equals(owner.strip());
+            return readOwner(directory.resolve(OWNER)).equals(ownerOf(cluster).strip())
+                    && new StoredData(new NodeFiles(directory.resolve(within))).hasData();
         } catch (IOException ofNoNode) {
             return false;
         }
@@ -121,7 +129,7 @@ public final class DataDirectory implements AutoCloseable {
     private static String renamedWords(Path former, Path directory) {
         return "This node's data are in " + former + ", and with its new address it would start without them in "
                 + directory
-                + ". Rename the first to the second; or move it elsewhere, if it is of a cluster that has ended.";
+                + ". Rename the first to the second; but if it is a backup, or of a cluster that has ended, move it elsewhere.";
     }
 
     private static boolean canBeMade(Path directory) {

@@ -16,6 +16,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileOwnerAttributeView;
 import java.nio.file.attribute.UserPrincipal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -37,27 +38,16 @@ public final class NewGeneration implements AutoCloseable {
     private final ClusterConfig cluster;
     private final DataDirectory directory;
     private final Replica replica = new Replica();
-    /** The data directory, or the highest folder above it that is made for it. */
-    private final Path ownersPlace;
-    /** Of that place, or of the folder in which it is made. */
+    /** Of the data directory, or of the folder that it is made in. */
     private final UserPrincipal owner;
 
     private List<Integer> unheard = List.of();
     private long term;
 
-    private NewGeneration(ClusterConfig cluster) throws IOException {
+    private NewGeneration(ClusterConfig cluster, UserPrincipal owner) throws IOException {
         this.cluster = cluster;
-        this.ownersPlace = firstToBeMade(cluster.dataDirectory());
-        this.owner = Files.getOwner(Files.exists(ownersPlace) ? ownersPlace : ownersPlace.getParent());
+        this.owner = owner;
         this.directory = DataDirectory.open(cluster);
-    }
-
-    private static Path firstToBeMade(Path directory) {
-        Path first = directory.toAbsolutePath();
-        for (Path above = first.getParent(); above != null && Files.notExists(above); above = above.getParent()) {
-            first = above;
-        }
-        return first;
     }
 
     /**
@@ -79,8 +69,14 @@ public final class NewGeneration implements AutoCloseable {
     }
 
     private static NewGeneration open(ClusterConfig cluster, boolean fromOwnData) throws IOException {
-        NewGeneration generation = new NewGeneration(cluster);
+        List<Path> made = new ArrayList<>(DataDirectory.ownFilesIn(cluster.dataDirectory()));
+        Path there = cluster.dataDirectory().toAbsolutePath();
+        for (; Files.notExists(there) && there.getParent() != null; there = there.getParent()) {
+            made.add(there);
+        }
+        NewGeneration generation = new NewGeneration(cluster, Files.getOwner(there));
         try {
+            generation.giveToOwner(made);
             generation.read(fromOwnData);
             generation.checkOthers();
             return generation;
@@ -189,6 +185,9 @@ public final class NewGeneration implements AutoCloseable {
         }
         Files.move(staged.directory(), current);
         WholeFile.flushDirectory(RaftSettings.directoryOf(cluster));
+        try (Stream<Path> all = Files.walk(cluster.dataDirectory().toRealPath())) {
+            giveToOwner(all.toList());
+        }
         return kept;
     }
 
@@ -209,25 +208,19 @@ public final class NewGeneration implements AutoCloseable {
         grantAgesIn(files).write(GrantTimes.of(state.holders(), System.nanoTime()));
     }
 
-    /** An operator does this as root, and the node runs as a user of its own; the lock file counts, too, when nothing is written. */
-    private void giveToOwner() throws IOException {
-        if (!ROOT.equals(System.getProperty("user.name"))) {
+    /** An operator does this as root, and the node runs as a user of its own. */
+    private void giveToOwner(List<Path> files) throws IOException {
+        if (!ROOT.equals(System.getProperty("user.name")) || owner.getName().equals(ROOT)) {
             return;
         }
-        try (Stream<Path> all = Files.walk(ownersPlace.toRealPath())) {
-            for (Path file : all.toList()) {
-                var view = Files.getFileAttributeView(file, FileOwnerAttributeView.class, LinkOption.NOFOLLOW_LINKS);
-                if (view.getOwner().getName().equals(ROOT)) {
-                    view.setOwner(owner);
-                }
-            }
+        for (Path file : files) {
+            Files.getFileAttributeView(file, FileOwnerAttributeView.class, LinkOption.NOFOLLOW_LINKS)
+                    .setOwner(owner);
         }
     }
 
     @Override
     public void close() throws IOException {
-        try (directory) {
-            giveToOwner();
-        }
+        directory.close();
     }
 }

@@ -72,6 +72,8 @@ class DataDirectoryTest {
     void aNodeWhoseAddressHasChangedDoesNotStartEmptyBesideItsData() throws IOException {
         DataDirectory.open(namedAfter(5225)).close();
         ClusterConfig moved = namedAfter(6225);
+        assertThat(DataDirectory.problemOf(moved)).as("while there are none").isEmpty();
+        run(namedAfter(5225));
 
         assertThat(DataDirectory.problemOf(moved))
                 .get()
@@ -84,12 +86,17 @@ class DataDirectoryTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {".old", "-2", "-20260302"})
-    void dataThatWerePutAsideAreNotInTheWay(String ending) throws IOException {
-        DataDirectory.open(namedAfter(5225)).close();
-        Files.move(directory.resolve("db7-5225"), directory.resolve("db7-5225" + ending));
+    @ValueSource(strings = {"db7-5225.old", "db7-5225-2", "db7-5225.2026-03-02", "db7-5225_bak-2026", "old-db7-5225"})
+    void dataThatWerePutAsideAreNotInTheWay(String name) throws IOException {
+        run(namedAfter(5225));
+        Files.move(directory.resolve("db7-5225"), directory.resolve(name));
 
         assertThat(DataDirectory.problemOf(namedAfter(5225))).isEmpty();
+    }
+
+    private static void run(ClusterConfig node) throws IOException {
+        DataDirectory.open(node).close();
+        Files.createFile(Files.createDirectories(NodeFiles.of(node).log()).resolve("log_inprogress_0"));
     }
 
     private ClusterConfig namedAfter(int port) {
