@@ -58,6 +58,7 @@ public final class PastDirectory {
     private long writingStartNanos = Long.MIN_VALUE;
     private int writtenBytes;
     private boolean isFailing;
+    private boolean hasDeletedInVain;
     private long retryNanos;
 
     /** @param isOffered false for one that is dated after this server's start, by a clock that was set back since */
@@ -206,16 +207,24 @@ public final class PastDirectory {
         writtenBytes = segment.bytes().size();
     }
 
-    /** Its own files give way, or a disk smaller than the limit would keep yesterday and lack today; not in vain, though. */
+    /**
+     * Its own files give way, or a disk smaller than the limit would keep yesterday and lack today. They stay where all of them would not
+     * be enough, and where deleting has freed nothing, as under a file system's snapshots.
+     */
     private void makeRoom(int bytes) throws IOException {
         long lackingBytes = RESERVE_BYTES + bytes - freeBytes.applyAsLong(path);
         if (lackingBytes > 0) {
-            long finishedBytes = finished().stream()
-                    .mapToLong(file -> file.getValue().bytes())
-                    .sum();
-            checkRoom(RESERVE_BYTES + finishedBytes - lackingBytes);
-            deleteFinished(lackingBytes);
+            if (!hasDeletedInVain
+                    && lackingBytes
+                            <= finished().stream()
+                                    .mapToLong(file -> file.getValue().bytes())
+                                    .sum()) {
+                hasDeletedInVain = true;
+                deleteFinished(lackingBytes);
+            }
+            checkRoom(freeBytes.applyAsLong(path) - bytes);
         }
+        hasDeletedInVain = false;
     }
 
     private void trim(long nowNanos) throws IOException {

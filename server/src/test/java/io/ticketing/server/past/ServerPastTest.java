@@ -39,6 +39,8 @@ class ServerPastTest {
     /** Before the history has taken any. */
     private long freeBytes = Long.MAX_VALUE;
 
+    private boolean isFreeSpaceStuck;
+
     @AfterEach
     void close() {
         opened.forEach(ServerPast::close);
@@ -47,7 +49,7 @@ class ServerPastTest {
     private ServerPast history(long memoryBytes, long diskBytes, int minutes) {
         opened.add(new ServerPast(
                 new PastLimits(memoryBytes, Optional.of(folder), diskBytes, Duration.ofMinutes(minutes), 1),
-                _ -> freeBytes - bytesOnDisk()));
+                _ -> isFreeSpaceStuck ? PastDirectory.RESERVE_BYTES : freeBytes - bytesOnDisk()));
         return opened.getLast();
     }
 
@@ -116,6 +118,17 @@ class ServerPastTest {
         run(history, 100);
 
         assertThat(bytesOnDisk()).isEqualTo(before);
+    }
+
+    @Test
+    void filesStayWhereDeletingOneHasFreedNothing() throws IOException {
+        ServerPast history = run(history(8_000, 80_000, 60), 200);
+        long before = bytesOnDisk();
+        isFreeSpaceStuck = true;
+
+        run(history, 200);
+
+        assertThat(bytesOnDisk()).isBetween(before - 2_000, before - 1);
     }
 
     @Test
