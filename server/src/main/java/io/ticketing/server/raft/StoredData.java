@@ -1,5 +1,6 @@
 package io.ticketing.server.raft;
 
+import io.ticketing.file.WholeFile;
 import io.ticketing.server.replica.EntryCodec;
 import io.ticketing.server.replica.Replica;
 import java.io.IOException;
@@ -59,6 +60,9 @@ final class StoredData {
                 .max(Comparator.naturalOrder());
         if (newest.isPresent() && Files.notExists(files.snapshots())) {
             Files.move(newest.get(), files.snapshots());
+            LOG.warn(
+                    "This node ended while it received a snapshot, and goes on from its own, which were in {}.",
+                    newest.get());
         }
     }
 
@@ -68,7 +72,9 @@ final class StoredData {
     private void dropLogBeforeSnapshot(long lastLogged) throws IOException {
         if (lastLogged < newestSnapshot().map(SnapshotFile::index).orElse(-1L)) {
             for (LogSegmentFile file : logFiles()) {
+                LOG.warn("{} ends before this node's snapshot, which has all of it; it is deleted.", file.path());
                 Files.delete(file.path());
+                WholeFile.flushDirectory(files.log());
             }
         }
     }

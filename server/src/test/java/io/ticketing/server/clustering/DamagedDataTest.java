@@ -63,17 +63,30 @@ final class DamagedDataTest {
     @Test
     void aTornLastEntryIsCutAndTheNodeCatchesUp() throws IOException {
         byte[] whole = written();
-        Files.write(logFile(), Arrays.copyOf(whole, whole.length - 3));
-        startsAndHas(KEYS);
-        grant("later-");
+        tear(Arrays.copyOf(whole, whole.length - 3));
+        startsAndHasAll();
 
         cluster.stop(victim);
         byte[] again = written();
-        Files.write(logFile(), Arrays.copyOf(Arrays.copyOf(again, again.length - 5), again.length + 100_000));
-        startsAndHas(2 * KEYS);
+        tear(Arrays.copyOf(Arrays.copyOf(again, again.length - 5), again.length + 100_000));
+        startsAndHasAll();
     }
 
-    private void startsAndHas(int keys) throws IOException {
+    /** As a power cut leaves it: without the snapshot that a node takes when it is stopped. */
+    private void tear(byte[] log) throws IOException {
+        Files.write(logFile(), log);
+        delete(logFile().resolveSibling("../sm"), "*");
+    }
+
+    private static void delete(Path folder, String glob) throws IOException {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, glob)) {
+            for (Path file : files) {
+                Files.delete(file);
+            }
+        }
+    }
+
+    private void startsAndHasAll() throws IOException {
         try (LogLines log = new LogLines()) {
             cluster.start(victim);
             assertThat(log.lines()).anyMatch(line -> line.contains("it is cut at byte"));
@@ -81,7 +94,7 @@ final class DamagedDataTest {
         cluster.awaitAgreement();
         assertThat(cluster.<Integer>onLoop(
                         victim, server -> server.loop().state().keyCount()))
-                .isEqualTo(keys);
+                .isEqualTo(KEYS);
     }
 
     @Test
@@ -115,11 +128,7 @@ final class DamagedDataTest {
         cluster.start(victim);
         grant("later-");
         cluster.stop(victim);
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(early.getParent(), "log_*")) {
-            for (Path file : files) {
-                Files.delete(file);
-            }
-        }
+        delete(early.resolveSibling("."), "log_*");
         Files.write(early, earlyEntries);
 
         cluster.start(victim);
