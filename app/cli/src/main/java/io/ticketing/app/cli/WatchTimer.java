@@ -1,5 +1,6 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.state.Link;
 import io.ticketing.app.state.Nodes;
 import java.util.concurrent.TimeUnit;
 
@@ -37,7 +38,7 @@ final class WatchTimer {
 
     /** To be asked some times a second. */
     boolean isOver(Nodes nodes, long nowNanos) {
-        hasSeen |= nodes.link().isLive();
+        hasSeen |= nodes.link().isLive() || nodes.link() instanceof Link.NoLeader;
         if (nowNanos - startNanos < 0
                 && (nodes.link().isLive() || LinkProblem.of(nodes).isPresent())) {
             startNanos = nowNanos;
