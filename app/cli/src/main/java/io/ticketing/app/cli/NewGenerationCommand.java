@@ -75,15 +75,13 @@ abstract class NewGenerationCommand extends BaseCommand {
 
     /** Says where it writes and what is lost, and asks unless told not to. */
     final boolean isConfirmed(ClusterConfig node, NewGeneration generation, String loss) {
-        words().line("Written to: " + node.dataDirectory()
-                + ", which must be the data directory that the node starts with.");
+        words().line("Data directory: " + node.dataDirectory() + ". The node must start with the same.");
         words().line("Lost: " + loss);
         words().line("Other nodes that have data must be stopped, and emptied before they start again.");
         if (!generation.unheard().isEmpty()) {
-            warn(
-                    "Something listens at the slots " + generation.unheard()
-                            + " and does not answer. Nodes that run there would"
-                            + " be ended for good, with their locks. Give this command the nodes' TLS settings and fingerprint.");
+            warn("Something listens at the slots " + generation.unheard() + " and does not answer."
+                    + " Nodes that run there would be ended for good, with their locks."
+                    + " Give this command the nodes' TLS settings and fingerprint.");
         }
         if (!yes) {
             errors().line("Type yes to go on:");

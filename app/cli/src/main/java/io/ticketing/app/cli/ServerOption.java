@@ -138,9 +138,9 @@ final class ServerOption extends CommandPart {
 
     private void checkWritable(Safeguards safeguards) {
         if (safeguards.readOnly()) {
-            throw wrong(
-                    target().clientText()
-                            + " is marked as read-only: nothing is sent to it. Take the mark away in the console first, from each saved server that has one of its nodes.");
+            throw wrong(target().clientText()
+                    + " is marked as read-only: nothing is sent to it."
+                    + " Take the mark away in the console first, from each saved server that has one of its nodes.");
         }
     }
 

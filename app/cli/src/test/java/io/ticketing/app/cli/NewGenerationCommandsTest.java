@@ -149,7 +149,7 @@ final class NewGenerationCommandsTest {
         directory = directory.resolve("nodes/first");
         answer("no\n");
 
-        assertThat(members("found").endedWith(8).out()).contains("Written to: " + directory);
+        assertThat(members("found").endedWith(8).out()).contains("Data directory: " + directory);
 
         for (Path made : List.of(
                 directory.resolve("node.lock"),
