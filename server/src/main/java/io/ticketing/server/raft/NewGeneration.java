@@ -38,15 +38,15 @@ public final class NewGeneration implements AutoCloseable {
     private final ClusterConfig cluster;
     private final DataDirectory directory;
     private final Replica replica = new Replica();
-    /** Of the data directory, or of the folder that it is made in. */
-    private final UserPrincipal owner;
+    /** The data directory, or the folder that it is made in. */
+    private final Path ownersFolder;
 
     private List<Integer> unheard = List.of();
     private long term;
 
-    private NewGeneration(ClusterConfig cluster, UserPrincipal owner) throws IOException {
+    private NewGeneration(ClusterConfig cluster, Path ownersFolder) throws IOException {
         this.cluster = cluster;
-        this.owner = owner;
+        this.ownersFolder = ownersFolder;
         this.directory = DataDirectory.open(cluster);
     }
 
@@ -74,7 +74,7 @@ public final class NewGeneration implements AutoCloseable {
         for (; Files.notExists(there) && there.getParent() != null; there = there.getParent()) {
             made.add(there);
         }
-        NewGeneration generation = new NewGeneration(cluster, Files.getOwner(there));
+        NewGeneration generation = new NewGeneration(cluster, there);
         try {
             generation.giveToOwner(made);
             generation.read(fromOwnData);
@@ -210,7 +210,11 @@ public final class NewGeneration implements AutoCloseable {
 
     /** An operator does this as root, and the node runs as a user of its own. */
     private void giveToOwner(List<Path> files) throws IOException {
-        if (!ROOT.equals(System.getProperty("user.name")) || owner.getName().equals(ROOT)) {
+        if (!ROOT.equals(System.getProperty("user.name"))) {
+            return;
+        }
+        UserPrincipal owner = Files.getOwner(ownersFolder);
+        if (owner.getName().equals(ROOT)) {
             return;
         }
         for (Path file : files) {
