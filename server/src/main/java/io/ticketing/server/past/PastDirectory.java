@@ -214,11 +214,7 @@ public final class PastDirectory {
     private void makeRoom(int bytes) throws IOException {
         long lackingBytes = RESERVE_BYTES + bytes - freeBytes.applyAsLong(path);
         if (lackingBytes > 0) {
-            if (!hasDeletedInVain
-                    && lackingBytes
-                            <= finished().stream()
-                                    .mapToLong(file -> file.getValue().bytes())
-                                    .sum()) {
+            if (!hasDeletedInVain && lackingBytes <= finishedBytes()) {
                 hasDeletedInVain = true;
                 deleteFinished(lackingBytes);
             }
@@ -246,6 +242,10 @@ public final class PastDirectory {
                 delete(file.getKey());
             }
         }
+    }
+
+    private long finishedBytes() {
+        return finished().stream().mapToLong(file -> file.getValue().bytes()).sum();
     }
 
     /** In the order in which they give way: those that nobody can read, then the oldest. */

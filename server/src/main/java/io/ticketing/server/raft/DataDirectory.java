@@ -37,9 +37,9 @@ public final class DataDirectory implements AutoCloseable {
      */
     public static DataDirectory open(ClusterConfig cluster) throws IOException {
         Path directory = cluster.dataDirectory();
-        Optional<Path> former = formerOf(cluster);
-        if (former.isPresent()) {
-            throw new IOException(renamedWords(former.get(), directory));
+        Optional<String> renamed = whyRenamed(cluster);
+        if (renamed.isPresent()) {
+            throw new IOException(renamed.get());
         }
         try {
             Files.createDirectories(directory);
@@ -69,7 +69,7 @@ public final class DataDirectory implements AutoCloseable {
     /** Why {@link #open} would fail, or empty. Makes nothing, and lets go at once of what it locks. */
     public static Optional<String> problemOf(ClusterConfig cluster) {
         Path directory = cluster.dataDirectory();
-        Optional<String> renamed = formerOf(cluster).map(former -> renamedWords(former, directory));
+        Optional<String> renamed = whyRenamed(cluster);
         if (renamed.isPresent()) {
             return renamed;
         }
@@ -126,10 +126,12 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    private static String renamedWords(Path former, Path directory) {
-        return "This node's data are in " + former + ", and with its new address it would start without them in "
-                + directory
-                + ". Rename the first to the second; but if it is a backup, or of a cluster that has ended, move it elsewhere.";
+    private static Optional<String> whyRenamed(ClusterConfig cluster) {
+        return formerOf(cluster)
+                .map(former -> "This node's data are in " + former
+                        + ", and with its new address it would start without them in " + cluster.dataDirectory()
+                        + ". Rename the first to the second;"
+                        + " but if it is a backup, or of a cluster that has ended, move it elsewhere.");
     }
 
     private static boolean canBeMade(Path directory) {

@@ -65,8 +65,7 @@ public record Profiles(@JsonValue List<Profile> all) {
      * empty if none has.
      */
     public Optional<Profile> known(List<HostPort> named) {
-        List<Profile> sharing =
-                all.stream().filter(profile -> profile.hasAnyOf(named)).toList();
+        List<Profile> sharing = sharing(named);
         return smallestWith(named, sharing)
                 .or(() -> sharing.stream().findFirst())
                 .map(profile -> profile.at(named).asCarefulAs(sharing));
@@ -74,17 +73,18 @@ public record Profiles(@JsonValue List<Profile> all) {
 
     /** Of all saved servers that have one of these client addresses. */
     public Safeguards safeguardsOf(List<HostPort> addresses) {
-        return all.stream()
-                .filter(profile -> profile.hasAnyOf(addresses))
+        return sharing(addresses).stream()
                 .map(profile -> profile.marks().safeguards())
                 .reduce(Safeguards.USUAL, Safeguards::and);
     }
 
     /** This one with the safeguards of all that share an address with it. */
     public Profile withAllMarks(Profile profile) {
-        List<HostPort> addresses = profile.clients();
-        return profile.asCarefulAs(
-                all.stream().filter(other -> other.hasAnyOf(addresses)).toList());
+        return profile.asCarefulAs(sharing(profile.clients()));
+    }
+
+    private List<Profile> sharing(List<HostPort> addresses) {
+        return all.stream().filter(profile -> profile.hasAnyOf(addresses)).toList();
     }
 
     /** What these addresses lead to: what is {@linkplain #known known} of them, under its saved name, or they themselves. */
