@@ -1,5 +1,6 @@
 <configuration>
-  <appender name="out" class="ch.qos.logback.core.ConsoleAppender">
+  <!-- Named as LogSetup names it, so that it stays at warnings while a test has the log file open. -->
+  <appender name="err" class="ch.qos.logback.core.ConsoleAppender">
     <encoder>
       <pattern>%d{HH:mm:ss.SSS} %-5level %logger{0} %msg%n</pattern>
     </encoder>
@@ -7,6 +8,6 @@
   <!-- A node that is down makes Ratis warn without end; what matters of it is told in our own lines. -->
   <logger name="org.apache.ratis" level="OFF"/>
   <root level="WARN">
-    <appender-ref ref="out"/>
+    <appender-ref ref="err"/>
   </root>
 </configuration>
