@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -82,6 +83,24 @@ final class FilterOption extends CommandPart {
         }
         return new ObserverSubscription(
                 prefix(), contended, expired, filter.isEmpty() ? first : 0, sort.order, Set.of(), events, false, 1_000);
+    }
+
+    /** For output that is no table of keys at one moment: says which of the given options need one. */
+    void warnWithoutTable(String printed) {
+        warnIfGiven(printed, "--contended", "--expired");
+        warnWithoutOrder(printed);
+    }
+
+    /** For output that has an order and a length of its own. */
+    void warnWithoutOrder(String printed) {
+        warnIfGiven(printed, "--first", "--sort");
+    }
+
+    private void warnIfGiven(String printed, String... options) {
+        Stream.of(options)
+                .filter(this::isGiven)
+                .forEach(option ->
+                        warn(option + " has no effect on " + printed + ". Choose keys with --prefix or --filter."));
     }
 
     /** Those that pass, in their order. */

@@ -146,6 +146,7 @@ final class ReplayCommand extends BaseCommand {
     }
 
     private void compareWholes(Comparison comparison) {
+        filter.warnWithoutTable("a comparison without --at");
         Stream.of(comparison.first(), comparison.second())
                 .filter(totals -> totals.leftOut() > 0)
                 .forEach(totals -> warn(totals.file() + " has more than " + RecordingTotals.MOST_KEYS
@@ -161,6 +162,7 @@ final class ReplayCommand extends BaseCommand {
     }
 
     private void compareKeys(Comparison comparison, long offsetNanos) {
+        filter.warnWithoutOrder("a comparison");
         comparison.blindAfter(offsetNanos).forEach(this::warnOfUnseen);
         AlignedMoment then = comparison.after(offsetNanos);
         List<KeyPair> keys = then.keys().stream()
@@ -181,6 +183,7 @@ final class ReplayCommand extends BaseCommand {
     }
 
     private void events(Recording recording) {
+        filter.warnWithoutTable("events");
         long beganNanos = System.nanoTime();
         Printer out = new Printer(out(), json);
         CsvPrinter table = new CsvPrinter(out(), names);

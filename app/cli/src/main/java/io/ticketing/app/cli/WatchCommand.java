@@ -77,6 +77,7 @@ final class WatchCommand extends BaseCommand {
     }
 
     private EventPrinter eventPrinter(ObservedTable observed) {
+        filter.warnWithoutTable("events");
         Names names = server.names();
         Optional<CsvPrinter> table = csv ? Optional.of(new CsvPrinter(out(), names)) : Optional.empty();
         return new EventPrinter(observed, filter.checkedKeys(), new Printer(out(), json), table, names, errors());
@@ -86,8 +87,8 @@ final class WatchCommand extends BaseCommand {
         if (events || csv) {
             throw wrong("--events and --csv print events, --fail-if alarms. Give one of them.");
         }
+        filter.warnWithoutTable("alarms");
         ThresholdMonitor monitor = new ThresholdMonitor(filter.checkedKeys());
-
         FailIf judge = new FailIf(
                 thresholds,
                 monitor,

@@ -62,6 +62,19 @@ class ReplayCommandTest {
         assertThat(replay(line)).isZero();
         assertThat(Stream.of("calm", "crowded", "overdue").filter(out.toString()::contains))
                 .containsExactly(key);
+        assertThat(err.toString()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "full.rec --contended, --contended has no effect on events",
+        "full.rec --first 1, --first has no effect on events",
+        "full.rec --compare empty.rec --expired, --expired has no effect on a comparison without --at",
+        "full.rec --compare empty.rec --at +5 --sort waiters, --sort has no effect on a comparison"
+    })
+    void anOptionWithoutEffectIsNamed(String line, String warning) {
+        assertThat(replay(line)).isZero();
+        assertThat(err.toString()).contains(warning).hasLineCount(1);
     }
 
     @Test

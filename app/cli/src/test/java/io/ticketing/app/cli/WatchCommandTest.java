@@ -96,4 +96,11 @@ class WatchCommandTest {
         assertThat(watch("--fail-if", "node-down", "--events")).isEqualTo(2);
         assertThat(err.toString()).contains("Give one of them.");
     }
+
+    @Test
+    void anOptionOfTheTableIsNamedAsWithoutEffectOnLines() {
+        String nobody = TestPorts.next().toString();
+        run(nobody, nobody, "--contended", "--seconds", "1");
+        assertThat(err.toString()).contains("--contended has no effect on events");
+    }
 }
