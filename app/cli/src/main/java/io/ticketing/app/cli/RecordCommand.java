@@ -9,6 +9,7 @@ import io.ticketing.observer.ObserverSignal;
 import io.ticketing.protocol.HostPort;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -66,7 +67,9 @@ final class RecordCommand extends BaseCommand {
         }
         Target target = server.observedTarget();
         try (DeferredShutdown _ = DeferredShutdown.telling(() -> isStopped = true)) {
-            ExitCode code = recordInto(begin(), target);
+            Recorder begun = begin();
+            warnOfOlderHalf();
+            ExitCode code = recordInto(begun, target);
             if (isStopped) {
                 // A stop that was asked for is a success, and not 128 + the signal.
                 Runtime.getRuntime().halt(code.number());
@@ -83,6 +86,14 @@ final class RecordCommand extends BaseCommand {
         } catch (IOException failed) {
             throw wrong(file + " cannot be written: " + AppProblem.ofWriting(failed)
                     + ". Make room, or name another place.");
+        }
+    }
+
+    /** No refusal: a script that removes only FILE before each run counts on it. */
+    private void warnOfOlderHalf() {
+        Path older = Recorder.olderHalfOf(file);
+        if (Files.exists(older)) {
+            warn(older + " is no part of this recording, and is replaced at half of --limit. Move it to keep it.");
         }
     }
 

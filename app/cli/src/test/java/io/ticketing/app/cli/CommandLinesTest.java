@@ -122,6 +122,17 @@ class CommandLinesTest {
     }
 
     @Test
+    void aRecordingSaysWhichEarlierFileItWillReplace(@TempDir Path recordings) throws IOException {
+        Path older = Files.writeString(recordings.resolve("monday.rec.1"), "of last week");
+        leaveClosedPorts();
+
+        onServer("record", "--seconds", "1", recordings.resolve("monday.rec").toString());
+
+        assertThat(err.toString()).contains(older + " is no part of this recording");
+        assertThat(older).hasContent("of last week");
+    }
+
+    @Test
     void aServerThatIsNotThereIsNoConnection() {
         leaveClosedPorts();
 

@@ -74,6 +74,11 @@ public final class Recorder implements AutoCloseable {
         var _ = file();
     }
 
+    /** The name that a recording's file gets when it is full. */
+    public static Path olderHalfOf(Path path) {
+        return path.resolveSibling(path.getFileName() + ".1");
+    }
+
     private Appender file() throws IOException {
         Appender open = file;
         if (open == null) {
@@ -86,7 +91,7 @@ public final class Recorder implements AutoCloseable {
 
     private void standAside() throws IOException {
         if (!isAside) {
-            Files.move(path, path.resolveSibling(path.getFileName() + ".1"), StandardCopyOption.REPLACE_EXISTING);
+            Files.move(path, olderHalfOf(path), StandardCopyOption.REPLACE_EXISTING);
             isAside = true;
             writtenAside = written;
             written = 0;
