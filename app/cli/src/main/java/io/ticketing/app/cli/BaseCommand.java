@@ -11,7 +11,17 @@ abstract class BaseCommand extends CommandPart implements Callable<Integer> {
 
     @Override
     public final Integer call() throws InterruptedException {
-        return run().number();
+        try {
+            return run().number();
+        } catch (OutOfMemoryError full) {
+            // What filled the heap is garbage by now.
+            return fail(
+                            ExitCode.BROKEN,
+                            "The command has run out of memory (" + full.getMessage() + ") with a heap of "
+                                    + (Runtime.getRuntime().maxMemory() >> 20)
+                                    + " MiB. Give Java more, as with JAVA_TOOL_OPTIONS=-Xmx2g.")
+                    .number();
+        }
     }
 
     final TokenOption environmentTokens() {

@@ -22,7 +22,7 @@ public enum ExitCode {
     DECLINED(8),
     /** The command that ran while the lock was held did not end with 0. */
     COMMAND_FAILED(9),
-    /** A node of a cluster had to stop: its log cannot be read or written any more. */
+    /** Out of memory, or a node of a cluster had to stop: its log cannot be read or written any more. */
     BROKEN(10),
     /** A drill or a check found what no lock service may do. */
     VIOLATED(11),

@@ -12,15 +12,18 @@ import io.ticketing.protocol.KeySet;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -187,5 +190,21 @@ class HistoryCommandTest {
     void aMissingFileIsNamed() {
         assertThat(check()).isEqualTo(ExitCode.USAGE.number());
         assertThat(err.toString()).contains("history.jsonl does not exist");
+    }
+
+    @Test
+    @Tag("slow")
+    void aHistoryBeyondTheHeapEndsWithASentence() throws Exception {
+        record(Collections.nCopies(300_000, new Outcome.Busy()).toArray(Outcome[]::new));
+        ProcessBuilder command = TicketingProcess.of("history", "check", file().toString());
+        command.environment().put("JAVA_TOOL_OPTIONS", "-Xmx24m");
+
+        Process process = command.start();
+
+        assertThat(process.getErrorStream())
+                .asString(StandardCharsets.UTF_8)
+                .contains("ticketing: The command has run out of memory", "-Xmx2g")
+                .doesNotContain("\tat ");
+        assertThat(process.waitFor()).isEqualTo(ExitCode.BROKEN.number());
     }
 }
