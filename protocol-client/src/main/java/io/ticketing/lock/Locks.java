@@ -49,11 +49,14 @@ public final class Locks implements AutoCloseable {
     }
 
     /**
-     * With these options. Returns at once, and keeps connecting until it is closed or rejected. The options' listener runs on the
-     * thread that does all the work: it must not call what waits for the server, {@link #close} included.
+     * With these options. Returns at once, and keeps connecting until it is closed or rejected. The options' listener is told
+     * in order on a thread of its own, so it may acquire and {@link #close}; while it blocks, the last 64 changes are kept for it.
      */
     public static Locks connect(ClientOptions options) {
-        return new Locks(NettyTicketingClient.open(options), new SystemScheduler());
+        return new Locks(
+                NettyTicketingClient.open(
+                        options.withOnConnection(new ConnectionListenerThread(options.onConnection()))),
+                new SystemScheduler());
     }
 
     /**

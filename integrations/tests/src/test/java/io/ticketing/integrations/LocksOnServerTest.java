@@ -4,6 +4,8 @@ import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ticketing.client.ClientOptions;
+import io.ticketing.client.ConnectionState;
 import io.ticketing.lock.HeldLock;
 import io.ticketing.lock.LockException;
 import io.ticketing.lock.Locks;
@@ -12,6 +14,7 @@ import io.ticketing.protocol.WireVersion;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -130,6 +133,30 @@ class LocksOnServerTest {
         var _ = locks.acquire("released", LONG, LONG).closeAsync();
         locks.close();
         assertThatThrownBy(waiting::get).hasCauseInstanceOf(LockException.class).hasMessageContaining("closed");
+        assertThat(server.keyCount()).isOne();
+    }
+
+    @Test
+    void theListenerOfTheConnectionMayAcquireReleaseAndClose() throws Exception {
+        CompletableFuture<Locks> connecting = new CompletableFuture<>();
+        CompletableFuture<ConnectionState> closed = new CompletableFuture<>();
+        ClientOptions options = ClientOptions.to(server.address(WireVersion.V0_3))
+                .withOnConnection(state -> {
+                    if (state instanceof ConnectionState.Connected) {
+                        try (Locks locks = connecting.join()) {
+                            var _ = locks.tryAcquire("kept", LONG);
+                            var _ = locks.tryAcquire("released", LONG)
+                                    .orElseThrow()
+                                    .closeAsync();
+                        }
+                    } else if (state instanceof ConnectionState.Closed) {
+                        closed.complete(state);
+                    }
+                });
+
+        connecting.complete(Locks.connect(options));
+
+        closed.get();
         assertThat(server.keyCount()).isOne();
     }
 }
