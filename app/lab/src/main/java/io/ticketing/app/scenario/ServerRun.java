@@ -247,16 +247,26 @@ public final class ServerRun implements AutoCloseable {
         }
     }
 
-    /** Ends what still waits, and gives back every lock that was got and not released. */
+    /** Gives back every lock that was got and not released, and those that waiters get thereby. */
     @Override
     public void close() {
         try (TicketingClient cleaner = connect.apply("cleaner")) {
+            // A waiter that left first could be granted its key all the same: the server need not notice that before
+            // the release.
+            do {
+                giveBack(cleaner);
+            } while (!open.isEmpty() && !collect(1).isEmpty());
+        } catch (InterruptedException hurried) {
+            Thread.currentThread().interrupt();
+        } finally {
             clients.values().forEach(TicketingClient::close);
-            told.forEach(this::note);
-            for (Held lock : held) {
-                cleaner.release(new ReleaseRequest(own(lock.keys()), lock.token()))
-                        .join();
-            }
         }
+    }
+
+    private void giveBack(TicketingClient cleaner) {
+        for (Held lock : held) {
+            cleaner.release(new ReleaseRequest(own(lock.keys()), lock.token())).join();
+        }
+        held.clear();
     }
 }
