@@ -22,12 +22,14 @@ import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
+import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -39,6 +41,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** What clients see of a cluster while its nodes come and go. */
 final class ThreeNodesTest {
     private static final int LEASE_SECONDS = 200;
+    private static final Duration ONE_TRY = Duration.ofSeconds(15);
     private static final int WAIT_SECONDS = 60;
 
     @TempDir
@@ -96,12 +99,12 @@ final class ThreeNodesTest {
             try (ObserverClient _ = observeHolder("stock", holder)) {
                 await().atMost(TestCluster.PATIENCE).until(() -> holder.get() != null);
                 assertThat(holder).hasValueMatching(seen -> seen.presence() == ObservedHolder.Presence.NOT_SEEN);
-                assertThat(granted(acquire(client, "other", WAIT_SECONDS))).isGreaterThan(token);
-                await().atMost(TestCluster.PATIENCE).untilAsserted(() -> assertThat(holder)
-                        .hasValueMatching(seen -> seen.presence() == ObservedHolder.Presence.CONNECTED
-                                && seen.address().startsWith("127.0.0.1:")));
             }
-            assertThat(acquire(client, "stock", 0)).isEqualTo(new AcquireOutcome.TimedOut());
+            // On a busy machine the leader may change once more, and the next has to be asked and watched.
+            await().atMost(TestCluster.PATIENCE)
+                    .ignoreException(ConditionTimeoutException.class)
+                    .untilAsserted(() -> isFoundByAnAcquire(client, "stock", token));
+            await().until(() -> acquire(client, "stock", 0), new AcquireOutcome.TimedOut()::equals);
             assertThat(release(client, "stock", token)).isEqualTo(new ReleaseOutcome.Released());
         }
     }
@@ -179,6 +182,18 @@ final class ThreeNodesTest {
         StartOutcome second = TicketingServer.start(cluster.onFreePorts(0));
         assertThat(second).isInstanceOfSatisfying(StartOutcome.Failed.class, failed -> assertThat(failed.problem())
                 .contains("is in use by another process"));
+    }
+
+    private void isFoundByAnAcquire(TicketingClient client, String heldKey, long heldToken) {
+        AtomicReference<ObservedHolder> holder = new AtomicReference<>();
+        try (ObserverClient _ = observeHolder(heldKey, holder)) {
+            await().atMost(ONE_TRY).until(() -> holder.get() != null);
+            assertThat(granted(acquire(client, "other-" + owners.next(), WAIT_SECONDS)))
+                    .isGreaterThan(heldToken);
+            await().atMost(ONE_TRY).untilAsserted(() -> assertThat(holder)
+                    .hasValueMatching(seen -> seen.presence() == ObservedHolder.Presence.CONNECTED
+                            && seen.address().startsWith("127.0.0.1:")));
+        }
     }
 
     private ObserverClient observeHolder(String key, AtomicReference<ObservedHolder> holder) {

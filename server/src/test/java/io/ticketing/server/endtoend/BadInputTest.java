@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -309,10 +310,12 @@ class BadInputTest {
     /** Asks for replies without reading them, until both sockets are full and the server reads no more. */
     private CompletableFuture<Void> pourUntilNothingGoesOutAnyMore(RawSocket deaf) {
         byte[] thousand = repeat(release(7, "nobody"), 1_000);
+        AtomicLong said = new AtomicLong();
         CompletableFuture<Void> pouring = CompletableFuture.runAsync(() -> {
             try {
                 for (int i = 0; i < 100_000; i++) {
                     deaf.say(thousand);
+                    said.addAndGet(1_000);
                 }
             } catch (IOException _) {
                 // reset by the test
@@ -321,8 +324,11 @@ class BadInputTest {
         long[] seen = {0};
         await().pollInterval(Duration.ofMillis(300)).until(() -> {
             long before = seen[0];
+            boolean hasUnread = said.get() > before;
+            // With this answer the server has looked at its sockets: it did not just stand still.
+            bystander.exchange(acquire(0, 600, 5, "mine"), timedOut(5, "mine"));
             seen[0] = server.count(MatrixRow.R4);
-            return seen[0] == before && before > 0;
+            return hasUnread && seen[0] == before && before > 0;
         });
         return pouring;
     }

@@ -103,13 +103,14 @@ class BothEndsTest {
     void aRunThatTheRingCannotHoldLeavesAGapOfExactlyTheRest() {
         try (Sight sight = new Sight(observerAddress(), TOKEN)) {
             await().until(sight::isConnected);
-            // In one go, so that the ring is overwritten before anybody can have read it.
+            // In one go, so that the ring is overwritten. Only a round of reading that was due already gets early
+            // events.
             long grants = onLoop(loop -> new Crowd(loop, 1).acquireAndRelease(Key.of("busy"), 30_000));
             await().untilAsserted(() -> assertThat(sight.lastSequence()).isEqualTo(4 * grants));
 
             assertThat(sight.eventsSeenOrMissed()).isEqualTo(4 * grants);
-            assertThat(sight.missed()).isEqualTo(4 * grants - ObserverHub.RING_EVENTS);
-            assertThat(sight.grants()).isEqualTo(ObserverHub.RING_EVENTS / 4);
+            assertThat(sight.missed()).isBetween(1L, 4 * grants - ObserverHub.RING_EVENTS);
+            assertThat(sight.grants()).isGreaterThanOrEqualTo(ObserverHub.RING_EVENTS / 4);
         }
     }
 

@@ -70,7 +70,7 @@ class ObserverEndToEndTest {
 
     @Test
     void aHeldKeyItsHolderAndItsQueueAreSeen() {
-        long token = acquire(client, 1, 0);
+        long token = acquire(client, 1, 60);
         var waiting = other.acquire(new AcquireRequest(KeySet.of(KEY), 30, 30, 2));
         try (Eye eye = new Eye(observerAddress(), ObserverSubscription.EVERYTHING.withQueuesOf(Set.of(KEY)))) {
             await().untilAsserted(() -> {
@@ -123,7 +123,7 @@ class ObserverEndToEndTest {
                 ClientToken.NONE));
         try (TicketingServer _ = ((StartOutcome.Started) outcome).server();
                 NettyTicketingClient first = NettyTicketingClient.open(ClientOptions.to(clients))) {
-            acquire(first, 1, 0);
+            acquire(first, 1, 60);
             try (Eye eye = new Eye(observers, ObserverSubscription.EVERYTHING)) {
                 await().until(() -> !eye.keys.isEmpty());
                 return OwnerSeries.of(eye.holder().owner());
@@ -133,7 +133,7 @@ class ObserverEndToEndTest {
 
     @Test
     void aCutObserverComesBackToAFullSnapshotWithoutDoubledRows() {
-        acquire(client, 1, 0);
+        acquire(client, 1, 60);
         try (Eye eye = new Eye(observerAddress(), ObserverSubscription.EVERYTHING)) {
             await().until(() -> eye.snapshots == 1);
             server.close();

@@ -1,6 +1,7 @@
 package io.ticketing.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.intent.Sandbox;
 import io.ticketing.app.localcluster.FreePorts;
@@ -55,8 +56,12 @@ class DemoCommandTest {
             assertThat(sandbox.start(false)).isInstanceOf(Sandbox.Start.Running.class);
             String wire04 = announced.getFirst().replaceFirst(".*wire 0.4 on (\\S+)\\. .*", "$1");
 
-            assertThat(run("acquire mine --lease 200 --server " + wire04)).isZero();
-            assertThat(run("acquire mine --server 127.0.0.1:" + port)).isEqualTo(3);
+            assertThat(run("acquire mine --wait 60 --lease 200 --server " + wire04))
+                    .isZero();
+            int ended = await().until(
+                            () -> run("acquire mine --server 127.0.0.1:" + port),
+                            code -> code != ExitCode.NO_CONNECTION.number());
+            assertThat(ended).isEqualTo(ExitCode.TIMED_OUT.number());
         }
     }
 
@@ -73,7 +78,8 @@ class DemoCommandTest {
                     .singleElement()
                     .asString()
                     .contains("port " + port + " or " + (port + 100) + " is taken", "--server " + target.client());
-            assertThat(run("acquire mine --server " + target.client())).isZero();
+            assertThat(run("acquire mine --wait 60 --lease 200 --server " + target.client()))
+                    .isZero();
             assertThat(run(announced.getFirst().replaceFirst(".*Try: ticketing ", "")))
                     .isZero();
             assertThat(out.toString()).containsPattern("mine +held");

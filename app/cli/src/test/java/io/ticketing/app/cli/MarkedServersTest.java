@@ -141,7 +141,7 @@ class MarkedServersTest {
         edit("\"version\" : ", "\"version\" : 9");
         edit("NONE", "SOMETHING_NEW");
 
-        assertThat(run("acquire", "k")).isEqualTo(exitCode);
+        assertThat(run("acquire", "k", "--wait", "60")).isEqualTo(exitCode);
         assertThat(said.toString().contains("marked as read-only")).isEqualTo(readOnly);
     }
 

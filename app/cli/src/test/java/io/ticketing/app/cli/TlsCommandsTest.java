@@ -87,7 +87,7 @@ class TlsCommandsTest {
                 "--tls-ca=" + ca,
                 "--server=" + server.addresses().getFirst().address(),
                 "--observer=" + server.observerAddress().orElseThrow())) {
-            await().until(() -> run("acquire", "seen:" + UUID.randomUUID(), "--tls-ca", ca) == 0
+            await().until(() -> run("acquire", "seen:" + UUID.randomUUID(), "--wait", "60", "--tls-ca", ca) == 0
                     && watch.out().contains("seen"));
         }
         assertThat(err.toString()).isEmpty();

@@ -67,11 +67,12 @@ class TokenFilesTest {
         assertThat(onServer("acquire", "k", "--wait", "60")).isZero();
         assertThat(onServer("keys")).isZero();
         assertThat(out.toString()).contains("held");
-        assertThat(onServer("watch", "--events", "--seconds", "1")).isZero();
         assertThat(onServer("release", "k", "1")).isZero();
         assertThat(onServer("acquire", "k", "--wait", "60")).isZero();
         assertThat(onServer("force-release", "k", "--yes", "--token", "2")).isZero();
         assertThat(err.toString()).isEmpty();
+        // Last, since on a busy machine it may say that the server is silent.
+        assertThat(onServer("watch", "--events", "--seconds", "1")).isZero();
         assertNoSecretShows();
     }
 

@@ -189,8 +189,14 @@ final class LocalClusterTest {
                 .withAddresses(plan.clients(wire))
                 .withIdentity(wire == WireVersion.V0_4 ? Optional.of(plan.fingerprint()) : Optional.empty());
         try (TicketingClient client = NettyTicketingClient.open(options)) {
-            AcquireOutcome outcome = client.acquire(new AcquireRequest(KeySet.of(Key.of(key)), 120, 200, 7))
-                    .join();
+            // A leader that stalls is voted out. What it had been asked is then unknown, and may hold its key.
+            AtomicInteger tries = new AtomicInteger();
+            AcquireOutcome outcome = await().atMost(PATIENCE)
+                    .until(
+                            () -> client.acquire(new AcquireRequest(
+                                            KeySet.of(Key.of(key + tries.incrementAndGet())), 120, 200, 7))
+                                    .join(),
+                            told -> !(told instanceof AcquireOutcome.Unknown));
             assertThat(outcome).isInstanceOf(AcquireOutcome.Granted.class);
             return ((AcquireOutcome.Granted) outcome).fencingToken();
         }

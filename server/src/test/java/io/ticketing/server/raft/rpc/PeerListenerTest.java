@@ -28,6 +28,10 @@ class PeerListenerTest {
 
     @BeforeEach
     void open() throws IOException {
+        open(60_000);
+    }
+
+    private void open(int longestSilenceMillis) throws IOException {
         address = new InetSocketAddress(
                 InetAddress.getLoopbackAddress(), TestPorts.next().port());
         listener = new PeerListener(
@@ -35,7 +39,7 @@ class PeerListenerTest {
                 new PeerSecurity.None(),
                 new RpcHandler(unused(RaftServer.class), unused(PeerRules.class)),
                 (_, why) -> refusals.add(why),
-                100,
+                longestSilenceMillis,
                 this::newThread);
         listener.open();
     }
@@ -62,9 +66,13 @@ class PeerListenerTest {
 
     @Test
     void whoSpeaksSomethingElseIsTurnedAwayAndWhoIsSilentOrLeavesIsNot() throws IOException {
+        listener.close();
+        open(100);
         try (Socket silent = connected()) {
             assertThat(silent.getInputStream().read()).isEqualTo(-1);
         }
+        listener.close();
+        open(60_000);
         connected().close();
         try (Socket browser = connected()) {
             browser.getOutputStream().write("GET / HTTP/1.1".getBytes(StandardCharsets.US_ASCII));

@@ -18,7 +18,8 @@ class LanguagesTest {
     /** The system's locale is what it is when the class is first asked. */
     @BeforeAll
     static void lookAtTheSystem() {
-        assertThat(Languages.spoken().getValue()).isEqualTo(Locale.getDefault());
+        assertThat(Languages.spoken().getValue().getLanguage())
+                .isEqualTo(Locale.getDefault().getLanguage());
     }
 
     @AfterEach

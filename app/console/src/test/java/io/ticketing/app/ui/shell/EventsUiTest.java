@@ -90,6 +90,6 @@ class EventsUiTest {
     }
 
     private static Bounds onScreen(Node node) {
-        return node.localToScreen(node.getBoundsInLocal());
+        return UiRobot.onFx(() -> node.localToScreen(node.getBoundsInLocal()));
     }
 }

@@ -91,7 +91,6 @@ class LongNumbersUiTest {
         asyncFx(() -> console.window.say(notice)).get();
         Node bar = robot.lookup(".notification-bar").query();
         await().until(asked(() -> showsNumber(bar)));
-        Screenshots.take("notice-long", bar);
         assertThat(asyncFx(bar::getLayoutBounds).get().getWidth()).isLessThan(console.scene.getWidth());
     }
 

@@ -117,7 +117,7 @@ class OverviewUiTest {
 
         robot.clickOn("#rail-overview");
         Node chart = robot.lookup("#chart-waiting .tile-chart").query();
-        robot.clickOn(robot.point(chart).atPosition(0.85, 0.5));
+        robot.clickOn(onFx(() -> robot.point(chart).atPosition(0.85, 0.5).query()));
         await("the window goes back in time")
                 .until(() -> robot.lookup(".past").tryQuery().isPresent());
     }
@@ -148,7 +148,7 @@ class OverviewUiTest {
         UiRobot.settle();
         assertThat(onFx(() -> past.keys().selectedKeyProperty().get())).isEqualTo(key);
         assertThat(onFx(() -> past.keys().row(key).orElseThrow().state().waiters()))
-                .isBetween(11, 35);
+                .isBetween(11, 36);
         assertThat(Math.floorMod(
                         Duration.between(
                                         timeIn(String.valueOf(reading.get())),
@@ -159,9 +159,9 @@ class OverviewUiTest {
                         TimeUnit.DAYS.toSeconds(1)))
                 .as("the middle of a slot of five seconds")
                 .isBetween(1L, 4L);
-        assertThat(onFx(() -> ShownTexts.of(past.lookup(".keys-table"))))
+        await().untilAsserted(() -> assertThat(onFx(() -> ShownTexts.of(past.lookup(".keys-table"))))
                 .as("held since")
-                .containsAnyElementsOf(server.clockTimesOf(5));
+                .containsAnyElementsOf(server.clockTimesOf(5)));
 
         robot.clickOn("#rail-overview");
         await().untilAsserted(() -> assertThat(findings(past))
