@@ -14,6 +14,8 @@ import io.ticketing.app.ui.shell.ConsoleWindow;
 import io.ticketing.protocol.Key;
 import java.util.Objects;
 import java.util.Optional;
+import javafx.event.EventHandler;
+import javafx.event.WeakEventHandler;
 import javafx.scene.Scene;
 import javafx.stage.Stage;
 import javafx.stage.WindowEvent;
@@ -27,6 +29,9 @@ public final class PastScene implements PastViewModel.Display {
     private final Stage stage;
     private final ReplayWindow windows;
     private final PastViewModel model = new PastViewModel(this, FxBridge::later);
+    /** The stage holds it weakly: it may outlast this console. */
+    private final EventHandler<WindowEvent> onHiding = _ -> model.returnToNow();
+
     private @Nullable Scene present;
     private Runnable closePast = () -> {};
 
@@ -34,7 +39,7 @@ public final class PastScene implements PastViewModel.Display {
     public PastScene(Stage stage, ReplayWindow windows) {
         this.stage = stage;
         this.windows = windows;
-        stage.addEventHandler(WindowEvent.WINDOW_HIDING, _ -> model.returnToNow());
+        stage.addEventHandler(WindowEvent.WINDOW_HIDING, new WeakEventHandler<>(onHiding));
     }
 
     /** What moves it. */

@@ -2,6 +2,7 @@ package io.ticketing.app.ui.shell;
 
 import static org.awaitility.Awaitility.await;
 
+import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -22,9 +23,13 @@ import javafx.stage.Stage;
 import javafx.stage.Window;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.commons.support.HierarchyTraversalMode;
+import org.junit.platform.commons.support.ReflectionSupport;
 import org.testfx.api.FxRobot;
 import org.testfx.api.FxToolkit;
 import org.testfx.framework.junit5.ApplicationExtension;
+import org.testfx.framework.junit5.Start;
 import org.testfx.robot.Motion;
 import org.testfx.service.query.EmptyNodeQueryException;
 import org.testfx.service.query.NodeQuery;
@@ -79,7 +84,13 @@ public final class UiRobot extends ApplicationExtension {
     public void beforeEach(ExtensionContext context) throws Exception {
         // A node that a test waits for need not be there yet.
         Awaitility.ignoreExceptionByDefault(EmptyNodeQueryException.class);
-        super.beforeEach(context);
+        // Not as TestFX does it: JavaFX keeps each Application for good, and with it the test and its whole console.
+        FxToolkit.registerPrimaryStage();
+        Object test = context.getRequiredTestInstance();
+        for (Method start :
+                AnnotationSupport.findAnnotatedMethods(test.getClass(), Start.class, HierarchyTraversalMode.TOP_DOWN)) {
+            FxToolkit.setupStage(stage -> ReflectionSupport.invokeMethod(start, test, stage));
+        }
         settle();
     }
 
