@@ -48,8 +48,9 @@
     <test.jvm>${maven.multiModuleProjectDirectory}/.mvn/bin/java-test</test.jvm>
     <!-- The tags of docs/testing.md. -->
     <test.left.out>pictures,clusters,clients,slow,fuzz,failures</test.left.out>
-    <!-- Tests and the nodes that they start are short-lived: the quick compiler alone halves their processor time. -->
-    <test.jvm.flags>-XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading -Xshare:auto</test.jvm.flags>
+    <!-- Tests and the nodes that they start are short-lived: the quick compiler alone halves their processor time,
+         and with two at once on two cores a collector's threads only take turns. -->
+    <test.jvm.flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading -Xshare:auto</test.jvm.flags>
   </properties>
 
   <dependencyManagement>
@@ -342,6 +343,8 @@
             <excludedGroups>${test.left.out}</excludedGroups>
             <systemPropertyVariables>
               <logback.configurationFile>${maven.multiModuleProjectDirectory}/.mvn/logback-test.xml</logback.configurationFile>
+              <!-- The first window of a test run builds all views, which a busy machine may not do in TestFX's 30 s. -->
+              <testfx.setup.timeout>180000</testfx.setup.timeout>
             </systemPropertyVariables>
             <forkNode implementation="org.apache.maven.plugin.surefire.extensions.SurefireForkNodeFactory"/>
           </configuration>
