@@ -15,6 +15,7 @@ import static org.awaitility.Awaitility.await;
 import io.ticketing.protocol.MatrixRow;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.SocketException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Random;
@@ -113,7 +114,11 @@ class BadInputTest {
     void aFrameWhoseEndIsUnknownIsAnsweredWithItsReasonAndTheConnectionClosed(String what, byte[] frame, String reason)
             throws IOException {
         try (RawSocket peer = server.client()) {
-            peer.say(all(acquire(0, 30, 9, "k"), frame));
+            try {
+                peer.say(all(acquire(0, 30, 9, "k"), frame));
+            } catch (SocketException _) {
+                // The server hangs up a second after its last reply, also on a writer that has stalled.
+            }
             peer.hears(all(granted(3, 9, "k"), error(reason)));
             peer.hearsTheEnd();
         }

@@ -29,6 +29,7 @@ import io.ticketing.wire.v03.request.Release;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -118,7 +119,11 @@ class Wire03ServerTest {
             ByteBuf bytes = Unpooled.buffer();
             RequestEncoder.encode(new Acquire(0, 30, 1, KEY), bytes);
             bytes.writeZero(300_000);
-            client.send(bytes);
+            try {
+                client.send(bytes);
+            } catch (SocketException _) {
+                // The server hangs up a second after its last reply, also on a writer that has stalled.
+            }
 
             assertThat(client.next()).isInstanceOf(Granted.class);
             assertThat(client.next()).isEqualTo(new ErrorReply("bad_op"));

@@ -158,8 +158,8 @@ class ReplayTest {
         replay.moveTo(70 * SECOND);
         await().until(() -> replay.status().shownNanos() == 70 * SECOND);
         Files.write(folder.resolve("a.rec"), new byte[40]);
-        int before = hops.get();
         replay.moveTo(3 * SECOND);
+        int before = hops.get();
         await().until(() -> !replay.status().problem().isEmpty());
 
         assertThat(replay.status().problem()).get().asString().contains("shorter");
