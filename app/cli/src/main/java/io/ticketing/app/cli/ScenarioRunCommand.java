@@ -11,8 +11,6 @@ import io.ticketing.app.scenario.ServerRun;
 import io.ticketing.app.scenario.StepReport;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.app.words.Formats;
-import io.ticketing.client.ConnectionState;
-import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.file.PathText;
 import java.nio.file.InvalidPathException;
 import java.security.SecureRandom;
@@ -20,7 +18,6 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
@@ -112,21 +109,9 @@ final class ScenarioRunCommand extends BaseCommand {
             words().line("not run " + scenario.name() + ": " + problem.get());
             return true;
         }
-        try (ServerRun run = new ServerRun(scenario, prefix, _ -> connectedClient(), System::nanoTime, limitSeconds)) {
+        try (ServerRun run =
+                new ServerRun(scenario, prefix, _ -> server.openClient(), System::nanoTime, limitSeconds)) {
             return told(scenario, run.firstMismatch());
         }
-    }
-
-    /** After its first try to connect: a step without a wait would blame the server for a slow handshake. */
-    private NettyTicketingClient connectedClient() {
-        CompletableFuture<ConnectionState> tried = new CompletableFuture<>();
-        NettyTicketingClient client =
-                NettyTicketingClient.open(server.clientOptions().withOnConnection(state -> {
-                    if (!(state instanceof ConnectionState.Connecting)) {
-                        tried.complete(state);
-                    }
-                }));
-        tried.join();
-        return client;
     }
 }

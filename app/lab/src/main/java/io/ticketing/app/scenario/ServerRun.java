@@ -3,6 +3,7 @@ package io.ticketing.app.scenario;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
+import io.ticketing.client.ConnectionState;
 import io.ticketing.client.ReleaseOutcome;
 import io.ticketing.client.ReleaseRequest;
 import io.ticketing.client.TicketingClient;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class ServerRun implements AutoCloseable {
     private static final long SETTLE_MILLIS = 250;
     private static final long REPLY_MILLIS = 5_000;
+    private static final long LOOK_EVERY_MILLIS = 20;
 
     /** What a client told: a reply, or why there is none. */
     private record Told(SentRequest asked, @Nullable StepEffect effect, Optional<Problem> problem) {}
@@ -75,6 +77,7 @@ public final class ServerRun implements AutoCloseable {
 
     /** Runs to the first step that does not go as written, or to the end: that step, or empty. */
     public Optional<StepReport> firstMismatch() throws InterruptedException {
+        connectActors();
         for (Step step : scenario.steps()) {
             StepReport report = run(step);
             if (report.mismatch().isPresent()) {
@@ -82,6 +85,21 @@ public final class ServerRun implements AutoCloseable {
             }
         }
         return Optional.empty();
+    }
+
+    /** A slow handshake is to use up neither a step's time nor a lease. Who has no connection then fails at its step, with the reason. */
+    private void connectActors() throws InterruptedException {
+        List<TicketingClient> all =
+                scenario.actors().stream().map(this::clientOf).toList();
+        long giveUpNanos = nanoTime.getAsLong() + TimeUnit.MILLISECONDS.toNanos(REPLY_MILLIS);
+        while (all.stream().anyMatch(ServerRun::isStillTrying) && giveUpNanos - nanoTime.getAsLong() > 0) {
+            Thread.sleep(LOOK_EVERY_MILLIS);
+        }
+    }
+
+    private static boolean isStillTrying(TicketingClient client) {
+        ConnectionState state = client.connection();
+        return state instanceof ConnectionState.Connecting || state instanceof ConnectionState.Waiting;
     }
 
     private StepReport run(Step step) throws InterruptedException {
@@ -196,7 +214,7 @@ public final class ServerRun implements AutoCloseable {
             if (nanoTime.getAsLong() > endNanos) {
                 return Optional.of(AppProblem.of("scenario.time.waiting", actor));
             }
-            Thread.sleep(20);
+            Thread.sleep(LOOK_EVERY_MILLIS);
         }
         return Optional.empty();
     }
