@@ -23,7 +23,8 @@ import java.util.function.Consumer;
  * @param replyGrace how long after its wait an acquire without a reply becomes unknown; for a release, from sending
  * @param handshakeTimeout for connecting and for the handshake, each
  * @param maxInFlight acquires of this client without an outcome; one more is refused, but never a release
- * @param onConnection told each change of the connection, on the session's thread; must return at once
+ * @param onConnection told each change of the connection, on the session's thread; must return at once.
+ *     {@code Locks} gives it a thread of its own
  */
 public record ClientOptions(
         List<HostPort> addresses,

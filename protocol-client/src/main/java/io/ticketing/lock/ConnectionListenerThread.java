@@ -6,17 +6,21 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Takes the changes of a connection off its thread, on which a listener that waits for the server would wait for itself. The thread
  * ends when idle, and is never shut down: closing is a change too.
  */
 final class ConnectionListenerThread implements Consumer<ConnectionState> {
+    private static final Logger LOG = LoggerFactory.getLogger(ConnectionListenerThread.class);
     private static final int MOST_KEPT = 64;
 
     private final Consumer<ConnectionState> listener;
+    /** Without a core thread each task goes through the queue, and so none passes another. */
     private final ThreadPoolExecutor thread = new ThreadPoolExecutor(
-            1,
+            0,
             1,
             1,
             TimeUnit.SECONDS,
@@ -26,11 +30,18 @@ final class ConnectionListenerThread implements Consumer<ConnectionState> {
 
     ConnectionListenerThread(Consumer<ConnectionState> listener) {
         this.listener = listener;
-        thread.allowCoreThreadTimeOut(true);
     }
 
     @Override
     public void accept(ConnectionState state) {
-        thread.execute(() -> listener.accept(state));
+        thread.execute(() -> tell(state));
+    }
+
+    private void tell(ConnectionState state) {
+        try {
+            listener.accept(state);
+        } catch (RuntimeException ofListener) {
+            LOG.warn("The listener for connection changes failed at {}.", state, ofListener);
+        }
     }
 }

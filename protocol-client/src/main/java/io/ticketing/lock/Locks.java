@@ -50,7 +50,8 @@ public final class Locks implements AutoCloseable {
 
     /**
      * With these options. Returns at once, and keeps connecting until it is closed or rejected. The options' listener is told
-     * in order on a thread of its own, so it may acquire and {@link #close}; while it blocks, the last 64 changes are kept for it.
+     * in order on a thread of its own, so it may acquire and {@link #close}; while it blocks, the last 64 changes are kept for it. It may
+     * hear of the end after {@code close} has returned.
      */
     public static Locks connect(ClientOptions options) {
         return new Locks(

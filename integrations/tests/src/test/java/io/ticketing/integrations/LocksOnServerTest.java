@@ -19,6 +19,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import org.junit.jupiter.api.AutoClose;
@@ -140,6 +141,7 @@ class LocksOnServerTest {
     void theListenerOfTheConnectionMayAcquireReleaseAndClose() throws Exception {
         CompletableFuture<Locks> connecting = new CompletableFuture<>();
         CompletableFuture<ConnectionState> closed = new CompletableFuture<>();
+        AtomicBoolean hasAcquired = new AtomicBoolean();
         ClientOptions options = ClientOptions.to(server.address(WireVersion.V0_3))
                 .withOnConnection(state -> {
                     if (state instanceof ConnectionState.Connected) {
@@ -148,6 +150,7 @@ class LocksOnServerTest {
                             var _ = locks.tryAcquire("released", LONG)
                                     .orElseThrow()
                                     .closeAsync();
+                            hasAcquired.set(true);
                         }
                     } else if (state instanceof ConnectionState.Closed) {
                         closed.complete(state);
@@ -157,6 +160,7 @@ class LocksOnServerTest {
         connecting.complete(Locks.connect(options));
 
         closed.get();
+        assertThat(hasAcquired).isTrue();
         assertThat(server.keyCount()).isOne();
     }
 }
