@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** What clients see of a cluster while its nodes come and go. */
 final class ThreeNodesTest {
     private static final int LEASE_SECONDS = 200;
-    private static final Duration ONE_TRY = Duration.ofSeconds(15);
+    private static final Duration ONE_TRY = Duration.ofSeconds(30);
     private static final int WAIT_SECONDS = 60;
 
     @TempDir
@@ -101,9 +101,12 @@ final class ThreeNodesTest {
                 assertThat(holder).hasValueMatching(seen -> seen.presence() == ObservedHolder.Presence.NOT_SEEN);
             }
             // On a busy machine the leader may change once more, and the next has to be asked and watched.
-            await().atMost(TestCluster.PATIENCE)
-                    .ignoreException(ConditionTimeoutException.class)
-                    .untilAsserted(() -> isFoundByAnAcquire(client, "stock", token));
+            long term = term();
+            while (!isFoundByAnAcquire(client, "stock", token)) {
+                long missedIn = term;
+                term = term();
+                assertThat(term).as("the term, since the holder was not found").isGreaterThan(missedIn);
+            }
             await().until(() -> acquire(client, "stock", 0), new AcquireOutcome.TimedOut()::equals);
             assertThat(release(client, "stock", token)).isEqualTo(new ReleaseOutcome.Released());
         }
@@ -184,7 +187,11 @@ final class ThreeNodesTest {
                 .contains("is in use by another process"));
     }
 
-    private void isFoundByAnAcquire(TicketingClient client, String heldKey, long heldToken) {
+    private long term() {
+        return cluster.onLoop(cluster.awaitLeader(), server -> server.place().getTerm());
+    }
+
+    private boolean isFoundByAnAcquire(TicketingClient client, String heldKey, long heldToken) {
         AtomicReference<ObservedHolder> holder = new AtomicReference<>();
         try (ObserverClient _ = observeHolder(heldKey, holder)) {
             await().atMost(ONE_TRY).until(() -> holder.get() != null);
@@ -193,6 +200,9 @@ final class ThreeNodesTest {
             await().atMost(ONE_TRY).untilAsserted(() -> assertThat(holder)
                     .hasValueMatching(seen -> seen.presence() == ObservedHolder.Presence.CONNECTED
                             && seen.address().startsWith("127.0.0.1:")));
+            return true;
+        } catch (ConditionTimeoutException _) {
+            return false;
         }
     }
 
