@@ -221,6 +221,10 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
     public void exceptionCaught(ChannelHandlerContext active, Throwable cause) {
         if (cause instanceof NotAnObserverPort other) {
             refuse(other.problem());
+        } else if (cause instanceof OutOfMemoryError) {
+            // Another try would end the same way. The half-read snapshot goes first, to make room for saying so.
+            var unusedGeneration = stream.begin();
+            refuse(Problem.of("observer.heap", options.address()));
         } else {
             tlsRefusal(cause)
                     .ifPresentOrElse(

@@ -566,4 +566,14 @@ class ObserverConversationTest {
                 .setPong(Pong.newBuilder().setId(id).setClock(Clock.newBuilder().setWallMillis(wallMillis)))
                 .build();
     }
+
+    @Test
+    void keysThatDoNotFitThisProgramsHeapAreNotAskedForAgain() {
+        Conversation it = Conversation.welcomed();
+
+        it.channel.pipeline().fireExceptionCaught(new OutOfMemoryError("Java heap space"));
+
+        assertThat(it.refusals).singleElement().asString().contains("This program has run out of memory", "-Xmx");
+        assertThat(it.losses).isEmpty();
+    }
 }

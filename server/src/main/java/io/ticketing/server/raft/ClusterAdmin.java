@@ -93,7 +93,7 @@ public final class ClusterAdmin implements AutoCloseable {
     /** Takes the node at this slot out for good; it stops by itself. The others must be able to go on without it. */
     public MembershipOutcome remove(int slot) {
         return change(
-                survey -> MemberChecks.ofRemoval(slot, survey).map(Problem::verbatim),
+                survey -> MemberChecks.ofRemoval(slot, survey),
                 leader -> !leader.members().containsKey(slot),
                 (leader, before) -> leader.setMembers(
                         before,
@@ -106,8 +106,7 @@ public final class ClusterAdmin implements AutoCloseable {
     public MembershipOutcome add(int slot, HostPort raft) {
         RaftPeer added = Peers.peer(slot, raft);
         return change(
-                survey -> MemberChecks.ofAddition(slot, raft, whoIsAt(added), survey)
-                        .map(Problem::verbatim),
+                survey -> MemberChecks.ofAddition(slot, raft, whoIsAt(added), survey),
                 leader -> leader.members().containsKey(slot),
                 (leader, before) -> leader.setMembers(
                         before, Stream.concat(before.stream(), Stream.of(added)).toList()));

@@ -14,13 +14,14 @@ abstract class BaseCommand extends CommandPart implements Callable<Integer> {
         try {
             return run().number();
         } catch (OutOfMemoryError full) {
+            if (!String.valueOf(full.getMessage()).startsWith("Java heap")) {
+                throw full;
+            }
             // What filled the heap is garbage by now.
-            return fail(
-                            ExitCode.BROKEN,
-                            "The command has run out of memory (" + full.getMessage() + ") with a heap of "
-                                    + (Runtime.getRuntime().maxMemory() >> 20)
-                                    + " MiB. Give Java more, as with JAVA_TOOL_OPTIONS=-Xmx2g.")
-                    .number();
+            long mebibytes = Runtime.getRuntime().maxMemory() >> 20;
+            String sentence = "The command has run out of memory, with a heap of " + mebibytes
+                    + " MiB. Give Java more, as with JAVA_TOOL_OPTIONS=-Xmx2g.";
+            return fail(ExitCode.BROKEN, sentence).number();
         }
     }
 
