@@ -1,12 +1,12 @@
 package io.ticketing.app.drill;
 
 import io.ticketing.file.TextFile;
+import io.ticketing.file.WholeFile;
 import io.ticketing.history.History;
 import io.ticketing.history.Operation;
 import io.ticketing.history.Outcome;
-import java.io.BufferedWriter;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -22,14 +22,13 @@ public final class HistoryFile {
 
     private HistoryFile() {}
 
-    /** Writes a new file, instead of one that is there. */
+    /** Writes a new file, instead of one that is there; whole or not at all. */
     public static void write(Path path, List<Operation> operations) throws IOException {
-        try (BufferedWriter writer = Files.newBufferedWriter(path)) {
+        WholeFile.writeDocument(path, out -> {
             for (Operation operation : operations) {
-                writer.write(HistoryJson.line(operation));
-                writer.newLine();
+                out.write((HistoryJson.line(operation) + System.lineSeparator()).getBytes(StandardCharsets.UTF_8));
             }
-        }
+        });
     }
 
     /**
