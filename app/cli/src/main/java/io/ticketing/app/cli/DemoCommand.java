@@ -78,13 +78,15 @@ final class DemoCommand extends BaseCommand {
 
     private ExitCode watch(Target target) throws InterruptedException {
         boolean table = StandardStreams.isTerminal();
-
+        if (!table) {
+            filter.warnWithoutTable("events");
+        }
         try (ObservedTable observed = ObservedTable.at(target, filter.subscription(!table))) {
             return table
                     ? new TerminalWatch(observed, filter, NameTable.EMPTY, errors())
                             .named("demo on " + target.client())
                             .run(endAfter.seconds())
-                    : new EventPrinter(observed, filter.checkedKeys(), words(), errors()).run(endAfter.seconds());
+                    : new EventPrinter(filter.checkedKeys(), words()).follow(observed, endAfter.seconds(), errors());
         }
     }
 }

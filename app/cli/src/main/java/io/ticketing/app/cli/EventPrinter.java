@@ -11,42 +11,32 @@ import io.ticketing.protocol.Key;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Prints events as they come, one a line, and says where some are missing. */
+/** Prints events, one a line, and says where some are missing. */
 final class EventPrinter {
-    private final ObservedTable observed;
     private final Predicate<Key> passes;
     private final Printer out;
     private final Optional<CsvPrinter> table;
     private final Names names;
-    private final Printer err;
     private final EventWords words = new EventWords();
 
-    EventPrinter(ObservedTable observed, Predicate<Key> passes, Printer out, Printer err) {
-        this(observed, passes, out, Optional.empty(), NameTable.EMPTY, err);
+    EventPrinter(Predicate<Key> passes, Printer out) {
+        this(passes, out, Optional.empty(), NameTable.EMPTY);
     }
 
     /** @param table where events go instead, if they are wanted as CSV */
-    EventPrinter(
-            ObservedTable observed,
-            Predicate<Key> passes,
-            Printer out,
-            Optional<CsvPrinter> table,
-            Names names,
-            Printer err) {
-        this.names = names;
-        this.observed = observed;
+    EventPrinter(Predicate<Key> passes, Printer out, Optional<CsvPrinter> table, Names names) {
         this.passes = passes;
         this.out = out;
         this.table = table;
-        this.err = err;
+        this.names = names;
     }
 
-    /** Until the time is over, the reader goes, or the server refuses; 0 seconds is no limit. */
-    ExitCode run(long seconds) throws InterruptedException {
+    /** Prints what comes until the time is over, the reader goes, or the server refuses; 0 seconds is no limit. */
+    ExitCode follow(ObservedTable observed, long seconds, Printer err) throws InterruptedException {
         LinkNotices notices = new LinkNotices(err);
         WatchTimer timer = new WatchTimer(seconds, System.nanoTime());
         while (!timer.isOver(observed.nodes(), System.nanoTime())) {
-            observed.next(200).ifPresent(this::print);
+            observed.next(200).ifPresent(told -> print(told.batch(), told.node()));
             notices.tell(observed.nodes());
             if (LinkProblem.isFinal(observed.nodes())) {
                 err.line("ticketing: " + observed.problem());
@@ -59,16 +49,16 @@ final class EventPrinter {
         return timer.end(err);
     }
 
-    private void print(ObservedTable.Told told) {
-        table.ifPresentOrElse(
-                csv -> csv.events(told.batch(), this::passes, told.node()), () -> print(told.batch(), told.node()));
+    /** @param node that told them; empty for a single server */
+    void print(ObserverSignal.Events batch, String node) {
+        table.ifPresentOrElse(csv -> csv.events(batch, this::passes, node), () -> printLines(batch, node));
     }
 
     private boolean passes(ObservedEvent event) {
         return event.keys().stream().anyMatch(passes);
     }
 
-    private void print(ObserverSignal.Events batch, String node) {
+    private void printLines(ObserverSignal.Events batch, String node) {
         if (batch.missed() > 0) {
             out.print(Formats.counted(batch.missed(), "event") + " not seen", "missed", batch.missed());
         }

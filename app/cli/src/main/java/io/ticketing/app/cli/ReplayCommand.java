@@ -1,6 +1,5 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.archive.EventWords;
 import io.ticketing.app.compare.AlignedMoment;
 import io.ticketing.app.compare.Comparison;
 import io.ticketing.app.compare.KeyFigures;
@@ -13,16 +12,12 @@ import io.ticketing.app.recording.Flaw;
 import io.ticketing.app.recording.NoRecording;
 import io.ticketing.app.recording.Recording;
 import io.ticketing.app.replay.StoreSeeker;
-import io.ticketing.app.table.EventColumns;
 import io.ticketing.app.table.KeyColumns;
 import io.ticketing.app.time.TimeText;
-import io.ticketing.app.words.Formats;
-import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.protocol.DurationText;
 import io.ticketing.protocol.Key;
-import io.ticketing.recording.RecordedSignal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;
@@ -32,6 +27,7 @@ import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -89,7 +85,6 @@ final class ReplayCommand extends BaseCommand {
     @Option(names = "--csv", description = "Print events, or keys, as CSV.")
     private boolean csv;
 
-    private final EventWords eventWords = new EventWords();
     private Predicate<Key> wanted = _ -> true;
     private Names names = NameTable.EMPTY;
 
@@ -185,16 +180,12 @@ final class ReplayCommand extends BaseCommand {
     private void events(Recording recording) {
         filter.warnWithoutTable("events");
         long beganNanos = System.nanoTime();
-        Printer out = new Printer(out(), json);
-        CsvPrinter table = new CsvPrinter(out(), names);
+        Optional<CsvPrinter> table = csv ? Optional.of(new CsvPrinter(out(), names)) : Optional.empty();
+        EventPrinter printer = new EventPrinter(wanted, new Printer(out(), json), table, names);
         recording.forEach(entry -> {
             if (entry.signal() instanceof ObserverSignal.Events batch) {
                 await(beganNanos, entry.atNanos() - recording.startNanos());
-                if (csv) {
-                    table.events(batch, this::passes, entry.node().toString());
-                } else {
-                    print(out, entry, batch);
-                }
+                printer.print(batch, entry.node().toString());
             }
         });
     }
@@ -204,23 +195,6 @@ final class ReplayCommand extends BaseCommand {
         while (due - System.nanoTime() > 0 && !Thread.currentThread().isInterrupted()) {
             LockSupport.parkNanos(due - System.nanoTime());
         }
-    }
-
-    private void print(Printer out, RecordedSignal entry, ObserverSignal.Events batch) {
-        if (batch.missed() > 0) {
-            out.print(Formats.counted(batch.missed(), "event") + " not seen", "missed", batch.missed());
-        }
-        batch.events().stream().filter(this::passes).forEach(event -> {
-            if (json) {
-                out.document(EventColumns.json(event, entry.node().toString(), names));
-            } else {
-                out.line(eventWords.line(event, names));
-            }
-        });
-    }
-
-    private boolean passes(ObservedEvent event) {
-        return event.keys().stream().anyMatch(wanted);
     }
 
     private long instant(Recording recording, String time) {

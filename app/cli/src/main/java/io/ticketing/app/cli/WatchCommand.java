@@ -71,16 +71,16 @@ final class WatchCommand extends BaseCommand {
                 asLines ? filter.subscription(true).withContendedOnly() : filter.subscription(false);
         try (ObservedTable observed = ObservedTable.at(server.observedTarget(), wanted)) {
             return asLines
-                    ? eventPrinter(observed).run(endAfter.seconds())
+                    ? eventPrinter().follow(observed, endAfter.seconds(), errors())
                     : new TerminalWatch(observed, filter, server.names(), errors()).run(endAfter.seconds());
         }
     }
 
-    private EventPrinter eventPrinter(ObservedTable observed) {
+    private EventPrinter eventPrinter() {
         filter.warnWithoutTable("events");
         Names names = server.names();
         Optional<CsvPrinter> table = csv ? Optional.of(new CsvPrinter(out(), names)) : Optional.empty();
-        return new EventPrinter(observed, filter.checkedKeys(), new Printer(out(), json), table, names, errors());
+        return new EventPrinter(filter.checkedKeys(), new Printer(out(), json), table, names);
     }
 
     private ExitCode failIf() throws InterruptedException {
