@@ -2,6 +2,7 @@ package io.ticketing.app.localcluster;
 
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.IdentityFingerprint;
+import io.ticketing.server.config.ServerSettings;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -73,7 +74,7 @@ public final class LocalNode {
         if (!detours.isEmpty()) {
             builder.environment()
                     .put(
-                            "TICKETING_RAFT_VIA",
+                            ServerSettings.RAFT_VIA.variable(),
                             detours.stream().map(HostPort::toString).collect(Collectors.joining(",")));
         }
         Process started = builder.start();

@@ -1,10 +1,13 @@
 package io.ticketing.app.localcluster;
 
+import io.ticketing.server.config.ServerSettings;
+import io.ticketing.server.config.Setting;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** This program, to be run once more as another process: the same Java with the same flags, and the same classes. */
@@ -29,17 +32,19 @@ final class Program {
             "-XX:+AutoCreateSharedArchive");
 
     /** What would make the child another server than the one that is meant. */
-    static final Set<String> NOT_INHERITED = Set.of(
-            "cluster_self",
-            "cluster_peers",
-            "cluster_heartbeat_ms",
-            "cluster_election_timeout_ms",
-            "socket_bind",
-            "server_port",
-            "TICKETING_RAFT_VIA",
-            "TICKETING_DATA_DIR",
-            "TICKETING_HISTORY",
-            "TICKETING_METRICS");
+    static final Set<String> NOT_INHERITED = Stream.of(
+                    ServerSettings.SELF,
+                    ServerSettings.PEERS,
+                    ServerSettings.HEARTBEAT,
+                    ServerSettings.ELECTION_TIMEOUT,
+                    ServerSettings.BIND,
+                    ServerSettings.PORT,
+                    ServerSettings.RAFT_VIA,
+                    ServerSettings.DATA_DIRECTORY,
+                    ServerSettings.HISTORY,
+                    ServerSettings.METRICS)
+            .map(Setting::variable)
+            .collect(Collectors.toUnmodifiableSet());
 
     private Program() {}
 
