@@ -19,7 +19,6 @@ import java.util.stream.Stream;
 final class TimeLineWords {
     private static final int LAST_DIGITS = 4;
 
-    private static final long SECOND = 1_000_000_000L;
     private static final long NANOS_PER_MILLI = 1_000_000L;
 
     private final Texts texts;
@@ -73,7 +72,7 @@ final class TimeLineWords {
                         bar.beginSeen() ? "times" : "times.unseen",
                         Formats.timeOfDay(model.wallAt(bar.fromNanos())),
                         Formats.timeOfDay(model.wallAt(end)),
-                        duration(end - bar.fromNanos())),
+                        Formats.duration(end - bar.fromNanos())),
                 texts.text("outcome." + bar.outcome()));
     }
 
@@ -125,11 +124,7 @@ final class TimeLineWords {
     }
 
     String length(Span span) {
-        return texts.text("span", duration(span.lengthNanos()));
-    }
-
-    private static String duration(long nanos) {
-        return nanos < SECOND ? Formats.millis(nanos) : Formats.seconds(nanos);
+        return texts.text("span", Formats.duration(span.lengthNanos()));
     }
 
     /** What is not drawn, and which times are off; or nothing. */
