@@ -8,6 +8,7 @@ import io.ticketing.app.insight.Totals;
 import io.ticketing.app.names.NamedFields;
 import io.ticketing.app.names.Names;
 import io.ticketing.app.table.KeyColumns;
+import io.ticketing.app.table.KeyStatus;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
@@ -173,7 +174,7 @@ final class ComparisonReport {
                     String token = there.holder() == null
                             ? "-"
                             : Long.toUnsignedString(there.holder().fencingToken());
-                    return KeyColumns.state(there, nowNanos) + " " + token + ", " + there.waiters() + " waiting";
+                    return KeyStatus.of(there, nowNanos).word() + " " + token + ", " + there.waiters() + " waiting";
                 })
                 .orElse("-");
     }

@@ -1,7 +1,7 @@
 package io.ticketing.app.cli;
 
 import io.ticketing.app.names.Names;
-import io.ticketing.app.table.KeyColumns;
+import io.ticketing.app.table.KeyStatus;
 import io.ticketing.app.words.Formats;
 import io.ticketing.observer.ObservedKey;
 import java.io.IOException;
@@ -152,10 +152,10 @@ final class TerminalWatch {
         if (!colours) {
             return AttributedStyle.DEFAULT;
         }
-        return switch (KeyColumns.state(key, now)) {
-            case "expired" -> AttributedStyle.DEFAULT.foreground(AttributedStyle.MAGENTA);
-            case "reserved" -> AttributedStyle.DEFAULT.foreground(AttributedStyle.YELLOW);
-            default ->
+        return switch (KeyStatus.of(key, now)) {
+            case EXPIRED -> AttributedStyle.DEFAULT.foreground(AttributedStyle.MAGENTA);
+            case RESERVED -> AttributedStyle.DEFAULT.foreground(AttributedStyle.YELLOW);
+            case HELD, RELEASED ->
                 key.waiters() > 0
                         ? AttributedStyle.DEFAULT.foreground(AttributedStyle.YELLOW)
                         : AttributedStyle.DEFAULT;

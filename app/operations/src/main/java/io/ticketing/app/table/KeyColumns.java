@@ -21,7 +21,10 @@ public final class KeyColumns extends Columns<ObservedKey> {
                 .styled("key-cell")
                 .printed("KEY", -32)
                 .sorted(Comparator.comparing(ObservedKey::key));
-        field("state", (key, now) -> new Cell.Text(state(key, now.nowNanos())))
+        field(
+                        "state",
+                        (key, now) ->
+                                new Cell.Text(KeyStatus.of(key, now.nowNanos()).word()))
                 .shown("STATE", 96)
                 .printed("STATE", -9)
                 .sorted(Comparator.comparing(ObservedKey::holding));
@@ -112,13 +115,5 @@ public final class KeyColumns extends Columns<ObservedKey> {
 
     private static Cell longestWait(ObservedKey key, Instants now) {
         return key.waiters() == 0 ? Cell.NOTHING : now.millisSince(key.oldestWaiterSinceNanos());
-    }
-
-    /** "expired" waits for the server: the key goes, or goes over, when the server says so. */
-    public static String state(ObservedKey key, long nowNanos) {
-        if (key.holder() == null) {
-            return "reserved";
-        }
-        return key.isExpiredAt(nowNanos) ? "expired" : "held";
     }
 }

@@ -2,7 +2,7 @@ package io.ticketing.app.ui.details;
 
 import io.ticketing.app.export.Instants;
 import io.ticketing.app.names.Names;
-import io.ticketing.app.ui.keys.KeyStatus;
+import io.ticketing.app.table.KeyStatus;
 import io.ticketing.app.ui.kit.CopyLabel;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.LeaseBar;

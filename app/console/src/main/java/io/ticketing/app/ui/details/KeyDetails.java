@@ -1,6 +1,6 @@
 package io.ticketing.app.ui.details;
 
-import io.ticketing.app.ui.keys.KeyStatus;
+import io.ticketing.app.table.KeyStatus;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.protocol.Key;

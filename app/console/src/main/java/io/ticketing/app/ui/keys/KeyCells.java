@@ -2,6 +2,7 @@ package io.ticketing.app.ui.keys;
 
 import io.ticketing.app.export.Cell;
 import io.ticketing.app.export.Instants;
+import io.ticketing.app.table.KeyStatus;
 import io.ticketing.app.ui.kit.Clipboards;
 import io.ticketing.app.ui.kit.Ems;
 import io.ticketing.app.ui.kit.Labels;
@@ -100,7 +101,7 @@ final class KeyCells {
         switch (status) {
             case HELD -> cell.icon(MaterialDesignL.LOCK, "key-held");
             case EXPIRED -> cell.icon(MaterialDesignT.TIMER_SAND, "key-expired");
-            case FREE -> cell.icon(MaterialDesignL.LOCK_CLOCK, "key-free");
+            case RESERVED -> cell.icon(MaterialDesignL.LOCK_CLOCK, "key-reserved");
             case RELEASED -> cell.icon(MaterialDesignL.LOCK_OPEN_VARIANT_OUTLINE, "key-released");
         }
     }

@@ -2,6 +2,7 @@ package io.ticketing.app.ui.keys;
 
 import io.ticketing.app.names.Names;
 import io.ticketing.app.names.Service;
+import io.ticketing.app.table.KeyStatus;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.protocol.KeyText;

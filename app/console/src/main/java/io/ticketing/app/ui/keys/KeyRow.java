@@ -1,5 +1,6 @@
 package io.ticketing.app.ui.keys;
 
+import io.ticketing.app.table.KeyStatus;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.protocol.Key;
@@ -71,6 +72,6 @@ public final class KeyRow {
 
     /** How the holder stands at this instant. */
     public KeyStatus status(long nowNanos) {
-        return KeyStatus.of(state, gone, nowNanos);
+        return gone ? KeyStatus.RELEASED : KeyStatus.of(state, nowNanos);
     }
 }

@@ -9,6 +9,7 @@ import io.ticketing.app.Observed;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.names.NameTable;
 import io.ticketing.app.state.ConsoleState;
+import io.ticketing.app.table.KeyStatus;
 import io.ticketing.app.ui.kit.WindowClocks;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.protocol.Key;

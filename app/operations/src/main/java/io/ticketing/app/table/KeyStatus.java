@@ -1,6 +1,7 @@
-package io.ticketing.app.ui.keys;
+package io.ticketing.app.table;
 
 import io.ticketing.observer.ObservedKey;
+import java.util.Locale;
 
 /** How a key stands, as far as the server has told. A countdown at 0 says so, and leaves the verdict to the server. */
 public enum KeyStatus {
@@ -9,17 +10,20 @@ public enum KeyStatus {
     /** The countdown is at 0, or the server said that the lease ended: it waits for the server. */
     EXPIRED,
     /** Nobody holds it; its waiters wait for other keys of their sets. */
-    FREE,
+    RESERVED,
     /** The server dropped it. */
     RELEASED;
 
-    static KeyStatus of(ObservedKey state, boolean gone, long nowNanos) {
-        if (gone) {
-            return RELEASED;
-        }
+    /** Of a key that the server has; never {@link #RELEASED}. */
+    public static KeyStatus of(ObservedKey state, long nowNanos) {
         if (state.holder() == null) {
-            return FREE;
+            return RESERVED;
         }
         return state.isExpiredAt(nowNanos) ? EXPIRED : HELD;
+    }
+
+    /** As terminal, CSV and JSON have it, in every language. */
+    public String word() {
+        return name().toLowerCase(Locale.ROOT);
     }
 }
