@@ -31,7 +31,7 @@ final class ClusterFacts implements NodeFacts {
 
     @Override
     public void describe(NodeFigures.Builder figures) {
-        Replica.Mark mark = replica.mark();
+        Replica.IndexedChecksum mark = replica.mark();
         figures.setLeaderSlot(loop.leaderSlot())
                 .setLeaderClaimMillis((loop.nowNanos() - loop.leaderSinceNanos()) / NANOS_PER_MILLI)
                 .setAppliedIndex(mark.appliedIndex())

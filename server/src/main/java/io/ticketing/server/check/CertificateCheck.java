@@ -21,27 +21,27 @@ final class CertificateCheck {
     }
 
     /** Nothing without TLS. */
-    List<Checked> check() {
+    List<StartFinding> check() {
         if (config.tls().isEmpty()) {
             return List.of();
         }
-        List<Checked> all = new ArrayList<>();
+        List<StartFinding> all = new ArrayList<>();
         try {
             CertificatePair pair = CertificatePair.read(config.tls().get());
             CertificateDates.ofChain(pair.chain()).forEach(dates -> all.add(judge(WHAT, dates)));
-            pair.incompatibility().ifPresent(sentence -> all.add(Checked.warning(WHAT, sentence)));
+            pair.incompatibility().ifPresent(sentence -> all.add(StartFinding.warning(WHAT, sentence)));
             CertificateDates.ofAuthorities(config).forEach(dates -> all.add(judge("authority", dates)));
         } catch (IOException unusable) {
-            all.add(Checked.wrong(WHAT, String.valueOf(unusable.getMessage())));
+            all.add(StartFinding.wrong(WHAT, String.valueOf(unusable.getMessage())));
         }
         return all;
     }
 
-    private Checked judge(String what, CertificateDates dates) {
+    private StartFinding judge(String what, CertificateDates dates) {
         return dates.noticeAt(wall.instant())
                 .map(notice -> notice.stopsConnections()
-                        ? Checked.wrong(what, notice.sentence())
-                        : Checked.warning(what, notice.sentence()))
-                .orElseGet(() -> Checked.fine(what, dates.subject() + ", valid until " + dates.end()));
+                        ? StartFinding.wrong(what, notice.sentence())
+                        : StartFinding.warning(what, notice.sentence()))
+                .orElseGet(() -> StartFinding.fine(what, dates.subject() + ", valid until " + dates.end()));
     }
 }

@@ -21,28 +21,28 @@ final class NodeCheck {
         this.cluster = cluster;
     }
 
-    List<Checked> check() {
+    List<StartFinding> check() {
         return List.of(data(), membership());
     }
 
-    private Checked data() {
+    private StartFinding data() {
         return DataDirectory.problemOf(cluster)
-                .map(problem -> Checked.wrong(DATA, problem))
-                .orElseGet(
-                        () -> Checked.fine(DATA, cluster.dataDirectory() + " can be used; what is in it was not read"));
+                .map(problem -> StartFinding.wrong(DATA, problem))
+                .orElseGet(() ->
+                        StartFinding.fine(DATA, cluster.dataDirectory() + " can be used; what is in it was not read"));
     }
 
-    private Checked membership() {
+    private StartFinding membership() {
         try (ClusterAdmin admin = ClusterAdmin.of(cluster)) {
             return judge(admin.list());
         } catch (IOException unusable) {
-            return Checked.wrong(CLUSTER, String.valueOf(unusable.getMessage()));
+            return StartFinding.wrong(CLUSTER, String.valueOf(unusable.getMessage()));
         }
     }
 
-    private Checked judge(List<Member> members) {
+    private StartFinding judge(List<Member> members) {
         if (members.isEmpty()) {
-            return Checked.warning(
+            return StartFinding.warning(
                     CLUSTER,
                     "no other node answers; that is so when this is the first to start. Otherwise check --raft and the"
                             + " network.");
@@ -52,12 +52,12 @@ final class NodeCheck {
                 .filter(member -> member.slot() == cluster.slot())
                 .findFirst();
         if (self.isEmpty() && !cluster.joins()) {
-            return Checked.wrong(
+            return StartFinding.wrong(
                     CLUSTER,
                     "the cluster has no node at slot " + cluster.slot() + " (" + words
                             + "); start this one with --join, and take it in with \"ticketing members add\".");
         }
-        return Checked.fine(CLUSTER, words);
+        return StartFinding.fine(CLUSTER, words);
     }
 
     private static String words(Member member) {

@@ -20,8 +20,8 @@ final class PortsCheck {
         this.config = config;
     }
 
-    List<Checked> check() {
-        List<Checked> all = new ArrayList<>();
+    List<StartFinding> check() {
+        List<StartFinding> all = new ArrayList<>();
         for (Listener listener : config.listeners()) {
             String wire = listener.wire().label();
             all.add(check("the " + wire + " listener", listener.address(), "--listen " + wire + "=HOST:PORT"));
@@ -35,16 +35,16 @@ final class PortsCheck {
         return all;
     }
 
-    private static Checked check(String what, HostPort address, String option) {
+    private static StartFinding check(String what, HostPort address, String option) {
         try (ServerSocket socket = new ServerSocket()) {
             InetSocketAddress local = new InetSocketAddress(address.host(), address.port());
             if (local.isUnresolved()) {
                 throw new UnknownHostException(address.host());
             }
             socket.bind(local);
-            return Checked.fine(what, address + " is free");
+            return StartFinding.fine(what, address + " is free");
         } catch (IOException taken) {
-            return Checked.wrong(what, BindProblem.sentence(what, address, option, taken));
+            return StartFinding.wrong(what, BindProblem.sentence(what, address, option, taken));
         }
     }
 }

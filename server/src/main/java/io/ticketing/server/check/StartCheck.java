@@ -22,43 +22,43 @@ public final class StartCheck {
     }
 
     /** Each thing in the order in which a start needs it. Waits for other nodes some seconds. */
-    public List<Checked> check() {
-        List<Checked> all = new ArrayList<>(tokens());
+    public List<StartFinding> check() {
+        List<StartFinding> all = new ArrayList<>(tokens());
         all.addAll(new CertificateCheck(config, wall).check());
         all.addAll(new PortsCheck(config).check());
         all.add(fileHandles());
         HeapRoom.of(config)
                 .shortageToHold(config.limits().keys())
-                .ifPresent(shortage -> all.add(Checked.warning("memory", shortage)));
+                .ifPresent(shortage -> all.add(StartFinding.warning("memory", shortage)));
         config.settings().find(ServerSettings.HISTORY).map(StartCheck::history).ifPresent(all::add);
         config.cluster().ifPresent(cluster -> all.addAll(new NodeCheck(cluster).check()));
         return all;
     }
 
     /** A warning at worst: the server starts without the directory. */
-    private static Checked history(Path directory) {
+    private static StartFinding history(Path directory) {
         String what = "history directory";
         return PastDirectory.problemOf(directory)
-                .map(problem -> Checked.warning(
+                .map(problem -> StartFinding.warning(
                         what,
                         "the history would stay in memory, and not be written to " + directory + ": " + problem + "."))
-                .orElseGet(() -> Checked.fine(what, directory + " can be used"));
+                .orElseGet(() -> StartFinding.fine(what, directory + " can be used"));
     }
 
-    private Checked fileHandles() {
+    private StartFinding fileHandles() {
         return FileHandles.ofThisProcess()
                 .shortageFor(config.limits())
-                .map(shortage -> Checked.warning("open files", shortage))
-                .orElseGet(() -> Checked.fine(
+                .map(shortage -> StartFinding.warning("open files", shortage))
+                .orElseGet(() -> StartFinding.fine(
                         "open files", "enough for " + config.limits().connections() + " connections"));
     }
 
-    private List<Checked> tokens() {
+    private List<StartFinding> tokens() {
         return List.of(
-                Checked.fine(
+                StartFinding.fine(
                         "client token",
                         config.clientToken().isNone() ? "none; only this machine may connect" : "given, not shown"),
-                Checked.fine(
+                StartFinding.fine(
                         "observer token",
                         config.observerToken().isNone() ? "none; only this machine may look" : "given, not shown"));
     }

@@ -227,7 +227,7 @@ public final class ClusterLoop extends LockService {
         }
     }
 
-    private final InDoubtBatches.Verdict verdict = new InDoubtBatches.Verdict() {
+    private final InDoubtBatches.Resolution verdict = new InDoubtBatches.Resolution() {
         @Override
         public void happened(Batch batch) {
             publishBatch(batch);

@@ -14,7 +14,7 @@ final class InDoubtBatches {
     private ArrayDeque<Batch> batches = new ArrayDeque<>();
 
     /** What becomes of a batch. */
-    interface Verdict {
+    interface Resolution {
         /** Its entry was applied. */
         void happened(Batch batch);
 
@@ -39,7 +39,7 @@ final class InDoubtBatches {
     }
 
     /** An entry was applied and counted. */
-    void applied(LogEntry entry, Verdict verdict) {
+    void applied(LogEntry entry, Resolution verdict) {
         switch (entry) {
             case LogEntry.Decisions decisions -> {
                 if (decisions.takeoverIndex() == takeoverIndex

@@ -75,7 +75,8 @@ public final class ClusterConfigReader {
         if (nodes.isEmpty()) {
             return Optional.empty();
         }
-        List<PeerList> lists = check.all(PEERS).stream().map(Stated::value).toList();
+        List<PeerList> lists =
+                check.all(PEERS).stream().map(SourcedValue::value).toList();
         PeerList first = lists.getFirst();
         return slotAmongPeers.apply(lists).flatMap(slot -> dataDirectory(
                         check, first.addresses().get(slot))
@@ -119,7 +120,7 @@ public final class ClusterConfigReader {
         String name = ClusterConfig.directoryNameOf(self);
         if (check.isNamed(DATA_DIRECTORY)) {
             // One script may start several nodes, which then have one environment.
-            boolean isShared = check.values().origin(DATA_DIRECTORY) == Stated.Origin.ENVIRONMENT;
+            boolean isShared = check.values().origin(DATA_DIRECTORY) == SourcedValue.Origin.ENVIRONMENT;
             return check.find(DATA_DIRECTORY, folder -> (isShared ? folder.resolve(name) : folder).toAbsolutePath());
         }
         Optional<Path> usual = UserFolders.of(check.environment()).nodeData();

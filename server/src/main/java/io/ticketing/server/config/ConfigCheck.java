@@ -38,7 +38,7 @@ final class ConfigCheck {
     }
 
     /** What the highest source says; what cannot be read is reported and left out. */
-    <T> List<Stated<T>> all(Setting<T> setting) {
+    <T> List<SourcedValue<T>> all(Setting<T> setting) {
         return values.texts(setting).stream()
                 .filter(text -> text.origin() == values.origin(setting))
                 .flatMap(text -> convert(text, setting.type()::read).stream())
@@ -55,10 +55,10 @@ final class ConfigCheck {
         return all(setting).stream()
                 .findFirst()
                 .flatMap(stated -> convert(stated, reader))
-                .map(Stated::value);
+                .map(SourcedValue::value);
     }
 
-    private <T, U> Optional<Stated<U>> convert(Stated<T> stated, Function<T, U> reader) {
+    private <T, U> Optional<SourcedValue<U>> convert(SourcedValue<T> stated, Function<T, U> reader) {
         try {
             return Optional.of(stated.with(reader.apply(stated.value())));
         } catch (IllegalArgumentException unreadable) {
@@ -74,7 +74,7 @@ final class ConfigCheck {
                 isNamed(setting) ? values.texts(setting).getFirst().source() : name, sentence));
     }
 
-    void report(Stated<?> stated, String sentence) {
+    void report(SourcedValue<?> stated, String sentence) {
         problems.add(new ConfigProblem(stated.source(), sentence));
     }
 

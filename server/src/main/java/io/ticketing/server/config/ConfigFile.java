@@ -37,7 +37,7 @@ final class ConfigFile {
 
     private final String fileName;
     private final List<ConfigProblem> problems;
-    private final Map<Setting<?>, List<Stated<String>>> texts = new HashMap<>();
+    private final Map<Setting<?>, List<SourcedValue<String>>> texts = new HashMap<>();
 
     private ConfigFile(String fileName, List<ConfigProblem> problems) {
         this.fileName = fileName;
@@ -45,7 +45,7 @@ final class ConfigFile {
     }
 
     /** What the file says; what cannot be read is added to the problems. */
-    static Map<Setting<?>, List<Stated<String>>> read(Path file, List<ConfigProblem> problems) {
+    static Map<Setting<?>, List<SourcedValue<String>>> read(Path file, List<ConfigProblem> problems) {
         ConfigFile source = new ConfigFile(file.toString(), problems);
         try {
             source.readText(TextFile.read(file, MAX_BYTES));
@@ -93,7 +93,7 @@ final class ConfigFile {
     }
 
     /** As flags would have them. */
-    private Stream<Stated<String>> textsOf(Node value, SettingType<?> type) {
+    private Stream<SourcedValue<String>> textsOf(Node value, SettingType<?> type) {
         return switch (type.shape()) {
             case TEXT, SWITCH -> scalar(value, type);
             case FILE -> scalar(value, type).map(path -> resolved(path, (text, in) -> in.resolve(PathText.read(text))));
@@ -105,7 +105,7 @@ final class ConfigFile {
     }
 
     /** A path that is not absolute starts where this file stands, from wherever the server is started. */
-    private Stated<String> resolved(Stated<String> path, BiFunction<String, Path, Path> reader) {
+    private SourcedValue<String> resolved(SourcedValue<String> path, BiFunction<String, Path, Path> reader) {
         try {
             Path folder = Path.of(fileName).resolveSibling("");
             return path.with(reader.apply(path.value(), folder).toString());
@@ -115,9 +115,9 @@ final class ConfigFile {
     }
 
     /** A list has an entry for each node, or one for each wire; under the name of a wire stand its nodes. */
-    private Stream<Stated<String>> addressesByWire(Node value, SettingType<?> type) {
+    private Stream<SourcedValue<String>> addressesByWire(Node value, SettingType<?> type) {
         if (value instanceof MappingNode) {
-            List<Stated<String>> lists = new ArrayList<>();
+            List<SourcedValue<String>> lists = new ArrayList<>();
             eachOf(value, Listener.WIRE_LABELS, (wire, nodes) -> addresses(nodes, type)
                     .forEach(list -> lists.add(list.with(wire + "=" + list.value()))));
             return lists.stream();
@@ -133,7 +133,7 @@ final class ConfigFile {
                 && AddressText.split(scalar.getValue()).size() == 1;
     }
 
-    private Stream<Stated<String>> addresses(Node value, SettingType<?> type) {
+    private Stream<SourcedValue<String>> addresses(Node value, SettingType<?> type) {
         int before = problems.size();
         String list = elements(value)
                 .flatMap(one -> scalar(one, type))
@@ -165,7 +165,7 @@ final class ConfigFile {
         }
     }
 
-    private Stream<Stated<String>> scalar(Node node, SettingType<?> type) {
+    private Stream<SourcedValue<String>> scalar(Node node, SettingType<?> type) {
         if (node instanceof ScalarNode scalar && !scalar.getValue().isEmpty()) {
             return stated(scalar.getValue(), node);
         }
@@ -173,8 +173,8 @@ final class ConfigFile {
         return Stream.empty();
     }
 
-    private Stream<Stated<String>> stated(String text, Node node) {
-        return Stream.of(new Stated<>(text, place(node.getStartMark()), Stated.Origin.FILE));
+    private Stream<SourcedValue<String>> stated(String text, Node node) {
+        return Stream.of(new SourcedValue<>(text, place(node.getStartMark()), SourcedValue.Origin.FILE));
     }
 
     private String place(Optional<Mark> mark) {

@@ -23,7 +23,7 @@ final class NodesReader {
     /** In slot order; none after a problem. The peers must be named. */
     static List<ClusterNode> read(ConfigCheck check) {
         int before = check.reports();
-        List<Stated<PeerList>> lists = check.all(PEERS);
+        List<SourcedValue<PeerList>> lists = check.all(PEERS);
         if (check.reports() > before || !fitTogether(check, lists)) {
             return List.of();
         }
@@ -44,13 +44,13 @@ final class NodesReader {
         return check.reports() == before ? nodes : List.of();
     }
 
-    private static boolean fitTogether(ConfigCheck check, List<Stated<PeerList>> lists) {
+    private static boolean fitTogether(ConfigCheck check, List<SourcedValue<PeerList>> lists) {
         int before = check.reports();
         PeerList first = lists.getFirst().value();
         int size = first.addresses().size();
         Set<WireVersion> wires = EnumSet.noneOf(WireVersion.class);
         Set<HostPort> seen = new HashSet<>();
-        for (Stated<PeerList> stated : lists) {
+        for (SourcedValue<PeerList> stated : lists) {
             PeerList list = stated.value();
             if (!wires.add(list.wire())) {
                 check.report(
@@ -75,8 +75,8 @@ final class NodesReader {
         return check.reports() == before;
     }
 
-    private static Map<WireVersion, HostPort> clients(List<Stated<PeerList>> lists, int slot) {
-        return lists.stream().map(Stated::value).collect(Collectors.toMap(PeerList::wire, list -> list.addresses()
+    private static Map<WireVersion, HostPort> clients(List<SourcedValue<PeerList>> lists, int slot) {
+        return lists.stream().map(SourcedValue::value).collect(Collectors.toMap(PeerList::wire, list -> list.addresses()
                 .get(slot)));
     }
 

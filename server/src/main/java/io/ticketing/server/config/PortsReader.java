@@ -29,23 +29,23 @@ final class PortsReader {
 
     private final ConfigCheck check;
     private final Optional<ClusterConfig> cluster;
-    private final List<Stated<Listener>> listeners;
+    private final List<SourcedValue<Listener>> listeners;
 
     PortsReader(ConfigCheck check, Optional<ClusterConfig> cluster) {
         this.check = check;
         this.cluster = cluster;
-        Optional<Stated<Listener>> ofEnvironment =
-                ofEnvironment().filter(_ -> check.values().origin(LISTEN) != Stated.Origin.FLAG);
+        Optional<SourcedValue<Listener>> ofEnvironment =
+                ofEnvironment().filter(_ -> check.values().origin(LISTEN) != SourcedValue.Origin.FLAG);
         listeners = new ArrayList<>(ofEnvironment.map(List::of).orElseGet(() -> check.all(LISTEN)));
         if (cluster.isPresent()) {
             addOwnAddresses(cluster.get());
         } else if (listeners.isEmpty() && !check.isNamed(LISTEN)) {
-            listeners.add(new Stated<>(LISTEN.defaultValue(), "the default", Stated.Origin.DEFAULT));
+            listeners.add(new SourcedValue<>(LISTEN.defaultValue(), "the default", SourcedValue.Origin.DEFAULT));
         }
     }
 
     /** The two variables of deployed 0.3 servers name one listener together; the one that is missing has its default. */
-    private Optional<Stated<Listener>> ofEnvironment() {
+    private Optional<SourcedValue<Listener>> ofEnvironment() {
         HostPort own =
                 cluster.map(node -> node.self().clients().get(WireVersion.V0_3)).orElse(HostPort.DEFAULT);
         // As a host, 0 is short for 0.0.0.0.
@@ -56,13 +56,13 @@ final class PortsReader {
                 .filter(check::isNamed)
                 .map(Setting::variable)
                 .reduce((bind, port) -> bind + " and " + port)
-                .map(source ->
-                        new Stated<>(new Listener(WireVersion.V0_3, address), source, Stated.Origin.ENVIRONMENT));
+                .map(source -> new SourcedValue<>(
+                        new Listener(WireVersion.V0_3, address), source, SourcedValue.Origin.ENVIRONMENT));
     }
 
     /** A node listens at its own address on every wire of its cluster, unless it is told another one for that wire. */
     private void addOwnAddresses(ClusterConfig node) {
-        for (Stated<Listener> named : listeners) {
+        for (SourcedValue<Listener> named : listeners) {
             WireVersion wire = named.value().wire();
             if (!node.self().clients().containsKey(wire)) {
                 check.report(
@@ -71,7 +71,7 @@ final class PortsReader {
                                 + wire.label() + "=..., or leave the listener out.");
             }
         }
-        for (Stated<PeerList> stated : check.all(PEERS)) {
+        for (SourcedValue<PeerList> stated : check.all(PEERS)) {
             PeerList list = stated.value();
             if (listeners.stream().noneMatch(named -> named.value().wire() == list.wire())) {
                 listeners.add(
@@ -83,7 +83,7 @@ final class PortsReader {
     /** The client ports; the token is empty where it could not be taken, which is a problem of its own. */
     List<Listener> listeners(Optional<ClientToken> token) {
         Set<HostPort> seen = new HashSet<>();
-        for (Stated<Listener> listener : listeners) {
+        for (SourcedValue<Listener> listener : listeners) {
             token.ifPresent(known -> checkToken(known, listener));
             HostPort address = listener.value().address();
             if (address.port() != 0 && !seen.add(address)) {
@@ -91,10 +91,10 @@ final class PortsReader {
             }
         }
         token.filter(ClientToken::isNone).flatMap(_ -> cluster).ifPresent(node -> checkLoopback(node.self()));
-        return listeners.stream().map(Stated::value).toList();
+        return listeners.stream().map(SourcedValue::value).toList();
     }
 
-    private void checkToken(ClientToken token, Stated<Listener> stated) {
+    private void checkToken(ClientToken token, SourcedValue<Listener> stated) {
         Listener listener = stated.value();
         if (cluster.isEmpty() && token.isNone() && !isLoopback(listener.address())) {
             check.report(

@@ -82,7 +82,7 @@ public final class ServerConfigReader {
         }
         // What the environment says of a cluster without naming one may be meant for other servers.
         check.values().texts(setting).stream()
-                .filter(text -> text.origin() != Stated.Origin.ENVIRONMENT)
+                .filter(text -> text.origin() != SourcedValue.Origin.ENVIRONMENT)
                 .forEach(text -> check.report(
                         text,
                         "Only a node of a cluster has this; name its cluster with " + SELF.flag() + " and "

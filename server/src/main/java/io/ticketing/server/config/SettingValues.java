@@ -8,15 +8,17 @@ import java.util.Optional;
 
 /** What flags, environment and file say of each setting. A setting is taken whole from the highest source that names it. Immutable. */
 public final class SettingValues {
-    private final Map<Setting<?>, List<Stated<String>>> texts = new HashMap<>();
+    private final Map<Setting<?>, List<SourcedValue<String>>> texts = new HashMap<>();
 
-    SettingValues(ServerFlags flags, Map<String, String> environment, Map<Setting<?>, List<Stated<String>>> file) {
+    SettingValues(
+            ServerFlags flags, Map<String, String> environment, Map<Setting<?>, List<SourcedValue<String>>> file) {
         for (Setting<?> setting : ServerSettings.all()) {
-            List<Stated<String>> all = new ArrayList<>();
-            flags.of(setting).forEach(text -> all.add(new Stated<>(text, setting.flag(), Stated.Origin.FLAG)));
+            List<SourcedValue<String>> all = new ArrayList<>();
+            flags.of(setting)
+                    .forEach(text -> all.add(new SourcedValue<>(text, setting.flag(), SourcedValue.Origin.FLAG)));
             String variable = setting.variable().isEmpty() ? "" : environment.getOrDefault(setting.variable(), "");
             if (!variable.isBlank()) {
-                all.add(new Stated<>(variable.trim(), setting.variable(), Stated.Origin.ENVIRONMENT));
+                all.add(new SourcedValue<>(variable.trim(), setting.variable(), SourcedValue.Origin.ENVIRONMENT));
             }
             all.addAll(file.getOrDefault(setting, List.of()));
             texts.put(setting, List.copyOf(all));
@@ -36,19 +38,19 @@ public final class SettingValues {
     /** Empty if nobody names it, or if it cannot be read, which {@link ServerConfigReader} reports. */
     public <T> Optional<T> find(Setting<T> setting) {
         try {
-            return texts(setting).stream().findFirst().map(Stated::value).map(setting.type()::read);
+            return texts(setting).stream().findFirst().map(SourcedValue::value).map(setting.type()::read);
         } catch (IllegalArgumentException unreadable) {
             return Optional.empty();
         }
     }
 
     /** Of all sources, the highest first. */
-    List<Stated<String>> texts(Setting<?> setting) {
+    List<SourcedValue<String>> texts(Setting<?> setting) {
         return texts.getOrDefault(setting, List.of());
     }
 
     /** The source that counts. */
-    Stated.Origin origin(Setting<?> setting) {
-        return texts(setting).stream().findFirst().map(Stated::origin).orElse(Stated.Origin.DEFAULT);
+    SourcedValue.Origin origin(Setting<?> setting) {
+        return texts(setting).stream().findFirst().map(SourcedValue::origin).orElse(SourcedValue.Origin.DEFAULT);
     }
 }

@@ -11,10 +11,10 @@ import java.util.List;
  */
 final class ReplyBatch {
     private final ByteBuf bytes;
-    private final List<Grant> grants = new ArrayList<>();
+    private final List<BufferedGrant> grants = new ArrayList<>();
 
     /** A grant and where its reply ends in the buffer. */
-    private record Grant(Effect.Granted effect, int end) {}
+    private record BufferedGrant(Effect.Granted effect, int end) {}
 
     /** Owns the buffer from now on. A direct one: the transport would copy another, and its reader index would stand. */
     ReplyBatch(ByteBuf bytes) {
@@ -26,7 +26,7 @@ final class ReplyBatch {
     }
 
     void addGrant(Effect.Granted effect) {
-        grants.add(new Grant(effect, bytes.writerIndex()));
+        grants.add(new BufferedGrant(effect, bytes.writerIndex()));
     }
 
     boolean hasGrants() {
@@ -35,7 +35,7 @@ final class ReplyBatch {
 
     /** All of them. */
     List<Effect.Granted> grants() {
-        return grants.stream().map(Grant::effect).toList();
+        return grants.stream().map(BufferedGrant::effect).toList();
     }
 
     /** After a failed write in plain text, or before any: the grants whose reply was not handed to the socket whole. */
@@ -43,7 +43,7 @@ final class ReplyBatch {
         int sent = bytes.readerIndex();
         return grants.stream()
                 .filter(grant -> grant.end() > sent)
-                .map(Grant::effect)
+                .map(BufferedGrant::effect)
                 .toList();
     }
 }

@@ -64,7 +64,8 @@ public final class LockTable implements LockState {
      * @param highestToken unsigned, not lower than any of theirs
      * @throws IllegalArgumentException if two of them hold the same key
      */
-    public LockTable(LockLimits limits, long highestToken, Collection<Held> holders, Consumer<? super Effect> sink) {
+    public LockTable(
+            LockLimits limits, long highestToken, Collection<InitialHolder> holders, Consumer<? super Effect> sink) {
         this(limits, new Registry(highestToken, false), sink);
         holders.forEach(registry::restore);
     }

@@ -138,7 +138,7 @@ final class Registry {
     }
 
     /** Takes in a holder of before. */
-    void restore(Held held) {
+    void restore(InitialHolder held) {
         List<KeyEntry> keys = register(held.keys());
         if (keys.stream().anyMatch(KeyEntry::isHeld)) {
             throw new IllegalArgumentException("Two holders of one key among " + held.keys() + ".");

@@ -1,7 +1,7 @@
 package io.ticketing.server.observer;
 
 import io.ticketing.protocol.Key;
-import io.ticketing.server.lock.Held;
+import io.ticketing.server.lock.InitialHolder;
 import io.ticketing.server.lock.KeyView.HolderView;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -35,7 +35,7 @@ final class KeysByHolder {
         if (holder == null) {
             return null;
         }
-        return holder.requester().equals(Held.GONE)
+        return holder.requester().equals(InitialHolder.GONE)
                 ? new Origin(true, OwnerSeries.of(holder.owner()))
                 : new Origin(false, holder.requester().connection());
     }

@@ -72,7 +72,7 @@ final class ObserverConnection extends SimpleChannelInboundHandler<ObserverReque
         if (request.hasHello()) {
             hello(context, request.getHello());
         } else if (welcomed && request.hasReadHistory()) {
-            readHistory(context, request.getReadHistory());
+            readPast(context, request.getReadHistory());
         } else if (welcomed) {
             serve(context, request);
         } else {
@@ -89,8 +89,8 @@ final class ObserverConnection extends SimpleChannelInboundHandler<ObserverReque
         }
     }
 
-    private void readHistory(ChannelHandlerContext context, ReadHistory wanted) {
-        if (hasReadHistory || !hub.keepsHistory()) {
+    private void readPast(ChannelHandlerContext context, ReadHistory wanted) {
+        if (hasReadHistory || !hub.keepsPast()) {
             malformed(context, "The history is read once for each connection, and only where Welcome offers it.");
         } else {
             hasReadHistory = true;
@@ -131,9 +131,8 @@ final class ObserverConnection extends SimpleChannelInboundHandler<ObserverReque
         var _ = write(
                 context,
                 ObserverReply.newBuilder()
-                        .setWelcome(welcome.get()
-                                .setKeepsHistory(hub.keepsHistory())
-                                .setClock(hub.clock())));
+                        .setWelcome(
+                                welcome.get().setKeepsHistory(hub.keepsPast()).setClock(hub.clock())));
     }
 
     /** The name is whatever an unknown peer sent: one short line of it goes into the log. */

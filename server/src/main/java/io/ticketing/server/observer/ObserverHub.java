@@ -99,14 +99,14 @@ final class ObserverHub {
         StateFeed itsFeed = past.feed();
         lockLoop.execute(() -> lockLoop.watch(itsFeed));
         readAllForPast(itsFeed);
-        askForHistory();
+        askForPast();
     }
 
     private void readAllForPast(StateFeed itsFeed) {
         lockLoop.execute(() -> itsFeed.activate(KeyScope.ALL));
     }
 
-    boolean keepsHistory() {
+    boolean keepsPast() {
         return past != null;
     }
 
@@ -257,7 +257,7 @@ final class ObserverHub {
         if (past != null) {
             past.mirror().seriesChanged(series);
         }
-        askForHistory();
+        askForPast();
         if (restingTicks > 0) {
             restingTicks--;
             newestEvent = ring.published();
@@ -267,14 +267,14 @@ final class ObserverHub {
         }
     }
 
-    private void askForHistory() {
+    private void askForPast() {
         PastSampler sampler = past;
         if (sampler == null || !sampler.isDue(lockLoop.nowNanos()) || askedForHistory || stopped) {
             return;
         }
         ask(sampler.feed(), () -> askedForHistory = false, reading -> {
             sampler.accept(reading.batch(), reading.figures().build(), reading.newestEvent());
-            askForHistory();
+            askForPast();
         });
         askedForHistory = true;
     }

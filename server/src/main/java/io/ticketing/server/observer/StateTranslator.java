@@ -5,7 +5,7 @@ import io.ticketing.observer.proto.Holding;
 import io.ticketing.observer.proto.KeyState;
 import io.ticketing.observer.proto.Waiter;
 import io.ticketing.protocol.KeySet;
-import io.ticketing.server.lock.Held;
+import io.ticketing.server.lock.InitialHolder;
 import io.ticketing.server.lock.KeyView;
 import io.ticketing.server.loop.ConnectionInfo;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +51,7 @@ final class StateTranslator {
         if (holder == null) {
             return;
         }
-        boolean isInherited = holder.requester().equals(Held.GONE);
+        boolean isInherited = holder.requester().equals(InitialHolder.GONE);
         long connection = isInherited
                 ? names.series().connectionOf(holder.owner())
                 : holder.requester().connection();

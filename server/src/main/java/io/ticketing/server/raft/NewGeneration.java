@@ -3,7 +3,7 @@ package io.ticketing.server.raft;
 import io.ticketing.file.WholeFile;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.server.config.ClusterConfig;
-import io.ticketing.server.lock.Held;
+import io.ticketing.server.lock.InitialHolder;
 import io.ticketing.server.loop.Clocks;
 import io.ticketing.server.replica.GrantTimes;
 import io.ticketing.server.replica.Replica;
@@ -168,9 +168,10 @@ public final class NewGeneration implements AutoCloseable {
      * @param aboveToken unsigned; its tokens lie above this, the holders' and all that this node knows of
      * @return where the data of before are kept, if there were any
      */
-    public Optional<Path> write(List<Held> holders, long aboveToken) throws IOException {
+    public Optional<Path> write(List<InitialHolder> holders, long aboveToken) throws IOException {
         long highestToken = Stream.concat(
-                        holders.stream().map(Held::fencingToken), Stream.of(aboveToken, replica.highestToken()))
+                        holders.stream().map(InitialHolder::fencingToken),
+                        Stream.of(aboveToken, replica.highestToken()))
                 .max(Long::compareUnsigned)
                 .orElseThrow();
         Path current = NodeFiles.of(cluster).directory();

@@ -1,7 +1,7 @@
 package io.ticketing.server.replica;
 
 import io.ticketing.protocol.Key;
-import io.ticketing.server.lock.Held;
+import io.ticketing.server.lock.InitialHolder;
 import java.util.zip.CRC32C;
 
 /**
@@ -12,7 +12,7 @@ final class Checksums {
     private Checksums() {}
 
     /** Of one holder: token, owner, lease and keys; not the instant, which is each node's own. */
-    static long of(Held held) {
+    static long of(InitialHolder held) {
         CRC32C keys = new CRC32C();
         keys.update(held.keys().size());
         for (Key key : held.keys().keys()) {

@@ -1,6 +1,6 @@
 package io.ticketing.server.replica;
 
-import io.ticketing.server.lock.Held;
+import io.ticketing.server.lock.InitialHolder;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -20,31 +20,32 @@ public final class GrantTimes {
     private static final long FINEST_NANOS = 500_000_000L;
 
     private static final int MARK_BYTES = 2 * Long.BYTES;
-    private static final Comparator<Mark> BY_TOKEN = (one, other) -> Long.compareUnsigned(one.token(), other.token());
+    private static final Comparator<TokenTime> BY_TOKEN =
+            (one, other) -> Long.compareUnsigned(one.token(), other.token());
 
     /** Rising in both token and time. */
-    private final List<Mark> marks;
+    private final List<TokenTime> marks;
 
-    private record Mark(long token, long byNanos) {}
+    private record TokenTime(long token, long byNanos) {}
 
-    private GrantTimes(List<Mark> marks) {
+    private GrantTimes(List<TokenTime> marks) {
         this.marks = marks;
     }
 
     /** All grants up to this unsigned token had been made by this instant. */
     public static GrantTimes upTo(long token, long byNanos) {
-        return new GrantTimes(List.of(new Mark(token, byNanos)));
+        return new GrantTimes(List.of(new TokenTime(token, byNanos)));
     }
 
     /** What these holders tell; none of them seems older by it than it says itself. */
-    public static GrantTimes of(List<Held> holders, long nowNanos) {
-        List<Mark> marks = new ArrayList<>();
-        holders.forEach(held -> marks.add(new Mark(held.fencingToken(), held.grantedNanos())));
+    public static GrantTimes of(List<InitialHolder> holders, long nowNanos) {
+        List<TokenTime> marks = new ArrayList<>();
+        holders.forEach(held -> marks.add(new TokenTime(held.fencingToken(), held.grantedNanos())));
         marks.sort(BY_TOKEN);
         for (int i = 1; i < marks.size(); i++) {
             marks.set(
                     i,
-                    new Mark(
+                    new TokenTime(
                             marks.get(i).token(),
                             Math.max(marks.get(i).byNanos(), marks.get(i - 1).byNanos())));
         }
@@ -53,16 +54,16 @@ public final class GrantTimes {
 
     /** What both know together. */
     public GrantTimes with(GrantTimes other, long nowNanos) {
-        List<Mark> all = new ArrayList<>(marks);
+        List<TokenTime> all = new ArrayList<>(marks);
         all.addAll(other.marks);
-        all.sort(BY_TOKEN.thenComparing(Mark::byNanos, Comparator.reverseOrder()));
+        all.sort(BY_TOKEN.thenComparing(TokenTime::byNanos, Comparator.reverseOrder()));
         return thinned(all, nowNanos);
     }
 
     /** From the newest back. The grants of a mark that is left out count from the next newer one. */
-    private static GrantTimes thinned(List<Mark> byToken, long nowNanos) {
-        List<Mark> kept = new ArrayList<>();
-        for (Mark mark : byToken.reversed()) {
+    private static GrantTimes thinned(List<TokenTime> byToken, long nowNanos) {
+        List<TokenTime> kept = new ArrayList<>();
+        for (TokenTime mark : byToken.reversed()) {
             if (!kept.isEmpty() && mark.byNanos() >= kept.getLast().byNanos()) {
                 continue;
             }
@@ -74,17 +75,17 @@ public final class GrantTimes {
         return new GrantTimes(List.copyOf(kept.reversed()));
     }
 
-    private static boolean areClose(Mark older, Mark newer, long nowNanos) {
+    private static boolean areClose(TokenTime older, TokenTime newer, long nowNanos) {
         return newer.byNanos() - older.byNanos() <= Math.max(FINEST_NANOS, (nowNanos - newer.byNanos()) / 100);
     }
 
     /** The holder, granted as early as is known for certain. */
-    Held dated(Held held) {
-        int found = Collections.binarySearch(marks, new Mark(held.fencingToken(), 0), BY_TOKEN);
+    InitialHolder dated(InitialHolder held) {
+        int found = Collections.binarySearch(marks, new TokenTime(held.fencingToken(), 0), BY_TOKEN);
         int next = found >= 0 ? found : -found - 1;
         return next == marks.size() || marks.get(next).byNanos() >= held.grantedNanos()
                 ? held
-                : new Held(
+                : new InitialHolder(
                         held.keys(),
                         held.owner(),
                         held.fencingToken(),
@@ -101,9 +102,9 @@ public final class GrantTimes {
 
     /** Of what {@link #toAges} made no later than at this instant. */
     public static GrantTimes ofAges(ByteBuffer ages, long atNanos) {
-        List<Mark> marks = new ArrayList<>();
+        List<TokenTime> marks = new ArrayList<>();
         while (ages.remaining() >= MARK_BYTES) {
-            marks.add(new Mark(ages.getLong(), atNanos - ages.getLong()));
+            marks.add(new TokenTime(ages.getLong(), atNanos - ages.getLong()));
         }
         return new GrantTimes(List.copyOf(marks));
     }

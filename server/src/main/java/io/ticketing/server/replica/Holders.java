@@ -1,7 +1,7 @@
 package io.ticketing.server.replica;
 
 import io.ticketing.protocol.Key;
-import io.ticketing.server.lock.Held;
+import io.ticketing.server.lock.InitialHolder;
 import io.ticketing.server.lock.KeyMap;
 import java.util.AbstractList;
 import java.util.ArrayList;
@@ -17,23 +17,23 @@ final class Holders {
     private final List<Listed> list = new ArrayList<>();
 
     private static final class Listed {
-        private final Held held;
+        private final InitialHolder held;
         private int index;
 
-        Listed(Held held, int index) {
+        Listed(InitialHolder held, int index) {
             this.held = held;
             this.index = index;
         }
     }
 
     @Nullable
-    Held of(Key key) {
+    InitialHolder of(Key key) {
         Listed listed = byKey.get(key);
         return listed == null ? null : listed.held;
     }
 
     /** @throws IllegalStateException if one of its keys is held */
-    void add(Held held) {
+    void add(InitialHolder held) {
         Listed listed = new Listed(held, list.size());
         list.add(listed);
         for (Key key : held.keys().keys()) {
@@ -48,7 +48,7 @@ final class Holders {
 
     /** Takes out the holder of this key with all its keys, if it has this token; returns it, or null. */
     @Nullable
-    Held remove(Key key, long fencingToken) {
+    InitialHolder remove(Key key, long fencingToken) {
         Listed listed = byKey.get(key);
         if (listed == null || listed.held.fencingToken() != fencingToken) {
             return null;
@@ -62,11 +62,11 @@ final class Holders {
     }
 
     /** Each holder of now, in no order and dated by these times as it is read. Immutable. */
-    List<Held> copy(GrantTimes times) {
+    List<InitialHolder> copy(GrantTimes times) {
         List<Listed> copied = new ArrayList<>(list);
         return new AbstractList<>() {
             @Override
-            public Held get(int index) {
+            public InitialHolder get(int index) {
                 return times.dated(copied.get(index).held);
             }
 

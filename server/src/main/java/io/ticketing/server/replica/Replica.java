@@ -2,7 +2,7 @@ package io.ticketing.server.replica;
 
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
-import io.ticketing.server.lock.Held;
+import io.ticketing.server.lock.InitialHolder;
 import io.ticketing.server.lock.KeyView;
 import io.ticketing.server.lock.KeyView.HolderView;
 import io.ticketing.server.lock.KeyView.WaiterView;
@@ -43,9 +43,9 @@ public final class Replica implements LockState {
      * @param checksum equal on all nodes at the same applied index
      * @param holders each once, however many keys it has
      */
-    public record Copy(Progress progress, long checksum, List<Held> holders) {
+    public record Copy(Progress progress, long checksum, List<InitialHolder> holders) {
         /** What a new generation begins with at this log index; {@code highestToken} is no lower than any holder's. */
-        public static Copy of(long index, long highestToken, List<Held> holders) {
+        public static Copy of(long index, long highestToken, List<InitialHolder> holders) {
             long checksum =
                     holders.stream().mapToLong(Checksums::of).reduce(Checksums.mixed(highestToken), (a, b) -> a ^ b);
             return new Copy(new Progress(index, 0, 0, -1, highestToken), checksum, holders);
@@ -53,7 +53,7 @@ public final class Replica implements LockState {
     }
 
     /** A place in the log and what a replica there must be: marks of equal index have equal checksums on all nodes. */
-    public record Mark(long appliedIndex, long checksum) {}
+    public record IndexedChecksum(long appliedIndex, long checksum) {}
 
     /**
      * Applies an entry.
@@ -90,13 +90,13 @@ public final class Replica implements LockState {
     private void apply(Decision decision, long nowNanos) {
         switch (decision) {
             case Decision.Granted granted ->
-                begin(new Held(
+                begin(new InitialHolder(
                         granted.keys(), granted.owner(), granted.fencingToken(), nowNanos, granted.leaseNanos()));
             case Decision.Ended ended -> end(ended);
         }
     }
 
-    private void begin(Held held) {
+    private void begin(InitialHolder held) {
         holders.add(held);
         checksum ^= Checksums.of(held);
         raiseTokenTo(held.fencingToken());
@@ -114,7 +114,7 @@ public final class Replica implements LockState {
     }
 
     private void end(Decision.Ended ended) {
-        Held held = holders.remove(ended.keys().first(), ended.fencingToken());
+        InitialHolder held = holders.remove(ended.keys().first(), ended.fencingToken());
         if (held != null) {
             checksum ^= Checksums.of(held);
         }
@@ -172,8 +172,8 @@ public final class Replica implements LockState {
     }
 
     /** How far it is, with the checksum at that place. */
-    public synchronized Mark mark() {
-        return new Mark(progress.appliedIndex(), checksum());
+    public synchronized IndexedChecksum mark() {
+        return new IndexedChecksum(progress.appliedIndex(), checksum());
     }
 
     /** Of the holders and the highest token. */
@@ -219,9 +219,14 @@ public final class Replica implements LockState {
                 .map(held -> new KeyView(key, holderOf(held), 0, 0, held.grantedNanos(), MatrixRow.A1));
     }
 
-    private static HolderView holderOf(Held held) {
+    private static HolderView holderOf(InitialHolder held) {
         return new HolderView(
-                Held.GONE, held.keys(), held.owner(), held.fencingToken(), held.grantedNanos(), held.leaseNanos());
+                InitialHolder.GONE,
+                held.keys(),
+                held.owner(),
+                held.fencingToken(),
+                held.grantedNanos(),
+                held.leaseNanos());
     }
 
     @Override

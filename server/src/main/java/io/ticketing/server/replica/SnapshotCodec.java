@@ -1,7 +1,7 @@
 package io.ticketing.server.replica;
 
 import io.ticketing.protocol.KeySet;
-import io.ticketing.server.lock.Held;
+import io.ticketing.server.lock.InitialHolder;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
@@ -32,7 +32,7 @@ public final class SnapshotCodec {
         write(copy.progress(), out);
         out.writeLong(copy.checksum());
         out.writeInt(copy.holders().size());
-        for (Held held : copy.holders()) {
+        for (InitialHolder held : copy.holders()) {
             write(held, out);
         }
         out.flush();
@@ -48,7 +48,7 @@ public final class SnapshotCodec {
         out.writeLong(progress.highestToken());
     }
 
-    private static void write(Held held, DataOutputStream out) throws IOException {
+    private static void write(InitialHolder held, DataOutputStream out) throws IOException {
         out.writeLong(held.fencingToken());
         out.writeLong(held.owner());
         out.writeLong(held.leaseNanos());
@@ -85,7 +85,7 @@ public final class SnapshotCodec {
                 new Replica.Progress(in.getLong(), in.getLong(), in.getLong(), in.getInt(), in.getLong());
         long checksum = in.getLong();
         int count = Bytes.readCount(in);
-        List<Held> holders = new ArrayList<>(Math.min(count, MAX_HOLDERS_PLANNED));
+        List<InitialHolder> holders = new ArrayList<>(Math.min(count, MAX_HOLDERS_PLANNED));
         for (int i = 0; i < count; i++) {
             holders.add(readHeld(window.ahead(), nowNanos));
         }
@@ -102,11 +102,11 @@ public final class SnapshotCodec {
         return in.remaining() >= Long.BYTES && in.getLong() == MAGIC && window.endsInChecksum();
     }
 
-    private static Held readHeld(ByteBuffer in, long nowNanos) throws IOException {
+    private static InitialHolder readHeld(ByteBuffer in, long nowNanos) throws IOException {
         long token = in.getLong();
         long owner = in.getLong();
         long leaseNanos = in.getLong();
         KeySet keys = Bytes.readKeys(in);
-        return new Held(keys, owner, token, nowNanos, leaseNanos);
+        return new InitialHolder(keys, owner, token, nowNanos, leaseNanos);
     }
 }

@@ -9,8 +9,8 @@ import io.ticketing.protocol.IdentityFingerprint;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
-import io.ticketing.server.check.Checked;
 import io.ticketing.server.check.StartCheck;
+import io.ticketing.server.check.StartFinding;
 import io.ticketing.server.config.ClusterConfig;
 import io.ticketing.server.config.ClusterConfigs;
 import io.ticketing.server.config.ClusterNode;
@@ -119,7 +119,7 @@ class CertificateExpiryTest {
                     .toInstant()
                     .getEpochSecond());
         }
-        assertThat(checked(config, Checked.Verdict.WARNING)).contains(words);
+        assertThat(checked(config, StartFinding.Status.WARNING)).contains(words);
     }
 
     @Test
@@ -128,20 +128,20 @@ class CertificateExpiryTest {
                 pki.issue(Pki.forHost("issuer").setIsCertificateAuthority(true).notAfter(end));
         pki.write("server", Pki.ofLoopback().buildIssuedBy(issuer));
         now = end.plusSeconds(1);
-        assertThat(checked(single(), Checked.Verdict.WARNING)).contains("CN=issuer has expired on " + end);
+        assertThat(checked(single(), StartFinding.Status.WARNING)).contains("CN=issuer has expired on " + end);
     }
 
     @Test
     void aCertificateThatIsNotValidYetIsWrong() {
         now = end.minus(Duration.ofDays(21));
-        assertThat(checked(single(), Checked.Verdict.WRONG)).contains("Inc is valid from ");
+        assertThat(checked(single(), StartFinding.Status.WRONG)).contains("Inc is valid from ");
     }
 
-    private String checked(ServerConfig config, Checked.Verdict verdict) {
+    private String checked(ServerConfig config, StartFinding.Status status) {
         return new StartCheck(config, () -> now)
                 .check().stream()
-                        .filter(one -> one.verdict() == verdict)
-                        .map(Checked::sentence)
+                        .filter(one -> one.status() == status)
+                        .map(StartFinding::sentence)
                         .collect(Collectors.joining("\n"));
     }
 

@@ -13,7 +13,7 @@ class InDoubtBatchesTest {
     private final List<Batch> happened = new ArrayList<>();
     private final List<Batch> not = new ArrayList<>();
     private final InDoubtBatches inDoubt = new InDoubtBatches();
-    private final InDoubtBatches.Verdict verdict = new InDoubtBatches.Verdict() {
+    private final InDoubtBatches.Resolution verdict = new InDoubtBatches.Resolution() {
         @Override
         public void happened(Batch batch) {
             happened.add(batch);

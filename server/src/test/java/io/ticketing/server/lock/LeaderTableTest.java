@@ -11,11 +11,11 @@ import org.junit.jupiter.api.Test;
 
 /** A leader's table inherits holders, and its leases begin when their grants are certain. */
 class LeaderTableTest {
-    private static final Held INHERITED = new Held(keys("a", "b"), 1, 5, 10, 1_000);
+    private static final InitialHolder INHERITED = new InitialHolder(keys("a", "b"), 1, 5, 10, 1_000);
 
     private final LockTable table = inheriting(INHERITED);
 
-    private static LockTable inheriting(Held... holders) {
+    private static LockTable inheriting(InitialHolder... holders) {
         return new LockTable(TableDriver.ROOMY, 7, List.of(holders), _ -> {});
     }
 
@@ -33,7 +33,7 @@ class LeaderTableTest {
 
     @Test
     void twoHoldersOfOneKeyAreRefused() {
-        assertThatThrownBy(() -> inheriting(INHERITED, new Held(keys("b"), 2, 6, 10, 1_000)))
+        assertThatThrownBy(() -> inheriting(INHERITED, new InitialHolder(keys("b"), 2, 6, 10, 1_000)))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
-import io.ticketing.server.lock.Held;
+import io.ticketing.server.lock.InitialHolder;
 import io.ticketing.server.replica.Decision;
 import io.ticketing.server.replica.LogEntry;
 import io.ticketing.server.replica.Replica;
@@ -101,7 +101,9 @@ class SnapshotsOnDiskTest {
         Replica restarted = new Replica();
         restarted.load(snapshots.load().orElseThrow().copy());
         assertThat(restarted.checksum()).isEqualTo(checksum);
-        assertThat(restarted.copy().holders()).extracting(Held::fencingToken).containsExactlyInAnyOrder(1L, 2L);
+        assertThat(restarted.copy().holders())
+                .extracting(InitialHolder::fencingToken)
+                .containsExactlyInAnyOrder(1L, 2L);
     }
 
     @Test

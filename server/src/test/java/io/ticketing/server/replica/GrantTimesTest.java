@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
-import io.ticketing.server.lock.Held;
+import io.ticketing.server.lock.InitialHolder;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -16,8 +16,8 @@ class GrantTimesTest {
         return times.dated(held(token, appliedNanos)).grantedNanos();
     }
 
-    private static Held held(long token, long nanos) {
-        return new Held(KeySet.of(Key.of("k")), 1, token, nanos, SECOND);
+    private static InitialHolder held(long token, long nanos) {
+        return new InitialHolder(KeySet.of(Key.of("k")), 1, token, nanos, SECOND);
     }
 
     @Test

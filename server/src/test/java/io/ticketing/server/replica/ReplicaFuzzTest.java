@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
-import io.ticketing.server.lock.Held;
+import io.ticketing.server.lock.InitialHolder;
 import io.ticketing.testing.FuzzTarget;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -29,8 +29,8 @@ class ReplicaFuzzTest extends FuzzTarget {
                 3,
                 9,
                 List.of(
-                        new Held(KeySet.of(Key.of("a"), Key.of("b")), 1, 8, 0, 50),
-                        new Held(KeySet.of(Key.of("c")), 2, 9, 0, 60))));
+                        new InitialHolder(KeySet.of(Key.of("a"), Key.of("b")), 1, 8, 0, 50),
+                        new InitialHolder(KeySet.of(Key.of("c")), 2, 9, 0, 60))));
         return Stream.concat(
                         EntryCodecTest.entries().stream().map(EntryCodec::encode),
                         Stream.of(Arrays.copyOf(snapshot, snapshot.length - Long.BYTES)))

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
-import io.ticketing.server.lock.Held;
+import io.ticketing.server.lock.InitialHolder;
 import io.ticketing.server.lock.KeyView;
 import io.ticketing.server.replica.Decision.Cause;
 import java.util.List;
@@ -48,10 +48,10 @@ class ReplicaTest {
                 .isTrue();
 
         assertThat(replica.progress()).isEqualTo(new Replica.Progress(3, 1, 2, 2, 6));
-        assertThat(replica.copy().holders()).containsExactly(new Held(BC, 7, 6, 50, 100));
+        assertThat(replica.copy().holders()).containsExactly(new InitialHolder(BC, 7, 6, 50, 100));
         assertThat(replica.keys()).containsExactlyInAnyOrderElementsOf(BC.keys());
         assertThat(replica.view(Key.of("c")).map(KeyView::holder).orElseThrow())
-                .isEqualTo(new KeyView.HolderView(Held.GONE, BC, 7, 6, 50, 100));
+                .isEqualTo(new KeyView.HolderView(InitialHolder.GONE, BC, 7, 6, 50, 100));
         assertThat(replica.view(Key.of("a"))).isEmpty();
     }
 
@@ -168,8 +168,8 @@ class ReplicaTest {
     void aHolderThatEndedLeavesTheChecksumOfANewGenerationWithoutIt() {
         replica.apply(decisions(1, 1, granted(A, 5), granted(BC, 6), released(BC, 6)), 2, 0);
 
-        Replica.Copy fresh = Replica.Copy.of(9, 6, List.of(new Held(A, 7, 5, 0, 100)));
-        assertThat(replica.mark()).isEqualTo(new Replica.Mark(2, fresh.checksum()));
+        Replica.Copy fresh = Replica.Copy.of(9, 6, List.of(new InitialHolder(A, 7, 5, 0, 100)));
+        assertThat(replica.mark()).isEqualTo(new Replica.IndexedChecksum(2, fresh.checksum()));
     }
 
     /** Snapshots hold it, and nodes of two releases compare it. */
@@ -184,7 +184,7 @@ class ReplicaTest {
         replica.learn(known, 30);
         replica.apply(decisions(1, 1, granted(A, 5)), 2, 40);
 
-        assertThat(replica.copy().holders()).containsExactly(new Held(A, 7, 5, 10, 100));
+        assertThat(replica.copy().holders()).containsExactly(new InitialHolder(A, 7, 5, 10, 100));
         assertThat(replica.grantTimes().toAges(50)).isEqualTo(known.toAges(50));
     }
 }

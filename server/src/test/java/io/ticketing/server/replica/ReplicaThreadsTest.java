@@ -55,7 +55,7 @@ class ReplicaThreadsTest {
         }
 
         @Operation
-        public Replica.Mark mark() {
+        public Replica.IndexedChecksum mark() {
             return replica.mark();
         }
 
@@ -67,8 +67,8 @@ class ReplicaThreadsTest {
 
     public static class CallsWithARace extends Calls {
         @Override
-        public Replica.Mark mark() {
-            return new Replica.Mark(replica.progress().appliedIndex(), replica.checksum());
+        public Replica.IndexedChecksum mark() {
+            return new Replica.IndexedChecksum(replica.progress().appliedIndex(), replica.checksum());
         }
     }
 }

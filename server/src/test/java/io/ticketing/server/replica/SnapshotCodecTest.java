@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
-import io.ticketing.server.lock.Held;
+import io.ticketing.server.lock.InitialHolder;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -55,8 +55,8 @@ class SnapshotCodecTest {
         assertThat(after.mark()).isEqualTo(before.mark());
         assertThat(after.copy().holders())
                 .containsExactlyInAnyOrder(
-                        new Held(KeySet.of(Key.of("a"), Key.of("b")), -1, -2, NOW, 50),
-                        new Held(KeySet.of(Key.of("c")), 0, -1, NOW, 60));
+                        new InitialHolder(KeySet.of(Key.of("a"), Key.of("b")), -1, -2, NOW, 50),
+                        new InitialHolder(KeySet.of(Key.of("c")), 0, -1, NOW, 60));
     }
 
     @Test
@@ -73,8 +73,8 @@ class SnapshotCodecTest {
 
     @Test
     void aSnapshotOfManyBuffersIsSoundAndComesBack() throws IOException {
-        List<Held> holders = LongStream.rangeClosed(1, 30_000)
-                .mapToObj(token -> new Held(KeySet.of(Key.of("key-" + token)), 1, token, NOW, 60))
+        List<InitialHolder> holders = LongStream.rangeClosed(1, 30_000)
+                .mapToObj(token -> new InitialHolder(KeySet.of(Key.of("key-" + token)), 1, token, NOW, 60))
                 .toList();
         Replica replica = new Replica();
         replica.load(Replica.Copy.of(1, 30_000, holders));

@@ -1,7 +1,7 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.server.check.Checked;
-import io.ticketing.server.check.Checked.Verdict;
+import io.ticketing.server.check.StartFinding;
+import io.ticketing.server.check.StartFinding.Status;
 import io.ticketing.server.config.ConfigOutcome;
 import io.ticketing.server.config.ConfigProblem;
 import java.util.List;
@@ -22,20 +22,19 @@ final class CheckReport {
         return end(invalid.problems().size());
     }
 
-    ExitCode print(List<ConfigProblem> warnings, List<Checked> checked) {
+    ExitCode print(List<ConfigProblem> warnings, List<StartFinding> checked) {
         line("ok", "settings", "flags, environment and file can be followed");
         warnings.forEach(warning -> line("warn", "settings", warning.toString()));
-        checked.forEach(one -> line(mark(one.verdict()), one.what(), one.sentence()));
-        return end(
-                checked.stream().filter(one -> one.verdict() == Verdict.WRONG).count());
+        checked.forEach(one -> line(mark(one.status()), one.what(), one.sentence()));
+        return end(checked.stream().filter(one -> one.status() == Status.WRONG).count());
     }
 
     private void line(String mark, String what, String sentence) {
         out.line(TerminalText.left(mark, 5) + " " + TerminalText.left(what, WHAT_COLUMNS) + "  " + sentence);
     }
 
-    private static String mark(Verdict verdict) {
-        return switch (verdict) {
+    private static String mark(Status status) {
+        return switch (status) {
             case FINE -> "ok";
             case WARNING -> "warn";
             case WRONG -> "WRONG";

@@ -5,7 +5,7 @@ import io.ticketing.server.config.ClusterConfig;
 import io.ticketing.server.config.ConfigOutcome;
 import io.ticketing.server.config.ServerConfigReader;
 import io.ticketing.server.config.ServerSettings;
-import io.ticketing.server.lock.Held;
+import io.ticketing.server.lock.InitialHolder;
 import io.ticketing.server.raft.NewGeneration;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -94,7 +94,7 @@ abstract class NewGenerationCommand extends BaseCommand {
     }
 
     /** Writes the generation, whose tokens also lie above {@code highestToken}, and says what to do next. */
-    final ExitCode begin(ClusterConfig node, NewGeneration generation, List<Held> holders, long highestToken)
+    final ExitCode begin(ClusterConfig node, NewGeneration generation, List<InitialHolder> holders, long highestToken)
             throws IOException {
         generation.write(holders, Math.max(highestToken, aboveToken)).ifPresent(kept -> words().line(
                         "The data of before are kept in " + kept + "."));

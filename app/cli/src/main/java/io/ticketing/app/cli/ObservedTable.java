@@ -1,6 +1,6 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.intent.Watching;
+import io.ticketing.app.intent.ObserveOnlyConnections;
 import io.ticketing.app.state.Action;
 import io.ticketing.app.state.Changes;
 import io.ticketing.app.state.KeyMirror;
@@ -50,7 +50,7 @@ final class ObservedTable implements AutoCloseable {
     private final Map<HostPort, KeyMirror> keysByNode = new HashMap<>();
     private final LongSupplier nanoTime;
     private final Store store;
-    private final Watching watching;
+    private final ObserveOnlyConnections watching;
     private Map<Key, ObservedKey> keys = Map.of();
     private String problem = "";
     private volatile boolean closed;
@@ -59,13 +59,17 @@ final class ObservedTable implements AutoCloseable {
     private record Pending(HostPort node, ObserverSignal signal, Consumer<ObserverSignal> store) {}
 
     /** Events, and the name of the cluster's node that told them; a single server has none. */
-    record Told(ObserverSignal.Events batch, String node) {}
+    record EventsOfNode(ObserverSignal.Events batch, String node) {}
 
     /** Begins to look. */
-    ObservedTable(Target target, ObserverSubscription subscription, Watching.Observing network, LongSupplier nanoTime) {
+    ObservedTable(
+            Target target,
+            ObserverSubscription subscription,
+            ObserveOnlyConnections.Observing network,
+            LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
         store = Store.ofCaller(nanoTime);
-        watching = new Watching(
+        watching = new ObserveOnlyConnections(
                 store,
                 target,
                 subscription,
@@ -79,7 +83,7 @@ final class ObservedTable implements AutoCloseable {
     }
 
     /** How commands open a session with a node of this target. */
-    static Watching.Observing overTcp(Target target) {
+    static ObserveOnlyConnections.Observing overTcp(Target target) {
         return (node, subscription, signals) ->
                 ObserverClient.open(target.observerOptions(node, "ticketing command line"), subscription, signals);
     }
@@ -162,7 +166,7 @@ final class ObservedTable implements AutoCloseable {
     }
 
     /** Takes the next signal in, if one comes within the time; its events, if it has any. */
-    Optional<Told> next(long millis) throws InterruptedException {
+    Optional<EventsOfNode> next(long millis) throws InterruptedException {
         Pending next = pending.poll(millis, TimeUnit.MILLISECONDS);
         return next == null ? Optional.empty() : take(next);
     }
@@ -179,7 +183,7 @@ final class ObservedTable implements AutoCloseable {
         }
     }
 
-    private Optional<Told> take(Pending next) {
+    private Optional<EventsOfNode> take(Pending next) {
         next.store().accept(next.signal());
         problem = nodes().link().isLive() ? "" : LinkProblem.of(nodes()).orElse(problem);
         chooseFollower();
@@ -187,7 +191,7 @@ final class ObservedTable implements AutoCloseable {
         return next.signal() instanceof ObserverSignal.Events batch
                 ? nodes().node(next.node())
                         .filter(node -> !node.isRefused())
-                        .map(node -> new Told(batch, node.isOfCluster() ? node.name() : ""))
+                        .map(node -> new EventsOfNode(batch, node.isOfCluster() ? node.name() : ""))
                 : Optional.empty();
     }
 

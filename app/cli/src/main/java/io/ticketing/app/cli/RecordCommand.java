@@ -1,6 +1,6 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.intent.Watching;
+import io.ticketing.app.intent.ObserveOnlyConnections;
 import io.ticketing.app.recording.Recorder;
 import io.ticketing.app.state.Store;
 import io.ticketing.app.state.Target;
@@ -116,13 +116,15 @@ final class RecordCommand extends BaseCommand {
     private ExitCode record(Recorder recorder, Target target) throws InterruptedException, IOException {
         BlockingQueue<Reported> reports = new ArrayBlockingQueue<>(MAX_PENDING);
         try (Store store = new Store(System::nanoTime);
-                Watching _ = new Watching(store, target, reporting(ObservedTable.overTcp(target), reports));
+                ObserveOnlyConnections _ =
+                        new ObserveOnlyConnections(store, target, reporting(ObservedTable.overTcp(target), reports));
                 recorder) {
             return record(recorder, reports, store);
         }
     }
 
-    private static Watching.Observing reporting(Watching.Observing network, BlockingQueue<Reported> reports) {
+    private static ObserveOnlyConnections.Observing reporting(
+            ObserveOnlyConnections.Observing network, BlockingQueue<Reported> reports) {
         return (node, subscription, signals) -> network.observe(node, subscription, signal -> {
             put(reports, new Reported(node, signal));
             signals.accept(signal);

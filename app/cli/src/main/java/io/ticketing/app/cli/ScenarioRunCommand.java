@@ -1,7 +1,7 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.scenario.Arrangeable;
 import io.ticketing.app.scenario.ReadOutcome;
+import io.ticketing.app.scenario.RealServerCheck;
 import io.ticketing.app.scenario.Scenario;
 import io.ticketing.app.scenario.ScenarioFiles;
 import io.ticketing.app.scenario.ScenarioProblem;
@@ -104,7 +104,7 @@ final class ScenarioRunCommand extends BaseCommand {
     private boolean passesThere(Scenario scenario) throws InterruptedException {
         boolean cluster = server.clientOptions().addresses().size() > 1;
         String prefix = "scenario-" + HexFormat.of().toHexDigits(new SecureRandom().nextInt()) + ":";
-        Optional<String> problem = Arrangeable.problem(scenario, prefix, cluster, limitSeconds);
+        Optional<String> problem = RealServerCheck.problem(scenario, prefix, cluster, limitSeconds);
         if (problem.isPresent()) {
             words().line("not run " + scenario.name() + ": " + problem.get());
             return true;

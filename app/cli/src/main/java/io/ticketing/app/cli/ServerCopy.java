@@ -11,7 +11,7 @@ import io.ticketing.observer.proto.Role;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
-import io.ticketing.server.lock.Held;
+import io.ticketing.server.lock.InitialHolder;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -42,7 +42,7 @@ final class ServerCopy implements Consumer<ObserverSignal> {
      * @param highestToken that was seen; a single server counts from 1, so its tokens are positive
      * @param doubt why later grants may be missing, as a sentence; empty if the server said that there are none
      */
-    record Result(List<Held> holders, long highestToken, Optional<String> doubt) {}
+    record Result(List<InitialHolder> holders, long highestToken, Optional<String> doubt) {}
 
     /** Waits until all keys have been read once; else tells why they cannot be, as a sentence. */
     Optional<String> awaitSnapshot() throws InterruptedException {
@@ -113,14 +113,14 @@ final class ServerCopy implements Consumer<ObserverSignal> {
     }
 
     /** Each key of a set tells of the whole set. Where a copy was cut short, a set may overlap a later grant, which shows it has ended. */
-    private List<Held> holders() {
-        List<Held> grants = keys.all().values().stream()
+    private List<InitialHolder> holders() {
+        List<InitialHolder> grants = keys.all().values().stream()
                 .flatMap(ServerCopy::grantOf)
-                .sorted(Comparator.comparingLong(Held::fencingToken))
+                .sorted(Comparator.comparingLong(InitialHolder::fencingToken))
                 .toList();
-        List<Held> holders = new ArrayList<>();
+        List<InitialHolder> holders = new ArrayList<>();
         Set<Key> taken = new HashSet<>();
-        for (Held grant : grants.reversed()) {
+        for (InitialHolder grant : grants.reversed()) {
             if (Collections.disjoint(taken, grant.keys().keys())) {
                 taken.addAll(grant.keys().keys());
                 holders.add(grant);
@@ -129,11 +129,11 @@ final class ServerCopy implements Consumer<ObserverSignal> {
         return holders.reversed();
     }
 
-    private static Stream<Held> grantOf(ObservedKey key) {
+    private static Stream<InitialHolder> grantOf(ObservedKey key) {
         ObservedHolder holder = key.holder();
         return holder == null || key.holding() != ObservedKey.Holding.HELD
                 ? Stream.empty()
-                : Stream.of(new Held(
+                : Stream.of(new InitialHolder(
                         key.grantedKeys(),
                         holder.owner(),
                         holder.fencingToken(),

@@ -1,6 +1,6 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.intent.Watching;
+import io.ticketing.app.intent.ObserveOnlyConnections;
 import io.ticketing.app.names.Names;
 import io.ticketing.app.state.Store;
 import io.ticketing.app.state.Target;
@@ -106,7 +106,8 @@ final class WatchCommand extends BaseCommand {
         Target target = server.observedTarget();
         // No threshold looks at a key without waiters.
         ObserverSubscription wanted = ObserverSubscription.EVERYTHING.withContendedOnly();
-        try (Watching _ = new Watching(store, target, wanted, ObservedTable.overTcp(target))) {
+        try (ObserveOnlyConnections _ =
+                new ObserveOnlyConnections(store, target, wanted, ObservedTable.overTcp(target))) {
             Optional<ExitCode> ended = Optional.empty();
             while (ended.isEmpty()) {
                 Thread.sleep(EVALUATE_EVERY_MILLIS);

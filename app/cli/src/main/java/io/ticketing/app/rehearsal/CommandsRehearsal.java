@@ -4,8 +4,8 @@ import io.ticketing.app.boot.Main;
 import io.ticketing.app.cli.CommandLines;
 import io.ticketing.app.intent.Sandbox;
 import io.ticketing.app.sandbox.EmbeddedSandbox;
-import io.ticketing.app.settings.Marks;
 import io.ticketing.app.settings.Profile;
+import io.ticketing.app.settings.ProfileMarks;
 import io.ticketing.app.settings.Profiles;
 import io.ticketing.app.settings.Settings;
 import io.ticketing.app.settings.SettingsFile;
@@ -69,7 +69,8 @@ public final class CommandsRehearsal {
     private static void readSaved(Target server) throws IOException {
         Path folder = Files.createTempDirectory("ticketing-rehearsal");
         SettingsFile file = new SettingsFile(folder.resolve("console.json"));
-        Profile profile = Profile.of(server, "", Marks.NONE, TokenPlace.NONE).usedAt(Instant.EPOCH);
+        Profile profile =
+                Profile.of(server, "", ProfileMarks.NONE, TokenPlace.NONE).usedAt(Instant.EPOCH);
         file.save(Settings.FIRST.with(new Profiles(List.of(profile))));
         var _ = file.load();
         var _ = file.profiles().known(server.clients()).flatMap(Profile::target);

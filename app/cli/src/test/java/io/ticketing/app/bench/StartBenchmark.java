@@ -2,8 +2,8 @@ package io.ticketing.app.bench;
 
 import io.ticketing.app.intent.Sandbox;
 import io.ticketing.app.sandbox.EmbeddedSandbox;
-import io.ticketing.app.settings.Marks;
 import io.ticketing.app.settings.Profile;
+import io.ticketing.app.settings.ProfileMarks;
 import io.ticketing.app.settings.Profiles;
 import io.ticketing.app.settings.Settings;
 import io.ticketing.app.settings.SettingsFile;
@@ -86,7 +86,8 @@ final class StartBenchmark {
         run("`--help`", launcher, "--help");
         Files.deleteIfExists(settings.path());
         useServer("");
-        settings.save(Settings.FIRST.with(new Profiles(List.of(Profile.of(server, "", Marks.NONE, TokenPlace.NONE)))));
+        settings.save(
+                Settings.FIRST.with(new Profiles(List.of(Profile.of(server, "", ProfileMarks.NONE, TokenPlace.NONE)))));
         useServer(", with a saved server");
         openConsole();
     }

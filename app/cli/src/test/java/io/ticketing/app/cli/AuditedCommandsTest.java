@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.app.audit.AuditFile;
 import io.ticketing.app.audit.AuditLine;
 import io.ticketing.app.sandbox.Servers;
-import io.ticketing.app.settings.Marks;
 import io.ticketing.app.settings.Profile;
+import io.ticketing.app.settings.ProfileMarks;
 import io.ticketing.app.settings.Profiles;
 import io.ticketing.app.settings.Settings;
 import io.ticketing.app.settings.SettingsFile;
@@ -70,8 +70,8 @@ class AuditedCommandsTest {
     void aSavedServerIsWrittenByItsName() throws IOException {
         SettingsFile settings = SettingsFile.standard().orElseThrow();
         Target saved = Target.at(server.addresses().getFirst().address()).named("orders");
-        assertThat(settings.save(
-                        Settings.FIRST.with(Profiles.NONE.with(Profile.of(saved, "", Marks.NONE, TokenPlace.NONE)))))
+        assertThat(settings.save(Settings.FIRST.with(
+                        Profiles.NONE.with(Profile.of(saved, "", ProfileMarks.NONE, TokenPlace.NONE)))))
                 .isEmpty();
         PrintWriter out = new PrintWriter(said, true);
         try {

@@ -6,8 +6,8 @@ import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
 import io.ticketing.app.recording.Recorder;
 import io.ticketing.app.sandbox.Servers;
-import io.ticketing.app.settings.Marks;
 import io.ticketing.app.settings.Profile;
+import io.ticketing.app.settings.ProfileMarks;
 import io.ticketing.app.settings.Profiles;
 import io.ticketing.app.settings.Settings;
 import io.ticketing.app.settings.SettingsFile;
@@ -63,7 +63,7 @@ abstract class ExampleFixture {
     }
 
     void saveProfile(Target target) {
-        Profile profile = Profile.of(target, "", Marks.NONE, TokenPlace.NONE);
+        Profile profile = Profile.of(target, "", ProfileMarks.NONE, TokenPlace.NONE);
         assertThat(new SettingsFile(directory.resolve("home/ticketing/console.json"))
                         .save(Settings.FIRST.with(new Profiles(List.of(profile)))))
                 .isEmpty();

@@ -3,8 +3,8 @@ package io.ticketing.app.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.sandbox.Servers;
-import io.ticketing.app.settings.Marks;
 import io.ticketing.app.settings.Profile;
+import io.ticketing.app.settings.ProfileMarks;
 import io.ticketing.app.settings.Profiles;
 import io.ticketing.app.settings.Settings;
 import io.ticketing.app.settings.SettingsFile;
@@ -51,7 +51,7 @@ class MarkedServersTest {
         List<Endpoint> nodes =
                 Stream.concat(Stream.of(endpoint), Arrays.stream(otherNodes)).toList();
         Target target = new Target("prod", nodes, Tokens.NONE, new ClientTls.Off());
-        Marks marks = new Marks(Marks.Colour.NONE, production, readOnly);
+        ProfileMarks marks = new ProfileMarks(ProfileMarks.Colour.NONE, production, readOnly);
         assertThat(settings.save(
                         Settings.FIRST.with(new Profiles(List.of(Profile.of(target, "", marks, TokenPlace.NONE))))))
                 .isEmpty();
@@ -97,7 +97,7 @@ class MarkedServersTest {
         mark(false, true, Endpoint.at(new HostPort("db8", 5225)));
         Target node = Target.at(server.addresses().getFirst().address()).named("node");
         assertThat(settings.save(Settings.FIRST.with(
-                        settings.profiles().with(Profile.of(node, "", Marks.NONE, TokenPlace.NONE)))))
+                        settings.profiles().with(Profile.of(node, "", ProfileMarks.NONE, TokenPlace.NONE)))))
                 .isEmpty();
         PrintWriter out = new PrintWriter(said, true);
 

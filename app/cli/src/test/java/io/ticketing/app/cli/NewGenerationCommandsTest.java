@@ -32,7 +32,7 @@ import io.ticketing.server.config.ServerConfigReader;
 import io.ticketing.server.config.ServerFlags;
 import io.ticketing.server.config.ServerSettings;
 import io.ticketing.server.config.TlsFiles;
-import io.ticketing.server.lock.Held;
+import io.ticketing.server.lock.InitialHolder;
 import io.ticketing.server.lock.KeyView;
 import io.ticketing.server.loop.Clocks;
 import io.ticketing.server.raft.NewGeneration;
@@ -230,12 +230,16 @@ final class NewGenerationCommandsTest {
         Replica.Copy written = written();
         assertThat(written.progress().highestToken()).isEqualTo(3);
         assertThat(written.holders())
-                .extracting(Held::keys, Held::owner, Held::fencingToken, Held::leaseNanos)
+                .extracting(
+                        InitialHolder::keys,
+                        InitialHolder::owner,
+                        InitialHolder::fencingToken,
+                        InitialHolder::leaseNanos)
                 .containsExactlyInAnyOrder(
                         tuple(PAIR, owners.getFirst(), 1L, 250_000_000_000L),
                         tuple(KeySet.of(Key.of("late")), owners.getLast(), 2L, 200_000_000_000L));
         assertThat(written.holders().stream()
-                                .mapToLong(Held::grantedNanos)
+                                .mapToLong(InitialHolder::grantedNanos)
                                 .min()
                                 .orElseThrow()
                         + USED_NANOS)

@@ -71,9 +71,9 @@ class ObservedClusterTest {
         await().until(() -> sessions.size() == 3);
     }
 
-    private Optional<ObservedTable.Told> report(int slot, ObserverSignal signal) throws InterruptedException {
+    private Optional<ObservedTable.EventsOfNode> report(int slot, ObserverSignal signal) throws InterruptedException {
         Objects.requireNonNull(sessions.get(observer(slot))).accept(signal);
-        Optional<ObservedTable.Told> told = observed.next(0);
+        Optional<ObservedTable.EventsOfNode> told = observed.next(0);
         notices.tell(observed.nodes());
         return told;
     }
@@ -130,7 +130,7 @@ class ObservedClusterTest {
 
         assertThat(asked.values()).allMatch(ObserverSubscription::events);
         assertThat(report(1, Observations.tells(Observations.granted(KEY, 8, 7, 2, nowNanos))))
-                .map(ObservedTable.Told::node)
+                .map(ObservedTable.EventsOfNode::node)
                 .contains("n1");
     }
 

@@ -97,7 +97,8 @@ class ObservedTableTest {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
         long events = 0;
         while (events < EVENTS && System.nanoTime() - end < 0) {
-            if (observed.next(200).orElse(null) instanceof ObservedTable.Told(ObserverSignal.Events batch, String _)) {
+            if (observed.next(200).orElse(null)
+                    instanceof ObservedTable.EventsOfNode(ObserverSignal.Events batch, String _)) {
                 events += batch.missed()
                         + batch.events().stream()
                                 .filter(ObservedTableTest::isOfARound)

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ticketing.app.keyring.FakeKeyRing;
-import io.ticketing.app.settings.Marks;
 import io.ticketing.app.settings.Profile;
+import io.ticketing.app.settings.ProfileMarks;
 import io.ticketing.app.settings.TokenPlace;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.state.Tokens;
@@ -31,7 +31,7 @@ class SavedServerTest {
     private final List<String> asked = new ArrayList<>();
     private Optional<String> answer = Optional.empty();
 
-    private SavedServer server(TokenPlace place, Marks marks) {
+    private SavedServer server(TokenPlace place, ProfileMarks marks) {
         HostPort client = HostPort.parse(SERVER, 0);
         Profile profile = Profile.of(new Target("prod", client, client.observerByConvention()), "", marks, place);
         return new SavedServer(
@@ -47,7 +47,7 @@ class SavedServerTest {
     void tokensComeFromTheKeyRingWithoutAQuestion() {
         assertThat(ring.tokenStore(folder.resolve("none")).keep(TokenPlace.KEY_RING, SERVER, TOKENS))
                 .isEmpty();
-        SavedServer server = server(TokenPlace.KEY_RING, Marks.NONE);
+        SavedServer server = server(TokenPlace.KEY_RING, ProfileMarks.NONE);
 
         assertThat(server.clientToken()).isEqualTo(TOKENS.client());
         assertThat(server.observerToken()).isEqualTo(TOKENS.observer());
@@ -60,33 +60,33 @@ class SavedServerTest {
         assertThat(tokenStore.open("right".toCharArray())).isEmpty();
         assertThat(tokenStore.keep(TokenPlace.FILE, SERVER, TOKENS)).isEmpty();
         answer = Optional.of("right");
-        SavedServer server = server(TokenPlace.FILE, Marks.NONE);
+        SavedServer server = server(TokenPlace.FILE, ProfileMarks.NONE);
 
         assertThat(server.clientToken()).isEqualTo(TOKENS.client());
         assertThat(server.observerToken()).isEqualTo(TOKENS.observer());
         assertThat(asked).hasSize(1);
 
         answer = Optional.of("wrong");
-        assertThatThrownBy(() -> server(TokenPlace.FILE, Marks.NONE).clientToken())
+        assertThatThrownBy(() -> server(TokenPlace.FILE, ProfileMarks.NONE).clientToken())
                 .hasMessageContaining("passphrase does not open");
     }
 
     @Test
     void eachTokenIsAskedForWhenItIsNeeded() {
         answer = Optional.of("typed");
-        SavedServer server = server(TokenPlace.ASKED, Marks.NONE);
+        SavedServer server = server(TokenPlace.ASKED, ProfileMarks.NONE);
 
         assertThat(server.observerToken()).isEqualTo(ObserverToken.of("typed"));
         assertThat(asked).containsExactly("Observer token of prod:");
-        assertThat(server(TokenPlace.NONE, Marks.NONE).clientToken()).isEqualTo(ClientToken.NONE);
+        assertThat(server(TokenPlace.NONE, ProfileMarks.NONE).clientToken()).isEqualTo(ClientToken.NONE);
     }
 
     @Test
     void whereNobodyCanBeAskedTheOtherWayIsNamed() {
-        assertThatThrownBy(() -> server(TokenPlace.ASKED, Marks.NONE).clientToken())
+        assertThatThrownBy(() -> server(TokenPlace.ASKED, ProfileMarks.NONE).clientToken())
                 .hasMessageContaining("TICKETING_CLIENT_TOKEN");
         ring.problem = Optional.of(AppProblem.of("keyring.locked"));
-        assertThatThrownBy(() -> server(TokenPlace.KEY_RING, Marks.NONE).clientToken())
+        assertThatThrownBy(() -> server(TokenPlace.KEY_RING, ProfileMarks.NONE).clientToken())
                 .hasMessageContaining("locked")
                 .hasMessageContaining("TICKETING_CLIENT_TOKEN");
     }

@@ -14,7 +14,7 @@ import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.MatrixRow;
 import io.ticketing.protocol.WireVersion;
-import io.ticketing.server.lock.Held;
+import io.ticketing.server.lock.InitialHolder;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -42,7 +42,7 @@ final class ServerCopyTest {
                 STOPPED);
         assertThat(copy.awaitEnd())
                 .isEqualTo(new ServerCopy.Result(
-                        List.of(new Held(KeySet.of(Key.of("a"), Key.of("b")), 7, 3, 500, 60_000_000_000L)),
+                        List.of(new InitialHolder(KeySet.of(Key.of("a"), Key.of("b")), 7, 3, 500, 60_000_000_000L)),
                         9,
                         Optional.empty()));
     }
@@ -50,7 +50,9 @@ final class ServerCopyTest {
     @Test
     void aBrokenConnectionIsMadeAgainAndAllIsReadAnew() throws InterruptedException {
         tell(welcome("one"), snapshot(held("a", 1)), LOST, welcome("one"), snapshot(held("b", 2)), delta(), STOPPED);
-        assertThat(copy.awaitEnd().holders()).extracting(Held::fencingToken).containsExactly(2L);
+        assertThat(copy.awaitEnd().holders())
+                .extracting(InitialHolder::fencingToken)
+                .containsExactly(2L);
         assertThat(copy.awaitEnd().doubt()).isEmpty();
     }
 
@@ -64,7 +66,9 @@ final class ServerCopyTest {
     @Test
     void aCopyThatWasCutShortIsInDoubtAndHasNoKeyTwice() throws InterruptedException {
         tell(welcome("one"), snapshot(held("a", 1, "a", "b"), held("b", 1, "a", "b")), delta(held("b", 2)), LOST, LOST);
-        assertThat(copy.awaitEnd().holders()).extracting(Held::fencingToken).containsExactly(2L);
+        assertThat(copy.awaitEnd().holders())
+                .extracting(InitialHolder::fencingToken)
+                .containsExactly(2L);
         assertThat(copy.awaitEnd().highestToken()).isEqualTo(2);
         assertThat(copy.awaitEnd().doubt()).contains("Nothing listens.");
     }

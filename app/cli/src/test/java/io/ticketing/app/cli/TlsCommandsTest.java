@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
 import io.ticketing.app.sandbox.Servers;
-import io.ticketing.app.settings.Marks;
 import io.ticketing.app.settings.Profile;
+import io.ticketing.app.settings.ProfileMarks;
 import io.ticketing.app.settings.Profiles;
 import io.ticketing.app.settings.Settings;
 import io.ticketing.app.settings.SettingsFile;
@@ -100,7 +100,7 @@ class TlsCommandsTest {
                         server.addresses().getFirst().address(),
                         server.observerAddress().orElseThrow())
                 .with(new ClientTls.CaFile(files.certificate()));
-        Profile profile = Profile.of(target, "", Marks.NONE, TokenPlace.NONE);
+        Profile profile = Profile.of(target, "", ProfileMarks.NONE, TokenPlace.NONE);
         assertThat(settings.save(Settings.FIRST.with(new Profiles(List.of(profile)))))
                 .isEmpty();
 

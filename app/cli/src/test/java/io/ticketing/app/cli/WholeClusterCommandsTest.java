@@ -7,8 +7,8 @@ import io.ticketing.app.localcluster.ClusterPlan;
 import io.ticketing.app.localcluster.FreePorts;
 import io.ticketing.app.localcluster.LocalCluster;
 import io.ticketing.app.localcluster.NodeEvents;
-import io.ticketing.app.settings.Marks;
 import io.ticketing.app.settings.Profile;
+import io.ticketing.app.settings.ProfileMarks;
 import io.ticketing.app.settings.Profiles;
 import io.ticketing.app.settings.Settings;
 import io.ticketing.app.settings.SettingsFile;
@@ -84,8 +84,8 @@ class WholeClusterCommandsTest {
 
     private static void aMarkOfTheLeaderCountsThroughAFollower(HostPort leader, String follower) {
         SettingsFile settings = SettingsFile.standard().orElseThrow();
-        Profile readOnly =
-                Profile.of(Target.at(leader), "", new Marks(Marks.Colour.NONE, false, true), TokenPlace.NONE);
+        Profile readOnly = Profile.of(
+                Target.at(leader), "", new ProfileMarks(ProfileMarks.Colour.NONE, false, true), TokenPlace.NONE);
         try {
             assertThat(settings.save(Settings.FIRST.with(new Profiles(List.of(readOnly)))))
                     .isEmpty();

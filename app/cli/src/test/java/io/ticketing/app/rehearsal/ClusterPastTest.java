@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.insight.InsightFeed;
 import io.ticketing.app.insight.Marker;
-import io.ticketing.app.intent.Watching;
+import io.ticketing.app.intent.ObserveOnlyConnections;
 import io.ticketing.app.localcluster.ClusterPlan;
 import io.ticketing.app.localcluster.LeadershipTransfers;
 import io.ticketing.app.localcluster.LocalCluster;
@@ -55,7 +55,7 @@ class ClusterPastTest {
             acquire(plan, 2);
             alarms.watch(List.of(new Threshold.Waiters(0)));
 
-            try (Watching _ = watch(store, plan)) {
+            try (ObserveOnlyConnections _ = watch(store, plan)) {
                 await().atMost(PATIENCE).until(() -> !store.state().earlier().equals(EarlierEvents.NONE));
                 acquire(plan, 0);
 
@@ -86,7 +86,7 @@ class ClusterPastTest {
 
     private static int handOver(ClusterPlan plan) throws IOException {
         try (Store store = new Store(System::nanoTime);
-                Watching _ = watch(store, plan)) {
+                ObserveOnlyConnections _ = watch(store, plan)) {
             int leader = await().atMost(PATIENCE)
                     .until(() -> store.state().nodes().leader(), Optional::isPresent)
                     .orElseThrow()
@@ -101,9 +101,9 @@ class ClusterPastTest {
         }
     }
 
-    private static Watching watch(Store store, ClusterPlan plan) {
+    private static ObserveOnlyConnections watch(Store store, ClusterPlan plan) {
         Target target = Target.at(plan.client(0));
-        return new Watching(
+        return new ObserveOnlyConnections(
                 store,
                 target,
                 (node, wanted, signals) -> ObserverClient.open(target.observerOptions(node, "test"), wanted, signals));

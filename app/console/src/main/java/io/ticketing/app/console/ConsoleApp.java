@@ -163,7 +163,7 @@ public final class ConsoleApp extends Application {
                 Objects.requireNonNull(audit),
                 archive,
                 Objects.requireNonNull(servers));
-        PastViewModel past = new PastScene(stage, replays).model();
+        PastViewModel past = new PastDisplay(stage, replays).model();
         RecordingsViewModel recordings =
                 new RecordingsViewModel(recorder, nanoTime, replays::open, ConsoleApp::openAside, FxBridge::later);
         ConsoleWindow window = new ConsoleWindow(new ConsoleServices(

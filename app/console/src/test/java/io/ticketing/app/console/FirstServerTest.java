@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.intent.Intent;
 import io.ticketing.app.keyring.FakeKeyRing;
-import io.ticketing.app.settings.Marks;
 import io.ticketing.app.settings.Profile;
 import io.ticketing.app.settings.ProfileLink;
+import io.ticketing.app.settings.ProfileMarks;
 import io.ticketing.app.settings.Settings;
 import io.ticketing.app.settings.SettingsFile;
 import io.ticketing.app.settings.SettingsKeeper;
@@ -69,7 +69,7 @@ class FirstServerTest {
                 Runnable::run,
                 Runnable::run,
                 () -> Instant.EPOCH);
-        Marks marks = new Marks(Marks.Colour.RED, true, true);
+        ProfileMarks marks = new ProfileMarks(ProfileMarks.Colour.RED, true, true);
         servers.save(Profile.of(CLUSTER, "", marks, TokenPlace.KEY_RING), KEPT);
     }
 

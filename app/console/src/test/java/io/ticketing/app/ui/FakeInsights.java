@@ -5,7 +5,7 @@ import io.ticketing.app.insight.Grouping;
 import io.ticketing.app.insight.InsightQuery;
 import io.ticketing.app.insight.InsightSnapshot;
 import io.ticketing.app.insight.Insights;
-import io.ticketing.app.insight.Window;
+import io.ticketing.app.insight.TimeWindow;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -33,7 +33,7 @@ public final class FakeInsights implements Insights {
     }
 
     /** A snapshot with these figures and nothing else. */
-    public static InsightSnapshot figures(long now, Grouping grouping, Window window, Figures... figures) {
+    public static InsightSnapshot figures(long now, Grouping grouping, TimeWindow window, Figures... figures) {
         InsightSnapshot none = InsightSnapshot.NONE;
         return new InsightSnapshot(
                 now,

@@ -82,7 +82,7 @@ public final class ScenarioRun {
     public StepReport next() {
         Step step = ahead.removeFirst();
         List<ScenarioKey> before = server.pictures();
-        Did did = act(step);
+        StepResult did = act(step);
         List<StepEffect> happened = server.drain();
         Optional<Problem> mismatch = did.problem().or(() -> take(happened)).or(() -> compare(step, happened));
         return new StepReport(
@@ -94,19 +94,19 @@ public final class ScenarioRun {
     }
 
     /** What a step sent, and why it could not be done or did not go as written by itself. */
-    private record Did(@Nullable SentRequest asked, @Nullable WriteResult written, Optional<Problem> problem) {
-        static final Did WELL = new Did(null, null, Optional.empty());
+    private record StepResult(@Nullable SentRequest asked, @Nullable WriteResult written, Optional<Problem> problem) {
+        static final StepResult WELL = new StepResult(null, null, Optional.empty());
 
-        static Did sent(SentRequest asked) {
-            return new Did(asked, null, Optional.empty());
+        static StepResult sent(SentRequest asked) {
+            return new StepResult(asked, null, Optional.empty());
         }
 
-        static Did problem(Optional<Problem> problem) {
-            return new Did(null, null, problem);
+        static StepResult problem(Optional<Problem> problem) {
+            return new StepResult(null, null, problem);
         }
     }
 
-    private Did act(Step step) {
+    private StepResult act(Step step) {
         return switch (step) {
             case Step.Acquire acquire -> acquire(acquire);
             case Step.Release release -> release(release);
@@ -115,61 +115,62 @@ public final class ScenarioRun {
             case Step.Disconnect disconnect -> {
                 server.disconnect(disconnect.actor());
                 requests.forget(disconnect.actor());
-                yield Did.WELL;
+                yield StepResult.WELL;
             }
             case Step.Write write -> write(write);
-            case Step.Check check -> Did.problem(ExpectationCheck.check(check, server.picture(check.key())));
+            case Step.Check check -> StepResult.problem(ExpectationCheck.check(check, server.picture(check.key())));
         };
     }
 
-    private Did acquire(Step.Acquire step) {
+    private StepResult acquire(Step.Acquire step) {
         SentRequest.Acquire asked = requests.acquire(step, scenario.ownerOf(step.actor()));
         tokens.expect(asked, step.as());
         server.send(asked);
-        return Did.sent(asked);
+        return StepResult.sent(asked);
     }
 
-    private Did release(Step.Release step) {
+    private StepResult release(Step.Release step) {
         OptionalLong token = tokens.tokenFor(step);
         if (token.isEmpty()) {
-            return Did.problem(Optional.of(GrantedTokens.NONE_YET));
+            return StepResult.problem(Optional.of(GrantedTokens.NONE_YET));
         }
         SentRequest.Release asked = requests.release(step, token.getAsLong());
         server.send(asked);
-        return Did.sent(asked);
+        return StepResult.sent(asked);
     }
 
-    private Did write(Step.Write step) {
+    private StepResult write(Step.Write step) {
         return resources
                 .write(step, tokens)
-                .map(written -> new Did(null, written, scenario.isOpen() ? Optional.empty() : written.mismatch()))
-                .orElse(Did.problem(Optional.of(GrantedTokens.NONE_YET)));
+                .map(written ->
+                        new StepResult(null, written, scenario.isOpen() ? Optional.empty() : written.mismatch()))
+                .orElse(StepResult.problem(Optional.of(GrantedTokens.NONE_YET)));
     }
 
-    private Did pass(Step.Pass step) {
+    private StepResult pass(Step.Pass step) {
         long nanos = TimeUnit.MILLISECONDS.toNanos(step.millis());
         if (server.nowNanos() + nanos > TimeUnit.SECONDS.toNanos(Scenario.MOST_SECONDS)) {
-            return Did.problem(Optional.of(tooLong()));
+            return StepResult.problem(Optional.of(tooLong()));
         }
         if (step.lateTimers()) {
             server.passLate(nanos);
         } else {
             server.pass(nanos);
         }
-        return Did.WELL;
+        return StepResult.WELL;
     }
 
-    private Did await(Step.Await step) {
+    private StepResult await(Step.Await step) {
         if (!server.awaitsReply(step.actor())) {
-            return Did.problem(Optional.of(AppProblem.of("scenario.await", step.actor())));
+            return StepResult.problem(Optional.of(AppProblem.of("scenario.await", step.actor())));
         }
         while (server.awaitsReply(step.actor())) {
             if (server.nowNanos() > TimeUnit.SECONDS.toNanos(Scenario.MOST_SECONDS)) {
-                return Did.problem(Optional.of(tooLong()));
+                return StepResult.problem(Optional.of(tooLong()));
             }
             server.doNextDue();
         }
-        return Did.WELL;
+        return StepResult.WELL;
     }
 
     private static Problem tooLong() {

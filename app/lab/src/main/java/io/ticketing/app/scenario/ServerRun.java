@@ -36,9 +36,9 @@ public final class ServerRun implements AutoCloseable {
     private static final long LOOK_EVERY_MILLIS = 20;
 
     /** What a client told: a reply, or why there is none. */
-    private record Told(SentRequest asked, @Nullable StepEffect effect, Optional<Problem> problem) {}
+    private record Answer(SentRequest asked, @Nullable StepEffect effect, Optional<Problem> problem) {}
 
-    private record Held(String actor, KeySet keys, long token) {}
+    private record HeldKeys(String actor, KeySet keys, long token) {}
 
     private final Scenario scenario;
     private final Function<String, TicketingClient> connect;
@@ -47,9 +47,9 @@ public final class ServerRun implements AutoCloseable {
     private final long endNanos;
     private final String prefix;
     private final Map<String, TicketingClient> clients = new HashMap<>();
-    private final BlockingQueue<Told> told = new LinkedBlockingQueue<>();
+    private final BlockingQueue<Answer> told = new LinkedBlockingQueue<>();
     private final List<SentRequest> open = new ArrayList<>();
-    private final List<Held> held = new ArrayList<>();
+    private final List<HeldKeys> held = new ArrayList<>();
     private final GrantedTokens tokens = new GrantedTokens();
     private final RequestNumbers requests = new RequestNumbers();
     private final ProtectedResources resources = new ProtectedResources();
@@ -105,19 +105,19 @@ public final class ServerRun implements AutoCloseable {
     private StepReport run(Step step) throws InterruptedException {
         Optional<Problem> problem =
                 nanoTime.getAsLong() > endNanos ? Optional.of(AppProblem.of("scenario.time")) : act(step);
-        List<Told> arrived = problem.isPresent()
+        List<Answer> arrived = problem.isPresent()
                 ? List.of()
                 : collect(ExpectationCheck.repliesOf(step.expected()).size());
         List<StepEffect> happened =
-                arrived.stream().map(Told::effect).filter(Objects::nonNull).toList();
+                arrived.stream().map(Answer::effect).filter(Objects::nonNull).toList();
         Optional<Problem> mismatch =
                 problem.or(() -> firstProblem(arrived)).or(() -> ExpectationCheck.replies(step.expected(), happened));
         return new StepReport(
                 step, nanoTime.getAsLong() - startNanos, null, null, happened, List.of(), List.of(), mismatch);
     }
 
-    private static Optional<Problem> firstProblem(List<Told> arrived) {
-        return arrived.stream().map(Told::problem).flatMap(Optional::stream).findFirst();
+    private static Optional<Problem> firstProblem(List<Answer> arrived) {
+        return arrived.stream().map(Answer::problem).flatMap(Optional::stream).findFirst();
     }
 
     private Optional<Problem> act(Step step) throws InterruptedException {
@@ -160,7 +160,7 @@ public final class ServerRun implements AutoCloseable {
                 .thenAccept(outcome -> told.add(told(asked, outcome)));
     }
 
-    private static Told told(SentRequest.Acquire asked, AcquireOutcome outcome) {
+    private static Answer told(SentRequest.Acquire asked, AcquireOutcome outcome) {
         return switch (outcome) {
             case AcquireOutcome.Granted granted -> reply(asked, StepOutcome.GRANTED, granted.fencingToken());
             case AcquireOutcome.TimedOut _ -> reply(asked, StepOutcome.TIMED_OUT, 0);
@@ -185,7 +185,7 @@ public final class ServerRun implements AutoCloseable {
         return Optional.empty();
     }
 
-    private static Told told(SentRequest.Release asked, ReleaseOutcome outcome) {
+    private static Answer told(SentRequest.Release asked, ReleaseOutcome outcome) {
         return switch (outcome) {
             case ReleaseOutcome.Released _ -> reply(asked, StepOutcome.RELEASED, asked.fencingToken());
             case ReleaseOutcome.NotCurrent _, ReleaseOutcome.OtherKeySet _ ->
@@ -197,16 +197,16 @@ public final class ServerRun implements AutoCloseable {
         };
     }
 
-    private static Told reply(SentRequest asked, StepOutcome outcome, long token) {
+    private static Answer reply(SentRequest asked, StepOutcome outcome, long token) {
         long owner = asked instanceof SentRequest.Acquire acquire ? acquire.owner() : 0;
-        return new Told(
+        return new Answer(
                 asked,
                 new StepEffect(null, outcome, asked.actor(), asked, asked.keys(), owner, token),
                 Optional.empty());
     }
 
-    private static Told noReply(SentRequest asked, Problem why) {
-        return new Told(asked, null, Optional.of(AppProblem.of("scenario.noreply", asked.actor(), why)));
+    private static Answer noReply(SentRequest asked, Problem why) {
+        return new Answer(asked, null, Optional.of(AppProblem.of("scenario.noreply", asked.actor(), why)));
     }
 
     private Optional<Problem> await(String actor) throws InterruptedException {
@@ -220,7 +220,7 @@ public final class ServerRun implements AutoCloseable {
     }
 
     private boolean isOpen(String actor) {
-        List<SentRequest> answered = told.stream().map(Told::asked).toList();
+        List<SentRequest> answered = told.stream().map(Answer::asked).toList();
         return open.stream().anyMatch(asked -> asked.actor().equals(actor) && !answered.contains(asked));
     }
 
@@ -238,10 +238,10 @@ public final class ServerRun implements AutoCloseable {
     }
 
     /** Waits for so many replies, and a moment longer for those that should not come. */
-    private List<Told> collect(int expected) throws InterruptedException {
-        List<Told> arrived = new ArrayList<>();
+    private List<Answer> collect(int expected) throws InterruptedException {
+        List<Answer> arrived = new ArrayList<>();
         while (arrived.size() < expected) {
-            Told next = told.poll(REPLY_MILLIS, TimeUnit.MILLISECONDS);
+            Answer next = told.poll(REPLY_MILLIS, TimeUnit.MILLISECONDS);
             if (next == null) {
                 break;
             }
@@ -249,16 +249,16 @@ public final class ServerRun implements AutoCloseable {
         }
         Thread.sleep(SETTLE_MILLIS);
         told.drainTo(arrived);
-        List<Told> wanted =
+        List<Answer> wanted =
                 arrived.stream().filter(one -> open.remove(one.asked())).collect(Collectors.toList());
         wanted.forEach(this::note);
         return wanted;
     }
 
-    private void note(Told one) {
+    private void note(Answer one) {
         StepEffect effect = one.effect();
         if (effect != null && effect.outcome() == StepOutcome.GRANTED) {
-            held.add(new Held(effect.actor(), effect.keys(), effect.fencingToken()));
+            held.add(new HeldKeys(effect.actor(), effect.keys(), effect.fencingToken()));
             tokens.grant(effect);
         } else if (effect != null && effect.outcome() == StepOutcome.RELEASED) {
             held.removeIf(lock -> lock.token() == effect.fencingToken());
@@ -282,7 +282,7 @@ public final class ServerRun implements AutoCloseable {
     }
 
     private void giveBack(TicketingClient cleaner) {
-        for (Held lock : held) {
+        for (HeldKeys lock : held) {
             cleaner.release(new ReleaseRequest(own(lock.keys()), lock.token())).join();
         }
         held.clear();

@@ -11,9 +11,9 @@ import java.util.stream.Collectors;
  *
  * @param nodes what each says, of one moment as nearly as can be had
  */
-record Agreement(List<Said> nodes) {
+record Agreement(List<AddressedFigures> nodes) {
     /** A node's figures, and the address that it was asked at. */
-    record Said(String address, NodeFigures figures) {}
+    record AddressedFigures(String address, NodeFigures figures) {}
 
     Agreement {
         nodes = List.copyOf(nodes);
@@ -28,12 +28,17 @@ record Agreement(List<Said> nodes) {
 
     private boolean allFollow() {
         return nodes.stream()
-                .map(Said::figures)
+                .map(AddressedFigures::figures)
                 .allMatch(figures -> figures.getRole() == Role.ROLE_FOLLOWER && figures.getLeaderSlot() >= 0);
     }
 
     private boolean allSayTheSame(Function<NodeFigures, Object> figure) {
-        return nodes.stream().map(Said::figures).map(figure).distinct().count() == 1;
+        return nodes.stream()
+                        .map(AddressedFigures::figures)
+                        .map(figure)
+                        .distinct()
+                        .count()
+                == 1;
     }
 
     private long leaders() {
@@ -50,7 +55,7 @@ record Agreement(List<Said> nodes) {
                 : nodes.stream().map(Agreement::word).collect(Collectors.joining("; "));
     }
 
-    private static String word(Said said) {
+    private static String word(AddressedFigures said) {
         NodeFigures figures = said.figures();
         String leader = figures.getLeaderSlot() < 0 ? "nobody leads" : "slot " + figures.getLeaderSlot() + " leads";
         return said.address() + " says that " + leader + " in term " + figures.getTerm();

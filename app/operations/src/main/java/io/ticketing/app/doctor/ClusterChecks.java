@@ -70,11 +70,11 @@ final class ClusterChecks {
     }
 
     private Agreement askAll() throws InterruptedException {
-        List<Agreement.Said> said = new ArrayList<>();
+        List<Agreement.AddressedFigures> said = new ArrayList<>();
         for (ExaminedServer node : nodes) {
             Optional<NodeFigures> figures =
                     node.look().isPresent() ? node.look().get().figures() : Optional.empty();
-            figures.ifPresent(newest -> said.add(new Agreement.Said(node.address(), newest)));
+            figures.ifPresent(newest -> said.add(new Agreement.AddressedFigures(node.address(), newest)));
         }
         return new Agreement(said);
     }

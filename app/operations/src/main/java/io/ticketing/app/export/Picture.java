@@ -20,7 +20,7 @@ public sealed interface Picture {
     void writeTo(OutputStream out) throws IOException;
 
     /** Marks that stay sharp at every size; with the colours of all inks. */
-    record Marks(Drawing drawing, Map<Ink, String> colours) implements Picture {
+    record Vector(Drawing drawing, Map<Ink, String> colours) implements Picture {
         @Override
         public void writeTo(OutputStream out) throws IOException {
             Writer text = new OutputStreamWriter(out, StandardCharsets.UTF_8);

@@ -16,13 +16,13 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
- * The figures of the subjects that were contended lately, over each {@link Window}. Bounded: a new subject takes the place of the
+ * The figures of the subjects that were contended lately, over each {@link TimeWindow}. Bounded: a new subject takes the place of the
  * one that has been quiet for longest. What an event counts for is in {@link EventCounts}.
  */
 final class Contention {
     private static final long SECOND = 1_000_000_000L;
 
-    private final Map<Grouping, BoundedMap<Subject, Map<Window, SlidingWindow<EventCounts>>>> groups =
+    private final Map<Grouping, BoundedMap<Subject, Map<TimeWindow, SlidingWindow<EventCounts>>>> groups =
             new EnumMap<>(Grouping.class);
     private final Limits limits;
     private final OpenWaits open;
@@ -37,7 +37,7 @@ final class Contention {
     }
 
     /** The windows of each subject. */
-    private BoundedMap<Subject, Map<Window, SlidingWindow<EventCounts>>> group(Grouping grouping) {
+    private BoundedMap<Subject, Map<TimeWindow, SlidingWindow<EventCounts>>> group(Grouping grouping) {
         int limit = grouping == Grouping.KEY ? limits.keys() : limits.others();
         return groups.computeIfAbsent(grouping, _ -> new BoundedMap<>(limit, true));
     }
@@ -64,7 +64,7 @@ final class Contention {
             group(subject.grouping())
                     .computeIfAbsent(subject, _ -> emptyWindows())
                     .forEach((window, slots) -> {
-                        long slotNanos = window.nanos() / Window.SLOTS;
+                        long slotNanos = window.nanos() / TimeWindow.SLOTS;
                         slots.spread(
                                 Math.ceilDiv(fromNanos, slotNanos) * slotNanos,
                                 toNanos,
@@ -81,10 +81,10 @@ final class Contention {
         }
     }
 
-    private static Map<Window, SlidingWindow<EventCounts>> emptyWindows() {
-        Map<Window, SlidingWindow<EventCounts>> windows = new EnumMap<>(Window.class);
-        for (Window window : Window.values()) {
-            windows.put(window, new SlidingWindow<>(window.nanos(), Window.SLOTS, EventCounts::new));
+    private static Map<TimeWindow, SlidingWindow<EventCounts>> emptyWindows() {
+        Map<TimeWindow, SlidingWindow<EventCounts>> windows = new EnumMap<>(TimeWindow.class);
+        for (TimeWindow window : TimeWindow.values()) {
+            windows.put(window, new SlidingWindow<>(window.nanos(), TimeWindow.SLOTS, EventCounts::new));
         }
         return windows;
     }
@@ -113,17 +113,18 @@ final class Contention {
     /** Rates and trend reach back no further than the first event; the last slot is still being filled. */
     private Figures sum(
             Subject subject,
-            Map<Window, SlidingWindow<EventCounts>> windows,
-            Window window,
+            Map<TimeWindow, SlidingWindow<EventCounts>> windows,
+            TimeWindow window,
             long firstNanos,
             long nowNanos) {
-        long slotNanos = window.nanos() / Window.SLOTS;
-        long coveredNanos = slotNanos * (Window.SLOTS - 1) + Math.floorMod(nowNanos, slotNanos);
+        long slotNanos = window.nanos() / TimeWindow.SLOTS;
+        long coveredNanos = slotNanos * (TimeWindow.SLOTS - 1) + Math.floorMod(nowNanos, slotNanos);
         double seconds = Math.clamp(nowNanos - firstNanos, SECOND, coveredNanos) / (double) SECOND;
         long seenSlots = Math.floorDiv(nowNanos, slotNanos) - Math.floorDiv(firstNanos, slotNanos) + 1;
         List<EventCounts> slots = Objects.requireNonNull(windows.get(window)).upTo(nowNanos);
         List<Waiters> waiting = open.of(subject, nowNanos);
-        List<Integer> trend = IntStream.range(Window.SLOTS - Math.clamp(seenSlots, 1, Window.SLOTS), Window.SLOTS)
+        List<Integer> trend = IntStream.range(
+                        TimeWindow.SLOTS - Math.clamp(seenSlots, 1, TimeWindow.SLOTS), TimeWindow.SLOTS)
                 .mapToObj(slot -> {
                     long start = nowNanos - coveredNanos + slot * slotNanos;
                     return Math.max(

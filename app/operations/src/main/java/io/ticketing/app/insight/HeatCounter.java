@@ -25,12 +25,12 @@ final class HeatCounter {
 
     private final Map<Key, HeatRow> byKey = new HashMap<>();
     private final Map<String, HeatRow> byPrefix = new HashMap<>();
-    private final Window window;
+    private final TimeWindow window;
     private final int limit;
     private final Coverage coverage;
 
     /** @param limit of keys, and of prefixes */
-    HeatCounter(Window window, int limit, Coverage coverage) {
+    HeatCounter(TimeWindow window, int limit, Coverage coverage) {
         this.window = window;
         this.limit = limit;
         this.coverage = coverage;

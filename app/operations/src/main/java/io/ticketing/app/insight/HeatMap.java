@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How many waited for which keys over the time of a {@link Window}. Every wait is in exactly one row for each of its keys. Immutable.
+ * How many waited for which keys over the time of a {@link TimeWindow}. Every wait is in exactly one row for each of its keys. Immutable.
  *
  * @param rows by name, {@value #MAX_ROWS} at most
  */

@@ -33,7 +33,7 @@ final class HeatRow {
         }
     }
 
-    HeatRow(Window window) {
+    HeatRow(TimeWindow window) {
         this.slotNanos = window.nanos() / SLOTS;
         this.slots = new SlidingWindow<>(window.nanos(), SLOTS, Slot::new);
     }

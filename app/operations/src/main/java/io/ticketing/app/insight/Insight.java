@@ -39,7 +39,7 @@ public final class Insight {
     private final WaitGraphBuilder graph = new WaitGraphBuilder();
 
     private final EventLag lag = new EventLag();
-    private final Map<Window, HeatCounter> heat = new EnumMap<>(Window.class);
+    private final Map<TimeWindow, HeatCounter> heat = new EnumMap<>(TimeWindow.class);
     private Queues queues;
     private Coverage coverage;
     private OpenWaits open;
@@ -168,7 +168,7 @@ public final class Insight {
         activity = new ActivityCounter(coverage);
         abandoned = new AbandonedWaits(limits.waits());
         forced = new ForcedReleases();
-        for (Window window : Window.values()) {
+        for (TimeWindow window : TimeWindow.values()) {
             heat.put(window, new HeatCounter(window, limits.keys(), coverage));
         }
         fairness = new Fairness();
@@ -365,15 +365,15 @@ public final class Insight {
                 nowNanos,
                 query,
                 contention.figures(query, coverage.fromNanos(nowNanos), nowNanos),
-                new BlockerFinder(open, abandoned, heat(Window.MINUTE), holds, nowNanos).find(),
+                new BlockerFinder(open, abandoned, heat(TimeWindow.MINUTE), holds, nowNanos).find(),
                 activity.read(open, nowNanos),
                 heat(query.window()).read(open.byKey(nowNanos), nowNanos),
                 query.selected()
-                        .map(key -> heat(Window.FIVE_MINUTES).queue(key, open, nowNanos))
+                        .map(key -> heat(TimeWindow.FIVE_MINUTES).queue(key, open, nowNanos))
                         .orElse(Series.NONE));
     }
 
-    private HeatCounter heat(Window window) {
+    private HeatCounter heat(TimeWindow window) {
         return Objects.requireNonNull(heat.get(window));
     }
 

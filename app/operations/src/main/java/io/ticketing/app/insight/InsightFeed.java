@@ -19,7 +19,7 @@ public final class InsightFeed implements Insights, AutoCloseable {
     private static final long LONGEST_REST_NANOS = 2_000_000_000L;
     private static final long NANOS_PER_MILLI = 1_000_000L;
 
-    private volatile Fed fed = new Fed(new Insight(), new EventBacklog(MAX_EVENTS));
+    private volatile InsightAndBacklog fed = new InsightAndBacklog(new Insight(), new EventBacklog(MAX_EVENTS));
     private final LongSupplier nanoTime;
     private final Store.Subscription subscription;
     private final Thread thread;
@@ -29,7 +29,7 @@ public final class InsightFeed implements Insights, AutoCloseable {
     private volatile List<RequestEntry> requests = List.of();
 
     /** An insight, and what it has not been told yet. */
-    private record Fed(Insight insight, EventBacklog backlog) {}
+    private record InsightAndBacklog(Insight insight, EventBacklog backlog) {}
 
     /**
      * Begins to follow this store.
@@ -52,14 +52,14 @@ public final class InsightFeed implements Insights, AutoCloseable {
 
     /** Goes on with an insight that has seen every step so far, and a longer past. On the store's thread. */
     public void continueWith(Insight next) {
-        fed = new Fed(next, new EventBacklog(MAX_EVENTS));
+        fed = new InsightAndBacklog(next, new EventBacklog(MAX_EVENTS));
     }
 
     private void run() {
         long nextNanos = nanoTime.getAsLong();
         try {
             while (!Thread.currentThread().isInterrupted()) {
-                Fed current = fed;
+                InsightAndBacklog current = fed;
                 Insight insight = current.insight();
                 long leftMillis = (nextNanos - nanoTime.getAsLong()) / NANOS_PER_MILLI;
                 if (leftMillis > 0) {

@@ -9,10 +9,10 @@ import java.util.Optional;
  * @param focus whose time line is wanted
  * @param selected the key whose queue is wanted over time
  */
-public record InsightQuery(Grouping grouping, Window window, Optional<Subject> focus, Optional<Key> selected) {
+public record InsightQuery(Grouping grouping, TimeWindow window, Optional<Subject> focus, Optional<Key> selected) {
     /** At the start. */
     public static final InsightQuery FIRST =
-            new InsightQuery(Grouping.KEY, Window.FIVE_MINUTES, Optional.empty(), Optional.empty());
+            new InsightQuery(Grouping.KEY, TimeWindow.FIVE_MINUTES, Optional.empty(), Optional.empty());
 
     /** The same by this. */
     public InsightQuery by(Grouping next) {
@@ -20,7 +20,7 @@ public record InsightQuery(Grouping grouping, Window window, Optional<Subject> f
     }
 
     /** The same over this time. */
-    public InsightQuery over(Window next) {
+    public InsightQuery over(TimeWindow next) {
         return new InsightQuery(grouping, next, focus, selected);
     }
 

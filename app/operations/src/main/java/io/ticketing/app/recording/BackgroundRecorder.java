@@ -98,7 +98,7 @@ public final class BackgroundRecorder implements Recorders, AutoCloseable {
     void begin(Path file, long limitBytes) {
         end(new Reason.Stopped());
         if (buffer.begin().isEmpty()) {
-            status = new RecordingStatus.Blind();
+            status = new RecordingStatus.NotConnected();
             return;
         }
         try {

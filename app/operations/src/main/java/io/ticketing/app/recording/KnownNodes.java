@@ -46,7 +46,7 @@ final class KnownNodes {
      */
     List<RecordedSignal> entries(long atNanos) {
         List<RecordedSignal> entries = new ArrayList<>();
-        List<LeadershipFigures.NodeReport> before = past.told();
+        List<LeadershipFigures.ReportedFigures> before = past.told();
         if (!before.isEmpty()) {
             nodes.forEach((address, node) -> add(entries, atNanos, address, node.welcome()));
         }

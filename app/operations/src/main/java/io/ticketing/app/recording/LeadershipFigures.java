@@ -20,20 +20,20 @@ import org.jspecify.annotations.Nullable;
  */
 final class LeadershipFigures {
     private final Map<HostPort, RecentFigures> lately = new HashMap<>();
-    private final Map<HostPort, NodeReport> claims = new HashMap<>();
-    private final List<List<NodeReport>> changes = new ArrayList<>();
+    private final Map<HostPort, ReportedFigures> claims = new HashMap<>();
+    private final List<List<ReportedFigures>> changes = new ArrayList<>();
     /** By the two nodes: that they differ is told once. */
-    private final Map<List<HostPort>, List<NodeReport>> differing = new LinkedHashMap<>();
+    private final Map<List<HostPort>, List<ReportedFigures>> differing = new LinkedHashMap<>();
 
-    private @Nullable NodeReport leader;
+    private @Nullable ReportedFigures leader;
 
     /** What a node told of itself. */
-    record NodeReport(HostPort node, ObserverSignal.Figures signal) {
+    record ReportedFigures(HostPort node, ObserverSignal.Figures signal) {
         private long term() {
             return signal.figures().getTerm();
         }
 
-        private boolean isSameTermAs(NodeReport other) {
+        private boolean isSameTermAs(ReportedFigures other) {
             return node.equals(other.node) && term() == other.term();
         }
     }
@@ -41,7 +41,7 @@ final class LeadershipFigures {
     /** Takes the next signal of a node of a cluster. */
     void accept(HostPort node, ObserverSignal signal) {
         switch (signal) {
-            case ObserverSignal.Figures figures -> figures(new NodeReport(node, figures));
+            case ObserverSignal.Figures figures -> figures(new ReportedFigures(node, figures));
             case ObserverSignal.Connected _ -> lately(node).clear();
             case ObserverSignal.Connecting _,
                     ObserverSignal.Silent _,
@@ -59,20 +59,22 @@ final class LeadershipFigures {
         return lately.computeIfAbsent(node, _ -> new RecentFigures());
     }
 
-    private void figures(NodeReport now) {
+    private void figures(ReportedFigures now) {
         if (now.signal().figures().getRole() == Role.ROLE_LEADER) {
             claims.put(now.node(), now);
         } else {
             claims.remove(now.node());
         }
-        claims.values().stream().max(Comparator.comparingLong(NodeReport::term)).ifPresent(this::ledBy);
+        claims.values().stream()
+                .max(Comparator.comparingLong(ReportedFigures::term))
+                .ifPresent(this::ledBy);
         lately(now.node()).add(now.signal());
         lately.keySet().stream().filter(other -> !other.equals(now.node())).forEach(other -> compare(now, other));
     }
 
     /** The last word of the old leader tells how long there was none. */
-    private void ledBy(NodeReport next) {
-        NodeReport before = leader;
+    private void ledBy(ReportedFigures next) {
+        ReportedFigures before = leader;
         leader = next;
         if (before == null || !before.isSameTermAs(next)) {
             changes.add(before == null ? List.of(next) : List.of(before, next));
@@ -82,7 +84,7 @@ final class LeadershipFigures {
         }
     }
 
-    private void compare(NodeReport now, HostPort other) {
+    private void compare(ReportedFigures now, HostPort other) {
         long index = now.signal().figures().getAppliedIndex();
         Optional<ObserverSignal.Figures> there =
                 index == 0 ? Optional.empty() : lately(other).at(index);
@@ -92,7 +94,7 @@ final class LeadershipFigures {
                         Stream.of(now.node(), other)
                                 .sorted(Comparator.comparing(HostPort::toString))
                                 .toList(),
-                        List.of(new NodeReport(other, figures), now)));
+                        List.of(new ReportedFigures(other, figures), now)));
     }
 
     /** Whether this one was the last that led: while it does, no claim of before counts. */
@@ -101,7 +103,7 @@ final class LeadershipFigures {
     }
 
     /** What tells it again, in the order in which it was told. */
-    List<NodeReport> told() {
+    List<ReportedFigures> told() {
         return Stream.concat(differing.values().stream(), changes.stream())
                 .flatMap(List::stream)
                 .distinct()

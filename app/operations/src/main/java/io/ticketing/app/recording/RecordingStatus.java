@@ -50,7 +50,7 @@ public sealed interface RecordingStatus {
     record Taken(Path file) implements RecordingStatus {}
 
     /** It could not begin, since nothing is looked at. */
-    record Blind() implements RecordingStatus {}
+    record NotConnected() implements RecordingStatus {}
 
     /** It could not begin. */
     record Failed(Path file, Problem cause) implements RecordingStatus {}

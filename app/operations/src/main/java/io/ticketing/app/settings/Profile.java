@@ -24,7 +24,7 @@ public record Profile(
         String name,
         String folder,
         Access access,
-        Marks marks,
+        ProfileMarks marks,
         TokenPlace tokens,
         @Nullable Instant used,
         @Nullable Layout layout) {
@@ -35,12 +35,12 @@ public record Profile(
             name = access.client();
         }
         folder = folder == null ? "" : folder;
-        marks = marks == null ? Marks.NONE : marks;
+        marks = marks == null ? ProfileMarks.NONE : marks;
         tokens = tokens == null ? TokenPlace.NONE : tokens;
     }
 
     /** This target, never connected to. */
-    public static Profile of(Target target, String folder, Marks marks, TokenPlace tokens) {
+    public static Profile of(Target target, String folder, ProfileMarks marks, TokenPlace tokens) {
         return new Profile(target.name(), folder, Access.of(target), marks, tokens, null, null);
     }
 
@@ -147,10 +147,10 @@ public record Profile(
 
     /** With the safeguards of all of these, too. */
     Profile asCarefulAs(List<Profile> others) {
-        return with(others.stream().map(Profile::marks).reduce(marks, Marks::asCarefulAs));
+        return with(others.stream().map(Profile::marks).reduce(marks, ProfileMarks::asCarefulAs));
     }
 
-    Profile with(Marks other) {
+    Profile with(ProfileMarks other) {
         return new Profile(name, folder, access, other, tokens, used, layout);
     }
 

@@ -26,7 +26,7 @@ public record Divergences(List<Divergence> all) {
     }
 
     /** After the figures of this node were held against the others. */
-    Divergences after(int slot, RecentChecksums.Verdict verdict) {
+    Divergences after(int slot, RecentChecksums.ChecksumMatch verdict) {
         if (all.isEmpty() && verdict.differing().isEmpty()) {
             return this;
         }

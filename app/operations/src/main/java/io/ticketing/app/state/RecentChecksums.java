@@ -23,7 +23,7 @@ final class RecentChecksums {
      * @param differing those that it does not agree with
      * @param agreeing the slots that it agrees with
      */
-    record Verdict(List<Divergence> differing, Set<Integer> agreeing) {}
+    record ChecksumMatch(List<Divergence> differing, Set<Integer> agreeing) {}
 
     /** A node was started anew, or is another one. */
     void forget(int slot) {
@@ -31,7 +31,7 @@ final class RecentChecksums {
     }
 
     /** Notes what this node says of its state, and holds it against the others. */
-    Verdict note(int slot, NodeFigures figures) {
+    ChecksumMatch note(int slot, NodeFigures figures) {
         long index = figures.getAppliedIndex();
         long checksum = figures.getStateChecksum();
         bySlot.computeIfAbsent(slot, _ -> new BoundedMap<>(KEPT, false)).put(index, checksum);
@@ -45,7 +45,7 @@ final class RecentChecksums {
                 differing.add(between(slot, checksum, other, there, index));
             }
         });
-        return new Verdict(differing, agreeing);
+        return new ChecksumMatch(differing, agreeing);
     }
 
     private static Divergence between(int slot, long checksum, int other, long there, long index) {

@@ -53,7 +53,7 @@ final class Gauge {
     }
 
     /** What passes the threshold now, or has passed it since the last time, with its figure. */
-    Map<AlarmSubject, Double> measure(Watched watched, long nowNanos) {
+    Map<AlarmSubject, Double> measure(ThresholdInputs watched, long nowNanos) {
         measurements++;
         double count = sum(hits, nowNanos);
         switch (threshold) {
@@ -77,7 +77,7 @@ final class Gauge {
     }
 
     /** Since when the state itself shows the threshold to be passed, for what was so before anybody measured. */
-    OptionalLong passedSince(AlarmSubject about, Watched watched) {
+    OptionalLong passedSince(AlarmSubject about, ThresholdInputs watched) {
         Stream<ObservedKey> found =
                 about instanceof AlarmSubject.OfKey(Key key) ? watched.contended(key).stream() : Stream.empty();
         return switch (threshold) {

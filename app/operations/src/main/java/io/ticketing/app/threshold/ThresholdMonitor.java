@@ -22,7 +22,7 @@ import java.util.function.Predicate;
  */
 public final class ThresholdMonitor {
     private final Predicate<Key> passes;
-    private Watched watched;
+    private ThresholdInputs watched;
     private final AlarmTracker alarms = new AlarmTracker();
     private final Map<Threshold, Gauge> gauges = new LinkedHashMap<>();
     private Optional<Target> target = Optional.empty();
@@ -37,7 +37,7 @@ public final class ThresholdMonitor {
      */
     public ThresholdMonitor(Predicate<Key> passes) {
         this.passes = passes;
-        this.watched = new Watched(passes);
+        this.watched = new ThresholdInputs(passes);
     }
 
     /** Looks at these thresholds from now on; those that it looked at before go on as they are. */
@@ -71,7 +71,7 @@ public final class ThresholdMonitor {
         sinceNanos = nowNanos;
         hasSeenEvents = false;
         missedEvents = 0;
-        watched = new Watched(passes);
+        watched = new ThresholdInputs(passes);
         alarms.clear();
         gauges.replaceAll((threshold, _) -> new Gauge(threshold));
     }

@@ -8,8 +8,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class AgreementTest {
-    private static Agreement.Said node(String address, Role role, int leader, long term, long applied, long checksum) {
-        return new Agreement.Said(
+    private static Agreement.AddressedFigures node(
+            String address, Role role, int leader, long term, long applied, long checksum) {
+        return new Agreement.AddressedFigures(
                 address,
                 NodeFigures.newBuilder()
                         .setRole(role)
@@ -60,7 +61,7 @@ class AgreementTest {
 
     @Test
     void statesDifferOnlyWhereTheIndexIsTheSame() {
-        Agreement.Said first = node("a:1", Role.ROLE_LEADER, 0, 4, 10, 7);
+        Agreement.AddressedFigures first = node("a:1", Role.ROLE_LEADER, 0, 4, 10, 7);
         assertThat(new Agreement(List.of(first, node("b:1", Role.ROLE_FOLLOWER, 0, 4, 9, 8))).isDiverged())
                 .isFalse();
         assertThat(new Agreement(List.of(first, node("b:1", Role.ROLE_FOLLOWER, 0, 4, 10, 8))).isDiverged())

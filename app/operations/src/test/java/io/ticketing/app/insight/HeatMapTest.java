@@ -68,6 +68,8 @@ class HeatMapTest {
     }
 
     private List<HeatMap.Row> rows() {
-        return insight.of(locks, InsightQuery.FIRST.over(Window.HOUR)).heatMap().rows();
+        return insight.of(locks, InsightQuery.FIRST.over(TimeWindow.HOUR))
+                .heatMap()
+                .rows();
     }
 }

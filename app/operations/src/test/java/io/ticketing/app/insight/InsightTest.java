@@ -49,7 +49,7 @@ class InsightTest {
         assertThat(key("k").trend()).hasSize(11);
         script.after(90 * SECOND).handed(MatrixRow.R1, 3, 7, 6, 290_000, "k");
         see();
-        assertThat(key("k").trend()).hasSize(Window.SLOTS);
+        assertThat(key("k").trend()).hasSize(TimeWindow.SLOTS);
     }
 
     @Test
@@ -61,9 +61,9 @@ class InsightTest {
         }
         see();
 
-        query = query.over(Window.MINUTE);
+        query = query.over(TimeWindow.MINUTE);
         assertThat(key("k").waitP99()).isCloseTo(100 * MILLI, within(7 * MILLI));
-        query = query.over(Window.FIVE_MINUTES);
+        query = query.over(TimeWindow.FIVE_MINUTES);
         assertThat(key("k").waitP50()).isCloseTo(100 * MILLI, within(7 * MILLI));
         assertThat(key("k").waitP99()).isGreaterThan(8 * SECOND);
     }
@@ -80,7 +80,7 @@ class InsightTest {
         assertThat(key("k").busy()).isEqualTo(1);
         script.after(6 * 60 * SECOND);
         assertThat(snapshot().rows()).isEmpty();
-        query = query.over(Window.HOUR);
+        query = query.over(TimeWindow.HOUR);
         assertThat(key("k").timeOuts()).isEqualTo(1);
     }
 
@@ -192,9 +192,9 @@ class InsightTest {
         script.timedOut(2, 0, "k");
         script.after(200 * SECOND).timedOut(2, 0, "k");
         see();
-        query = query.over(Window.MINUTE);
+        query = query.over(TimeWindow.MINUTE);
         assertThat(key("k").timeOuts()).isEqualTo(1);
-        query = query.over(Window.FIVE_MINUTES);
+        query = query.over(TimeWindow.FIVE_MINUTES);
         assertThat(key("k").timeOuts()).isEqualTo(2);
     }
 

@@ -189,7 +189,7 @@ class BackgroundRecorderTest {
     void withoutAServerThereIsNothingToRecord() {
         recorder.begin(file, LIMIT);
 
-        assertThat(recorder.status()).isEqualTo(new RecordingStatus.Blind());
+        assertThat(recorder.status()).isEqualTo(new RecordingStatus.NotConnected());
         assertThat(file).doesNotExist();
     }
 

@@ -14,7 +14,7 @@ class LinkTargetTest {
             "prod-eu",
             "",
             new Access("db7:5225", "db7:6000", "system", Access.DETECT),
-            new Marks(Marks.Colour.NONE, true, false),
+            new ProfileMarks(ProfileMarks.Colour.NONE, true, false),
             TokenPlace.NONE,
             null,
             null)));

@@ -63,7 +63,7 @@ class MigrationsTest {
         return new SettingsFile(path).load();
     }
 
-    private static Profile server(String name, Access access, Marks marks) {
+    private static Profile server(String name, Access access, ProfileMarks marks) {
         return new Profile(name, "", access, marks, TokenPlace.NONE, null, null);
     }
 
@@ -76,11 +76,11 @@ class MigrationsTest {
                         "10.0.3.1:5325, 10.0.3.2:5325, 10.0.3.3:5325",
                         "ca:/etc/ca.pem",
                         Access.DETECT),
-                new Marks(Marks.Colour.NONE, true, false));
+                new ProfileMarks(ProfileMarks.Colour.NONE, true, false));
         Profile local = server(
                 "[::1]:6000",
                 new Access("[::1]:6000", "[::1]:6100", "off", Access.DETECT),
-                new Marks(Marks.Colour.NONE, false, true));
+                new ProfileMarks(ProfileMarks.Colour.NONE, false, true));
 
         assertThat(load(VERSION_2))
                 .isEqualTo(new SettingsFile.Loaded.Read(new Settings(
@@ -104,7 +104,8 @@ class MigrationsTest {
 
         assertThat(settings.theme()).isEqualTo(Theme.LIGHT);
         assertThat(settings.profiles().all())
-                .containsExactly(server("orders", new Access("db7:5225", "db7:5325", null, Access.DETECT), Marks.NONE));
+                .containsExactly(
+                        server("orders", new Access("db7:5225", "db7:5325", null, Access.DETECT), ProfileMarks.NONE));
         assertThat(settings.profiles().all().getFirst().target()).isPresent();
     }
 
@@ -127,7 +128,7 @@ class MigrationsTest {
                 .isEqualTo(new ProfileExchange.Read.Found(List.of(server(
                         "x",
                         new Access("a:1", "a:2", "system", Access.DETECT),
-                        new Marks(Marks.Colour.NONE, true, false)))));
+                        new ProfileMarks(ProfileMarks.Colour.NONE, true, false)))));
     }
 
     @Test

@@ -15,9 +15,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ProfileExchangeTest {
-    private static final Profile PROD = profile("prod", "system", new Marks(Marks.Colour.RED, true, false));
+    private static final Profile PROD =
+            profile("prod", "system", new ProfileMarks(ProfileMarks.Colour.RED, true, false));
 
-    private static Profile profile(String name, String tls, Marks marks) {
+    private static Profile profile(String name, String tls, ProfileMarks marks) {
         return new Profile(name, "eu", new Access("a:1", "a:2", tls, "0.4"), marks, TokenPlace.NONE, null, null);
     }
 
@@ -49,19 +50,20 @@ class ProfileExchangeTest {
 
     @Test
     void aProfileThatTrustsAnybodyComesInAsOneThatDoesNot() {
-        byte[] file = ProfileExchange.write(List.of(profile("x", "insecure", Marks.NONE)));
+        byte[] file = ProfileExchange.write(List.of(profile("x", "insecure", ProfileMarks.NONE)));
 
-        assertThat(ProfileExchange.read(file)).isEqualTo(new Read.Found(List.of(profile("x", "system", Marks.NONE))));
+        assertThat(ProfileExchange.read(file))
+                .isEqualTo(new Read.Found(List.of(profile("x", "system", ProfileMarks.NONE))));
     }
 
     @Test
     void anImportTakesNeitherNameNorCareNorTokensNorLayoutAway() {
         Layout mine = Layout.FIRST.withSplit("events", 0.5);
         Profiles before = Profiles.NONE.with(PROD.with(TokenPlace.KEY_RING).with(mine));
-        Profile renamed = profile("renamed", "off", new Marks(Marks.Colour.BLUE, false, true));
+        Profile renamed = profile("renamed", "off", new ProfileMarks(ProfileMarks.Colour.BLUE, false, true));
 
         assertThat(before.withImported(List.of(renamed)).all())
-                .containsExactly(profile("prod", "system", new Marks(Marks.Colour.BLUE, true, true))
+                .containsExactly(profile("prod", "system", new ProfileMarks(ProfileMarks.Colour.BLUE, true, true))
                         .with(TokenPlace.KEY_RING)
                         .with(mine));
     }
@@ -78,9 +80,10 @@ class ProfileExchangeTest {
     void anImportSendsTheTokensOfASavedServerNowhereElseAndNoLessSafely(
             String ours, @Nullable String theirs, String kept) {
         Access elsewhere = new Access("a:1", "other:2", theirs, "0.3");
-        Profile handedOn = new Profile("prod", "", elsewhere, Marks.NONE, TokenPlace.NONE, null, null);
+        Profile handedOn = new Profile("prod", "", elsewhere, ProfileMarks.NONE, TokenPlace.NONE, null, null);
 
-        Profiles after = Profiles.NONE.with(profile("prod", ours, Marks.NONE)).withImported(List.of(handedOn));
+        Profiles after =
+                Profiles.NONE.with(profile("prod", ours, ProfileMarks.NONE)).withImported(List.of(handedOn));
 
         assertThat(after.all()).extracting(Profile::access).containsExactly(new Access("a:1", "a:2", kept, "0.3"));
     }
@@ -89,10 +92,11 @@ class ProfileExchangeTest {
     void anImportedNodeOfOurClusterIsReachedAsTheClusterIs() {
         Access cluster = new Access("a:1, b:1, c:1", "a:2, b:2, c:2", "system", "0.4");
         Access node = new Access("b:1", "other:2", "off", "0.4");
-        Profiles ours = Profiles.NONE.with(new Profile("prod", "", cluster, Marks.NONE, TokenPlace.NONE, null, null));
+        Profiles ours =
+                Profiles.NONE.with(new Profile("prod", "", cluster, ProfileMarks.NONE, TokenPlace.NONE, null, null));
 
         Profiles after =
-                ours.withImported(List.of(new Profile("b", "", node, Marks.NONE, TokenPlace.NONE, null, null)));
+                ours.withImported(List.of(new Profile("b", "", node, ProfileMarks.NONE, TokenPlace.NONE, null, null)));
 
         assertThat(after.at("b:1").map(Profile::access)).contains(new Access("b:1", "b:2", "system", "0.4"));
     }
@@ -117,7 +121,7 @@ class ProfileExchangeTest {
     private static List<Profile> namedProd(int count) {
         return IntStream.rangeClosed(1, count)
                 .mapToObj(port -> new Access("b:" + port, "", "off", Access.DETECT))
-                .map(access -> new Profile("prod", "", access, Marks.NONE, TokenPlace.NONE, null, null))
+                .map(access -> new Profile("prod", "", access, ProfileMarks.NONE, TokenPlace.NONE, null, null))
                 .toList();
     }
 
@@ -129,7 +133,7 @@ class ProfileExchangeTest {
         assertThat(((Read.Found) read).profiles())
                 .singleElement()
                 .extracting(Profile::name, Profile::marks)
-                .containsExactly("a:1", new Marks(Marks.Colour.RED, false, true));
+                .containsExactly("a:1", new ProfileMarks(ProfileMarks.Colour.RED, false, true));
     }
 
     @ParameterizedTest

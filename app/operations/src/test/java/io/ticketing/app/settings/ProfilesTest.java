@@ -24,13 +24,13 @@ class ProfilesTest {
     }
 
     private static Profile profile(String name, int port) {
-        return Profile.of(target(name, port), "", Marks.NONE, TokenPlace.NONE);
+        return Profile.of(target(name, port), "", ProfileMarks.NONE, TokenPlace.NONE);
     }
 
     @Test
     void aProfileLeadsToWhatWasSaved() {
         Target target = target("prod", 1).with(new ClientTls.SystemRoots()).with(Optional.of(WireVersion.V0_4));
-        Marks marks = new Marks(Marks.Colour.RED, true, true);
+        ProfileMarks marks = new ProfileMarks(ProfileMarks.Colour.RED, true, true);
 
         assertThat(Profile.of(target, "", marks, TokenPlace.NONE).target()).contains(target.with(marks.safeguards()));
     }
@@ -49,11 +49,12 @@ class ProfilesTest {
     }
 
     private static Profile withAddress(String client) {
-        return new Profile("n", "", new Access(client, "", "off", "later"), Marks.NONE, TokenPlace.NONE, null, null);
+        return new Profile(
+                "n", "", new Access(client, "", "off", "later"), ProfileMarks.NONE, TokenPlace.NONE, null, null);
     }
 
     private static Profile cluster(String client, String tls, boolean production, boolean readOnly) {
-        Marks marks = new Marks(Marks.Colour.NONE, production, readOnly);
+        ProfileMarks marks = new ProfileMarks(ProfileMarks.Colour.NONE, production, readOnly);
         String observers =
                 new ConnectForm(client, "", "").observerByConvention().orElseThrow();
         return new Profile(
@@ -90,14 +91,14 @@ class ProfilesTest {
 
         assertThat(saved.known(addresses("a:1"))).hasValueSatisfying(known -> {
             assertThat(known.client()).isEqualTo("a:1");
-            assertThat(known.marks()).isEqualTo(new Marks(Marks.Colour.NONE, true, true));
+            assertThat(known.marks()).isEqualTo(new ProfileMarks(ProfileMarks.Colour.NONE, true, true));
         });
     }
 
     @Test
     void observerAddressesThatSomebodyEditedIntoNoneAreTheConventions() {
-        Profile edited =
-                new Profile("n", "", new Access("a:1", "a:x", "off", "later"), Marks.NONE, TokenPlace.NONE, null, null);
+        Profile edited = new Profile(
+                "n", "", new Access("a:1", "a:x", "off", "later"), ProfileMarks.NONE, TokenPlace.NONE, null, null);
 
         assertThat(edited.target().map(Target::observerText)).contains("a:101");
     }

@@ -26,9 +26,12 @@ class SettingsFileTest {
     private static final Target PROD = target("prod-eu", 5225);
     private static final Settings SOME = Settings.FIRST
             .withTheme(Theme.DARK)
-            .with(Profiles.NONE.with(
-                    Profile.of(PROD, "prod/eu", new Marks(Marks.Colour.RED, true, false), TokenPlace.KEY_RING)
-                            .usedAt(Instant.parse("2026-12-17T06:00:00Z"))))
+            .with(Profiles.NONE.with(Profile.of(
+                            PROD,
+                            "prod/eu",
+                            new ProfileMarks(ProfileMarks.Colour.RED, true, false),
+                            TokenPlace.KEY_RING)
+                    .usedAt(Instant.parse("2026-12-17T06:00:00Z"))))
             .arranged(layout ->
                     layout.withColumn("TOKEN", new Column(false, 120)).with(new Window(10, 20, 1280, 800, true)))
             .arranged(PROD, layout -> layout.with(new Filter("order:", true, false, false))
@@ -144,7 +147,7 @@ class SettingsFileTest {
                         "a",
                         "",
                         new Access("h:1", "", null, Access.DETECT),
-                        Marks.NONE,
+                        ProfileMarks.NONE,
                         TokenPlace.NONE,
                         null,
                         null))))));

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Consoles of one user that were started with the same settings. */
 class TwoConsolesTest {
-    private static final Marks PRODUCTION = new Marks(Marks.Colour.NONE, true, true);
+    private static final ProfileMarks PRODUCTION = new ProfileMarks(ProfileMarks.Colour.NONE, true, true);
     private static final Profile OLD = server(1);
     private static final Settings START = Settings.FIRST.with(Profiles.NONE.with(OLD));
 
@@ -28,7 +28,7 @@ class TwoConsolesTest {
     private Path folder;
 
     private static Profile server(int port) {
-        return Profile.of(Target.at(new HostPort("db7", port)), "", Marks.NONE, TokenPlace.NONE);
+        return Profile.of(Target.at(new HostPort("db7", port)), "", ProfileMarks.NONE, TokenPlace.NONE);
     }
 
     private static UnaryOperator<Settings> saving(Profile profile) {

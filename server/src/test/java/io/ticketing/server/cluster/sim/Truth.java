@@ -1,7 +1,7 @@
 package io.ticketing.server.cluster.sim;
 
 import io.ticketing.protocol.Key;
-import io.ticketing.server.lock.Held;
+import io.ticketing.server.lock.InitialHolder;
 import io.ticketing.server.replica.Decision;
 import io.ticketing.server.replica.LogEntry;
 import io.ticketing.server.replica.Replica;
@@ -91,7 +91,7 @@ final class Truth {
         require(silent || ended.contains(token), "A release is answered once it is committed: " + token);
     }
 
-    void checksum(Replica.Mark mark) {
+    void checksum(Replica.IndexedChecksum mark) {
         Long known = checksums.putIfAbsent(mark.appliedIndex(), mark.checksum());
         require(silent || known == null || known == mark.checksum(), "Equal places have equal checksums: " + mark);
     }
@@ -99,7 +99,7 @@ final class Truth {
     /** A node that has applied all says the same. */
     void isTold(Replica.Copy copy) {
         Map<Key, Long> told = new HashMap<>();
-        for (Held held : copy.holders()) {
+        for (InitialHolder held : copy.holders()) {
             held.keys().keys().forEach(key -> told.put(key, held.fencingToken()));
         }
         require(told.equals(holders), "A replica has the holders of the log: " + told + " for " + holders);

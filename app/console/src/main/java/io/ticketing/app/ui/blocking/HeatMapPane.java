@@ -8,7 +8,7 @@ import io.ticketing.app.insight.HeatMap;
 import io.ticketing.app.insight.InsightSnapshot;
 import io.ticketing.app.insight.Insights;
 import io.ticketing.app.insight.Subject;
-import io.ticketing.app.insight.Window;
+import io.ticketing.app.insight.TimeWindow;
 import io.ticketing.app.names.Names;
 import io.ticketing.app.ui.kit.Charts;
 import io.ticketing.app.ui.kit.Choice;
@@ -51,7 +51,7 @@ final class HeatMapPane extends BorderPane implements View {
 
     HeatMapPane(
             Insights insights,
-            ObjectProperty<Window> window,
+            ObjectProperty<TimeWindow> window,
             Names names,
             LongSupplier pace,
             Supplier<Instants> now,

@@ -1,8 +1,8 @@
 package io.ticketing.app.ui.connect;
 
 import io.ticketing.app.settings.Access;
-import io.ticketing.app.settings.Marks;
 import io.ticketing.app.settings.Profile;
+import io.ticketing.app.settings.ProfileMarks;
 import io.ticketing.app.settings.TlsText;
 import io.ticketing.app.settings.TokenPlace;
 import io.ticketing.protocol.WireVersion;
@@ -11,8 +11,8 @@ import java.util.function.Function;
 /** Saved servers as the form's fields have them: what follows by itself from an address is not written out. */
 final class FormContent {
     /** A form that nobody has filled. */
-    private static final Profile BLANK =
-            new Profile("", "", new Access("", "", "off", Access.DETECT), Marks.NONE, TokenPlace.NONE, null, null);
+    private static final Profile BLANK = new Profile(
+            "", "", new Access("", "", "off", Access.DETECT), ProfileMarks.NONE, TokenPlace.NONE, null, null);
 
     private FormContent() {}
 

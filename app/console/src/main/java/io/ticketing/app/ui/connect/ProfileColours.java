@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.connect;
 
-import io.ticketing.app.settings.Marks;
 import io.ticketing.app.settings.Profile;
+import io.ticketing.app.settings.ProfileMarks;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -11,7 +11,8 @@ public final class ProfileColours {
 
     /** That of a saved server; that of no colour without one. */
     public static String styleOf(Optional<Profile> profile) {
-        Marks.Colour colour = profile.map(Profile::marks).map(Marks::colour).orElse(Marks.Colour.NONE);
+        ProfileMarks.Colour colour =
+                profile.map(Profile::marks).map(ProfileMarks::colour).orElse(ProfileMarks.Colour.NONE);
         return "profile-" + colour.name().toLowerCase(Locale.ROOT);
     }
 }

@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.connect;
 
-import io.ticketing.app.settings.Marks;
 import io.ticketing.app.settings.Profile;
+import io.ticketing.app.settings.ProfileMarks;
 import io.ticketing.app.ui.kit.Ems;
 import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.ui.kit.Labels;
@@ -202,7 +202,7 @@ final class SavedServers extends VBox {
         }
 
         private void show(Profile profile) {
-            Marks marks = profile.marks();
+            ProfileMarks marks = profile.marks();
             stripe.getStyleClass().setAll("profile-stripe", ProfileColours.styleOf(Optional.of(profile)));
             name.setText(profile.name());
             name.setGraphic(

@@ -2,8 +2,8 @@ package io.ticketing.app.ui.connect;
 
 import io.ticketing.app.settings.Access;
 import io.ticketing.app.settings.ConnectForm;
-import io.ticketing.app.settings.Marks;
 import io.ticketing.app.settings.Profile;
+import io.ticketing.app.settings.ProfileMarks;
 import io.ticketing.app.settings.TlsText;
 import io.ticketing.app.settings.TokenPlace;
 import io.ticketing.app.state.Target;
@@ -44,7 +44,7 @@ final class ServerFields extends GridPane {
     private final WordBox<TokenPlace> place;
     private final TlsChoice tls;
     private final WordBox<Wire> wire;
-    private final WordBox<Marks.Colour> colour;
+    private final WordBox<ProfileMarks.Colour> colour;
     private final CheckBox production;
     private final CheckBox readOnly;
     private final Label addressProblem = problemLabel();
@@ -71,7 +71,7 @@ final class ServerFields extends GridPane {
         this.tls = new TlsChoice(texts);
         this.place = new WordBox<>(shown -> texts.text("place." + lower(shown)), TokenPlace.values());
         this.wire = new WordBox<>(this::words, Wire.values());
-        this.colour = new WordBox<>(shown -> texts.text("colour." + lower(shown)), Marks.Colour.values());
+        this.colour = new WordBox<>(shown -> texts.text("colour." + lower(shown)), ProfileMarks.Colour.values());
         this.production = new CheckBox(texts.text("production"));
         this.readOnly = new CheckBox(texts.text("readonly"));
         getStyleClass().add("form-grid");
@@ -196,11 +196,11 @@ final class ServerFields extends GridPane {
         return new Profile(name.getText(), folder.getText(), access, marks(), place.getValue(), null, null);
     }
 
-    private Marks marks() {
-        return new Marks(colour.getValue(), production.isSelected(), readOnly.isSelected());
+    private ProfileMarks marks() {
+        return new ProfileMarks(colour.getValue(), production.isSelected(), readOnly.isSelected());
     }
 
-    private void show(Marks marks) {
+    private void show(ProfileMarks marks) {
         colour.setValue(marks.colour());
         production.setSelected(marks.production());
         readOnly.setSelected(marks.readOnly());

@@ -5,7 +5,7 @@ import io.ticketing.app.export.Instants;
 import io.ticketing.app.insight.Figures;
 import io.ticketing.app.insight.Subject;
 import io.ticketing.app.insight.Subjects;
-import io.ticketing.app.insight.Window;
+import io.ticketing.app.insight.TimeWindow;
 import io.ticketing.app.names.Names;
 import io.ticketing.app.table.Columns;
 import io.ticketing.app.words.Formats;
@@ -17,7 +17,7 @@ import java.util.function.ToLongFunction;
 /** The columns of the table of contention. */
 final class ContentionColumns extends Columns<Figures> {
     /** @param window over which the figures were counted */
-    ContentionColumns(Names names, Supplier<Window> window) {
+    ContentionColumns(Names names, Supplier<TimeWindow> window) {
         ContentionWords words = new ContentionWords(texts());
         shown("SUBJECT", 190, (row, _) -> Subjects.name(row.subject(), names))
                 .styled("subject-cell")

@@ -7,7 +7,7 @@ import io.ticketing.app.fx.Frame;
 import io.ticketing.app.insight.Figures;
 import io.ticketing.app.insight.Grouping;
 import io.ticketing.app.insight.Subject;
-import io.ticketing.app.insight.Window;
+import io.ticketing.app.insight.TimeWindow;
 import io.ticketing.app.ui.kit.Charts;
 import io.ticketing.app.ui.kit.Choice;
 import io.ticketing.app.ui.kit.EmptyView;
@@ -92,7 +92,7 @@ public final class ContentionView extends BorderPane implements View {
         return new Choice<>("contention", by -> texts.text("by." + by), model.groupingProperty());
     }
 
-    private Choice<Window> windows() {
+    private Choice<TimeWindow> windows() {
         return new Choice<>(
                 "contention", window -> texts.text("window", window.seconds() / 60), model.windowProperty());
     }

@@ -6,7 +6,7 @@ import io.ticketing.app.insight.InsightSnapshot;
 import io.ticketing.app.insight.Insights;
 import io.ticketing.app.insight.Subject;
 import io.ticketing.app.insight.Subjects;
-import io.ticketing.app.insight.Window;
+import io.ticketing.app.insight.TimeWindow;
 import io.ticketing.app.names.Names;
 import io.ticketing.app.ui.kit.LiveRow;
 import io.ticketing.app.ui.kit.RecentTouch;
@@ -32,7 +32,7 @@ public final class ContentionViewModel {
     private final ContentionColumns columns;
     private final RecentTouch touch = new RecentTouch();
     private final ObjectProperty<Grouping> grouping = new SimpleObjectProperty<>(Grouping.KEY);
-    private final ObjectProperty<Window> window = new SimpleObjectProperty<>(Window.FIVE_MINUTES);
+    private final ObjectProperty<TimeWindow> window = new SimpleObjectProperty<>(TimeWindow.FIVE_MINUTES);
     private InsightSnapshot newest = InsightSnapshot.NONE;
     private List<LiveRow<Figures>> rows = List.of();
     private String column = "WAITING";
@@ -61,7 +61,7 @@ public final class ContentionViewModel {
     }
 
     /** Over which time figures are counted. */
-    public ObjectProperty<Window> windowProperty() {
+    public ObjectProperty<TimeWindow> windowProperty() {
         return window;
     }
 

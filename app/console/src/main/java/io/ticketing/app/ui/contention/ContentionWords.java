@@ -2,7 +2,7 @@ package io.ticketing.app.ui.contention;
 
 import io.ticketing.app.insight.Figures;
 import io.ticketing.app.insight.InsightSnapshot;
-import io.ticketing.app.insight.Window;
+import io.ticketing.app.insight.TimeWindow;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import java.util.List;
@@ -20,9 +20,9 @@ final class ContentionWords {
     }
 
     /** The numbers that a trend is drawn from. */
-    String trend(List<Integer> most, Window window) {
+    String trend(List<Integer> most, TimeWindow window) {
         String numbers = most.stream().map(Formats::count).collect(Collectors.joining(" · "));
-        return texts.text("trend", String.valueOf(window.seconds() / Window.SLOTS), numbers);
+        return texts.text("trend", String.valueOf(window.seconds() / TimeWindow.SLOTS), numbers);
     }
 
     static String count(long count) {

@@ -2,7 +2,7 @@ package io.ticketing.app.ui.contention;
 
 import io.ticketing.app.drawing.Ink;
 import io.ticketing.app.drawing.Sketch;
-import io.ticketing.app.insight.Window;
+import io.ticketing.app.insight.TimeWindow;
 import java.util.List;
 
 /** How many waited at a time, slot by slot, as small columns; the highest fills the height. What was not seen is paler. */
@@ -10,7 +10,7 @@ final class Trend {
     private Trend() {}
 
     static void draw(List<Integer> values, Sketch sketch) {
-        double step = sketch.width() / Window.SLOTS;
+        double step = sketch.width() / TimeWindow.SLOTS;
         double left = sketch.width() - values.size() * step;
         sketch.box(0, 0, left, sketch.height(), Ink.TRACK, 0.3);
         sketch.box(left, 0, sketch.width() - left, sketch.height(), Ink.TRACK);

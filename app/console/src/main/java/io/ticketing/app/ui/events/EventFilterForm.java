@@ -43,7 +43,7 @@ final class EventFilterForm {
     }
 
     /** What is wrong with what was typed. */
-    enum Problem {
+    enum Mistake {
         NO_NUMBER,
         NO_TIME
     }
@@ -105,14 +105,14 @@ final class EventFilterForm {
     }
 
     /** What is wrong with a field, if anything is. */
-    Optional<Problem> problemOf(Field field) {
+    Optional<Mistake> problemOf(Field field) {
         if (text(field).isEmpty()) {
             return Optional.empty();
         }
         return switch (field) {
             case TEXT, KEY, NODE -> Optional.empty();
-            case OWNER, TOKEN -> number(field).isPresent() ? Optional.empty() : Optional.of(Problem.NO_NUMBER);
-            case FROM, UNTIL -> time(field).isPresent() ? Optional.empty() : Optional.of(Problem.NO_TIME);
+            case OWNER, TOKEN -> number(field).isPresent() ? Optional.empty() : Optional.of(Mistake.NO_NUMBER);
+            case FROM, UNTIL -> time(field).isPresent() ? Optional.empty() : Optional.of(Mistake.NO_TIME);
         };
     }
 

@@ -25,7 +25,7 @@ public final class EventTabs extends BorderPane implements View {
     private final EventsViewModel events;
     private final ArchiveViewModel disk;
     private final Archive archive;
-    private final KeptBar kept;
+    private final EventLimitsBar kept;
     private final ObjectProperty<Place> place = new SimpleObjectProperty<>(Place.MEMORY);
 
     /** Where one looks. */
@@ -47,7 +47,7 @@ public final class EventTabs extends BorderPane implements View {
         this.events = events;
         this.archive = archive;
         this.disk = new ArchiveViewModel(events.form(), archive, fx);
-        this.kept = new KeptBar(texts, first, next -> {
+        this.kept = new EventLimitsBar(texts, first, next -> {
             keep(next);
             changes.accept(next);
         });

@@ -86,7 +86,7 @@ public final class ExportDialog {
 
     private Picture picture(Drawing drawing, PictureFormat format) {
         return switch (format) {
-            case SVG -> new Picture.Marks(drawing, colours.asText());
+            case SVG -> new Picture.Vector(drawing, colours.asText());
             case PNG -> Painter.pixels(drawing, colours);
         };
     }

@@ -68,7 +68,7 @@ public final class ComparisonView extends BorderPane implements View {
         model.tick(replay.offsetNanos());
         flaws.setText(model.totals().map(this::limitsOf).orElse(""));
         state.setText(
-                model.openingProperty().get() instanceof Opening.Shown
+                model.openingProperty().get() instanceof OpeningStatus.Shown
                         ? model.totals().map(this::lengths).orElse("")
                         : words.opening(model.openingProperty().get()));
     }

@@ -28,7 +28,8 @@ public final class ComparisonViewModel implements AutoCloseable {
     private final Path first;
     private final Executor worker;
     private final Executor fx;
-    private final ReadOnlyObjectWrapper<Opening> opening = new ReadOnlyObjectWrapper<>(new Opening.Nothing());
+    private final ReadOnlyObjectWrapper<OpeningStatus> opening =
+            new ReadOnlyObjectWrapper<>(new OpeningStatus.Nothing());
     private final ObservableList<FiguresRow> figures = FXCollections.observableArrayList();
     private final ObservableList<KeyPair> keys = FXCollections.observableArrayList();
     private Optional<Comparison> comparison = Optional.empty();
@@ -50,7 +51,7 @@ public final class ComparisonViewModel implements AutoCloseable {
     }
 
     /** How the other file stands. */
-    ReadOnlyObjectProperty<Opening> openingProperty() {
+    ReadOnlyObjectProperty<OpeningStatus> openingProperty() {
         return opening.getReadOnlyProperty();
     }
 
@@ -76,13 +77,13 @@ public final class ComparisonViewModel implements AutoCloseable {
 
     /** Compares with this file; where it cannot be read, what is shown stays and {@link #openingProperty} says why. */
     void compareWith(Path second) {
-        opening.set(new Opening.Reading(second));
+        opening.set(new OpeningStatus.Reading(second));
         worker.execute(() -> {
             try {
                 Comparison opened = Comparison.open(first, second);
                 fx.execute(() -> take(opened, second));
             } catch (IOException unreadable) {
-                fx.execute(() -> opening.set(Opening.failed(second, unreadable)));
+                fx.execute(() -> opening.set(OpeningStatus.failed(second, unreadable)));
             }
         });
     }
@@ -96,7 +97,7 @@ public final class ComparisonViewModel implements AutoCloseable {
         comparison = Optional.of(opened);
         figures.setAll(FiguresRow.of(opened));
         shownOffsetNanos = NOTHING_SHOWN;
-        opening.set(new Opening.Shown(second));
+        opening.set(new OpeningStatus.Shown(second));
     }
 
     /** Looks at the keys so long after the beginnings, if they are not shown yet. */
@@ -127,7 +128,7 @@ public final class ComparisonViewModel implements AutoCloseable {
     private void lose(IOException cause, long offsetNanos) {
         isLooking = false;
         shownOffsetNanos = offsetNanos;
-        opening.set(Opening.failed(first, cause));
+        opening.set(OpeningStatus.failed(first, cause));
     }
 
     private void closeSoon(Comparison done) {

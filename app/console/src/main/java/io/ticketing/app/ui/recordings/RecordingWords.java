@@ -25,7 +25,7 @@ record RecordingWords(Texts texts) {
                         mebibytes(running.limitBytes()));
             case RecordingStatus.Ended ended -> ended(ended);
             case RecordingStatus.Taken taken -> texts.text("status.taken", taken.file());
-            case RecordingStatus.Blind _ -> texts.text("status.blind");
+            case RecordingStatus.NotConnected _ -> texts.text("status.blind");
             case RecordingStatus.Failed failed -> texts.text("status.failed", failed.file(), failed.cause());
         };
     }
@@ -56,7 +56,7 @@ record RecordingWords(Texts texts) {
                     RecordingStatus.Running _,
                     RecordingStatus.Ended _,
                     RecordingStatus.Taken _,
-                    RecordingStatus.Blind _,
+                    RecordingStatus.NotConnected _,
                     RecordingStatus.Failed _ -> "";
         };
     }
@@ -67,12 +67,12 @@ record RecordingWords(Texts texts) {
     }
 
     /** How the file stands that is to be opened. */
-    String opening(Opening opening) {
+    String opening(OpeningStatus opening) {
         return switch (opening) {
-            case Opening.Nothing _ -> "";
-            case Opening.Reading reading -> texts.text("opening.reading", reading.file());
-            case Opening.Shown shown -> texts.text("opening.shown", shown.file());
-            case Opening.Failed failed -> Texts.said(failed.problem());
+            case OpeningStatus.Nothing _ -> "";
+            case OpeningStatus.Reading reading -> texts.text("opening.reading", reading.file());
+            case OpeningStatus.Shown shown -> texts.text("opening.shown", shown.file());
+            case OpeningStatus.Failed failed -> Texts.said(failed.problem());
         };
     }
 

@@ -24,7 +24,8 @@ public final class RecordingsViewModel {
     private final Executor worker;
     private final Executor fx;
     private final ReadOnlyObjectWrapper<RecordingStatus> status;
-    private final ReadOnlyObjectWrapper<Opening> opening = new ReadOnlyObjectWrapper<>(new Opening.Nothing());
+    private final ReadOnlyObjectWrapper<OpeningStatus> opening =
+            new ReadOnlyObjectWrapper<>(new OpeningStatus.Nothing());
     private final ReadOnlyBooleanWrapper connected = new ReadOnlyBooleanWrapper();
 
     /**
@@ -50,7 +51,7 @@ public final class RecordingsViewModel {
     }
 
     /** How the file stands that is to be opened. */
-    public ReadOnlyObjectProperty<Opening> openingProperty() {
+    public ReadOnlyObjectProperty<OpeningStatus> openingProperty() {
         return opening.getReadOnlyProperty();
     }
 
@@ -83,19 +84,19 @@ public final class RecordingsViewModel {
 
     /** Shows this recording; where it cannot be read, what is shown stays and {@link #openingProperty} says why. */
     public void open(Path file) {
-        opening.set(new Opening.Reading(file));
+        opening.set(new OpeningStatus.Reading(file));
         worker.execute(() -> {
             try {
                 Replay replay = Replay.open(file, nanoTime);
                 fx.execute(() -> shown(replay));
             } catch (IOException unreadable) {
-                fx.execute(() -> opening.set(Opening.failed(file, unreadable)));
+                fx.execute(() -> opening.set(OpeningStatus.failed(file, unreadable)));
             }
         });
     }
 
     private void shown(Replay replay) {
-        opening.set(new Opening.Shown(replay.recorded().file()));
+        opening.set(new OpeningStatus.Shown(replay.recorded().file()));
         show.accept(replay);
     }
 }

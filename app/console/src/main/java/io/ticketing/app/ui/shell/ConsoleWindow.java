@@ -40,7 +40,7 @@ public final class ConsoleWindow extends BorderPane {
     private final CurrentServer server;
     private final KeyActions actions;
     private final NamesViewModel names;
-    private final KeysRoom keysRoom;
+    private final KeysPage keysRoom;
     private final WindowDialogs dialogs;
     private final TopBar topBar;
     private final Footer footer;
@@ -73,7 +73,7 @@ public final class ConsoleWindow extends BorderPane {
                 this::window,
                 services.names(),
                 services.isPast());
-        this.keysRoom = new KeysRoom(services, navigation, actions, layouts);
+        this.keysRoom = new KeysPage(services, navigation, actions, layouts);
         this.dialogs = dialogs();
         // A shared folder may hang, and must not hold up the worker.
         this.names = new NamesViewModel(

@@ -51,12 +51,12 @@ final class FeatureMaker {
     private final Texts texts = Texts.beside(FeatureMaker.class);
     private final ConsoleServices services;
     private final Navigation navigation;
-    private final KeysRoom keysRoom;
+    private final KeysPage keysRoom;
     private final EventsViewModel events;
     private final WindowDialogs dialogs;
     private final List<Feature> made = new ArrayList<>();
 
-    FeatureMaker(ConsoleServices services, Navigation navigation, KeysRoom keysRoom, WindowDialogs dialogs) {
+    FeatureMaker(ConsoleServices services, Navigation navigation, KeysPage keysRoom, WindowDialogs dialogs) {
         this.services = services;
         this.navigation = navigation;
         this.keysRoom = keysRoom;

@@ -18,7 +18,7 @@ import javafx.scene.input.KeyEvent;
  */
 record Keyboard(
         Navigation navigation,
-        KeysRoom keysRoom,
+        KeysPage keysRoom,
         WindowDialogs dialogs,
         Runnable openPalette,
         Optional<ReplayBar> replay) {

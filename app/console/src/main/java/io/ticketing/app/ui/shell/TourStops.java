@@ -16,7 +16,7 @@ import javafx.scene.Node;
  * @param state the one that is shown
  */
 record TourStops(
-        Navigation navigation, KeysRoom keysRoom, Node bar, Supplier<ConsoleState> state, Consumer<Intent> intents) {
+        Navigation navigation, KeysPage keysRoom, Node bar, Supplier<ConsoleState> state, Consumer<Intent> intents) {
     List<TourStep> all() {
         return List.of(
                 new TourStep(

@@ -65,26 +65,26 @@ public final class TimeLineViewModel {
     }
 
     /** Shows what was typed: a key, or with this an owner. Returns what is wrong with it, or nothing. */
-    Optional<Problem> showTyped(String text, boolean isOwner) {
+    Optional<Mistake> showTyped(String text, boolean isOwner) {
         return isOwner ? showOwner(text.strip()) : showKey(KeyText.ofField(text));
     }
 
-    private Optional<Problem> showKey(String text) {
+    private Optional<Mistake> showKey(String text) {
         if (Key.problemOf(text).isPresent()) {
-            return Optional.of(Problem.NO_KEY);
+            return Optional.of(Mistake.NO_KEY);
         }
         show(new Subject.OfKey(Key.of(text)));
         return Optional.empty();
     }
 
-    private Optional<Problem> showOwner(String text) {
+    private Optional<Mistake> showOwner(String text) {
         Optional<Subject> owner = Subjects.owner(text);
         owner.ifPresent(this::show);
-        return owner.isPresent() ? Optional.empty() : Optional.of(Problem.NO_OWNER);
+        return owner.isPresent() ? Optional.empty() : Optional.of(Mistake.NO_OWNER);
     }
 
     /** What is wrong with what was typed. */
-    enum Problem {
+    enum Mistake {
         NO_KEY,
         NO_OWNER
     }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.intent.Intent;
 import io.ticketing.app.keyring.FakeKeyRing;
-import io.ticketing.app.settings.Marks;
 import io.ticketing.app.settings.Profile;
+import io.ticketing.app.settings.ProfileMarks;
 import io.ticketing.app.settings.Settings;
 import io.ticketing.app.settings.SettingsFile;
 import io.ticketing.app.settings.SettingsKeeper;
@@ -72,7 +72,7 @@ class ConnectViewModelTest {
     }
 
     private static Profile profile(TokenPlace place) {
-        return Profile.of(target("prod", 1), "", Marks.NONE, place);
+        return Profile.of(target("prod", 1), "", ProfileMarks.NONE, place);
     }
 
     /** Whoever was waited for has answered. */
@@ -120,7 +120,7 @@ class ConnectViewModelTest {
     @Test
     void toOpenASavedServerDoesNotPutItInThePlaceOfItsNamesakeInTheForm() {
         Profile shown = profile(TokenPlace.NONE);
-        Profile namesake = Profile.of(target("prod", 2), "", Marks.NONE, TokenPlace.NONE);
+        Profile namesake = Profile.of(target("prod", 2), "", ProfileMarks.NONE, TokenPlace.NONE);
         assertThat(model.take(List.of(shown, namesake))).isEmpty();
         model.edit(shown);
 
@@ -215,7 +215,7 @@ class ConnectViewModelTest {
         model.connect(profile(TokenPlace.KEY_RING), BOTH);
         answer();
         model.edit(model.profilesProperty().get().all().getFirst());
-        model.connect(Profile.of(target("prod", 9), "", Marks.NONE, TokenPlace.KEY_RING), Tokens.NONE);
+        model.connect(Profile.of(target("prod", 9), "", ProfileMarks.NONE, TokenPlace.KEY_RING), Tokens.NONE);
         answer();
 
         assertThat(connected()).containsExactly(BOTH);
@@ -230,7 +230,7 @@ class ConnectViewModelTest {
     void whoeverOpensASavedServerAndTypesAnotherHasBoth() {
         model.save(profile(TokenPlace.NONE), Tokens.NONE);
         model.edit(model.profilesProperty().get().all().getFirst());
-        model.save(Profile.of(target("other", 2), "", Marks.NONE, TokenPlace.NONE), Tokens.NONE);
+        model.save(Profile.of(target("other", 2), "", ProfileMarks.NONE, TokenPlace.NONE), Tokens.NONE);
 
         assertThat(model.profilesProperty().get().all())
                 .extracting(Profile::name)
@@ -284,9 +284,11 @@ class ConnectViewModelTest {
         HostPort other = new HostPort("db8", 1);
         Target cluster =
                 new Target("prod", List.of(Endpoint.at(new HostPort("db7", 1)), Endpoint.at(other)), Tokens.NONE);
-        model.save(Profile.of(cluster, "", new Marks(Marks.Colour.RED, true, false), TokenPlace.KEY_RING), BOTH);
+        model.save(
+                Profile.of(cluster, "", new ProfileMarks(ProfileMarks.Colour.RED, true, false), TokenPlace.KEY_RING),
+                BOTH);
         model.edit(null);
-        Profile typed = Profile.of(Target.at(other), "", Marks.NONE, TokenPlace.NONE);
+        Profile typed = Profile.of(Target.at(other), "", ProfileMarks.NONE, TokenPlace.NONE);
         model.connectToShown(model.recognize(typed).orElseThrow());
         answer();
 
@@ -301,7 +303,7 @@ class ConnectViewModelTest {
         model.edit(profile(TokenPlace.KEY_RING));
         model.typedTokens().clientProperty().set("client-secret");
         model.typedTokens().observerProperty().set("observer-secret");
-        model.edit(Profile.of(target("other", 2), "", Marks.NONE, TokenPlace.KEY_RING));
+        model.edit(Profile.of(target("other", 2), "", ProfileMarks.NONE, TokenPlace.KEY_RING));
 
         assertThat(model.typedTokens().take()).isEqualTo(Tokens.NONE);
     }
@@ -327,7 +329,8 @@ class ConnectViewModelTest {
     @Test
     void aFormThatWasFilledBeforeAnotherConsoleSetAMarkDoesNotTakeItAway() {
         Profile form = profile(TokenPlace.NONE);
-        Profile marked = Profile.of(target("prod", 1), "", new Marks(Marks.Colour.RED, true, true), TokenPlace.NONE);
+        Profile marked = Profile.of(
+                target("prod", 1), "", new ProfileMarks(ProfileMarks.Colour.RED, true, true), TokenPlace.NONE);
         model.save(form, Tokens.NONE);
         settings.change(now -> now.with(now.profiles().with(marked)));
         model.refresh();

@@ -17,9 +17,9 @@ import io.ticketing.app.intent.TcpNetwork;
 import io.ticketing.app.keyring.FakeKeyRing;
 import io.ticketing.app.sandbox.EmbeddedSandbox;
 import io.ticketing.app.sandbox.Servers;
-import io.ticketing.app.settings.Marks;
 import io.ticketing.app.settings.Profile;
 import io.ticketing.app.settings.ProfileExchange;
+import io.ticketing.app.settings.ProfileMarks;
 import io.ticketing.app.settings.Settings;
 import io.ticketing.app.settings.SettingsFile;
 import io.ticketing.app.settings.SettingsKeeper;
@@ -123,7 +123,7 @@ class NoTokenIsWrittenTest {
                 "guarded",
                 server.addresses().getFirst().address(),
                 server.observerAddress().orElseThrow());
-        return Profile.of(target, "", Marks.NONE, place);
+        return Profile.of(target, "", ProfileMarks.NONE, place);
     }
 
     @Test

@@ -2,8 +2,8 @@ package io.ticketing.app.ui.connect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.settings.Marks;
 import io.ticketing.app.settings.Profile;
+import io.ticketing.app.settings.ProfileMarks;
 import io.ticketing.app.settings.Profiles;
 import io.ticketing.app.settings.TokenPlace;
 import io.ticketing.app.state.Target;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class ServerListItemTest {
     private static Profile profile(String name, String folder, int used) {
         Target target = new Target(name, new HostPort(name + ".example", 1), new HostPort(name + ".example", 2));
-        return Profile.of(target, folder, Marks.NONE, TokenPlace.NONE).usedAt(Instant.ofEpochSecond(used));
+        return Profile.of(target, folder, ProfileMarks.NONE, TokenPlace.NONE).usedAt(Instant.ofEpochSecond(used));
     }
 
     /** As one would read it aloud. */

@@ -3,8 +3,8 @@ package io.ticketing.app.ui.connect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.settings.Access;
-import io.ticketing.app.settings.Marks;
 import io.ticketing.app.settings.Profile;
+import io.ticketing.app.settings.ProfileMarks;
 import io.ticketing.app.settings.Profiles;
 import io.ticketing.app.settings.TokenPlace;
 import io.ticketing.app.state.Tokens;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Whoever types the address of a saved server. */
 class ShownServerTest {
-    private static final Marks PRODUCTION = new Marks(Marks.Colour.RED, true, false);
+    private static final ProfileMarks PRODUCTION = new ProfileMarks(ProfileMarks.Colour.RED, true, false);
     private static final Profile CLUSTER = new Profile(
             "prod-eu",
             "prod",
@@ -30,7 +30,7 @@ class ShownServerTest {
 
     private static Profile server(String name, String client, String tls) {
         return new Profile(
-                name, "", new Access(client, "", tls, Access.DETECT), Marks.NONE, TokenPlace.NONE, null, null);
+                name, "", new Access(client, "", tls, Access.DETECT), ProfileMarks.NONE, TokenPlace.NONE, null, null);
     }
 
     @Test

@@ -13,7 +13,7 @@ import io.ticketing.app.insight.Grouping;
 import io.ticketing.app.insight.InsightSnapshot;
 import io.ticketing.app.insight.Subject;
 import io.ticketing.app.insight.Subjects;
-import io.ticketing.app.insight.Window;
+import io.ticketing.app.insight.TimeWindow;
 import io.ticketing.app.names.NameTable;
 import io.ticketing.app.ui.FakeInsights;
 import io.ticketing.app.ui.kit.LiveRow;
@@ -93,21 +93,22 @@ class ContentionViewModelTest {
 
     @Test
     void aTrendCanBeReadInNumbers() {
-        assertThat(new ContentionWords(Texts.beside(ContentionView.class)).trend(List.of(0, 3, 1200), Window.MINUTE))
+        assertThat(new ContentionWords(Texts.beside(ContentionView.class))
+                        .trend(List.of(0, 3, 1200), TimeWindow.MINUTE))
                 .isEqualTo("The most that waited at a time, every 5 s, the newest at the end:\n0 · 3 · 1,200");
     }
 
     @Test
     void figuresOfAnotherTimeThanTheOneChosenAreNotShown() {
         show(figures("a", 1, 0));
-        model.windowProperty().set(Window.HOUR);
-        assertThat(insights.query().window()).isEqualTo(Window.HOUR);
-        insights.say(snapshot(Grouping.KEY, Window.FIVE_MINUTES, figures("b", 1, 0)));
+        model.windowProperty().set(TimeWindow.HOUR);
+        assertThat(insights.query().window()).isEqualTo(TimeWindow.HOUR);
+        insights.say(snapshot(Grouping.KEY, TimeWindow.FIVE_MINUTES, figures("b", 1, 0)));
         model.tick(now);
         assertThat(model.shown())
                 .extracting(row -> Subjects.name(row.value().subject()))
                 .containsExactly("a");
-        insights.say(snapshot(Grouping.KEY, Window.HOUR, figures("b", 1, 0)));
+        insights.say(snapshot(Grouping.KEY, TimeWindow.HOUR, figures("b", 1, 0)));
         model.tick(now);
         assertThat(model.shown())
                 .extracting(row -> Subjects.name(row.value().subject()))
@@ -136,7 +137,7 @@ class ContentionViewModelTest {
 
     @Test
     void whatTheFiguresDoNotSayIsSaid() {
-        InsightSnapshot of = snapshot(Grouping.KEY, Window.FIVE_MINUTES);
+        InsightSnapshot of = snapshot(Grouping.KEY, TimeWindow.FIVE_MINUTES);
         assertThat(words.leftOut(of)).isEmpty();
         assertThat(words.leftOut(new InsightSnapshot(
                         0,
@@ -162,7 +163,7 @@ class ContentionViewModelTest {
         model.tick(now);
     }
 
-    private InsightSnapshot snapshot(Grouping grouping, Window window, Figures... figures) {
+    private InsightSnapshot snapshot(Grouping grouping, TimeWindow window, Figures... figures) {
         now += SECOND / 4;
         return FakeInsights.figures(now, grouping, window, figures);
     }

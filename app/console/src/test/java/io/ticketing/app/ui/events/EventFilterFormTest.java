@@ -8,7 +8,7 @@ import io.ticketing.app.archive.EventLine;
 import io.ticketing.app.names.NameTable;
 import io.ticketing.app.time.TimeText;
 import io.ticketing.app.ui.events.EventFilterForm.Field;
-import io.ticketing.app.ui.events.EventFilterForm.Problem;
+import io.ticketing.app.ui.events.EventFilterForm.Mistake;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.protocol.MatrixRow;
 import java.time.Instant;
@@ -86,8 +86,8 @@ class EventFilterFormTest {
         form.typed(Field.TOKEN).set("#5");
         form.typed(Field.FROM).set("noon");
         assertThat(passes()).isTrue();
-        assertThat(form.problemOf(Field.TOKEN)).contains(Problem.NO_NUMBER);
-        assertThat(form.problemOf(Field.FROM)).contains(Problem.NO_TIME);
+        assertThat(form.problemOf(Field.TOKEN)).contains(Mistake.NO_NUMBER);
+        assertThat(form.problemOf(Field.FROM)).contains(Mistake.NO_TIME);
         assertThat(form.problemOf(Field.UNTIL)).isEmpty();
     }
 

@@ -56,7 +56,7 @@ class ExportViewModelTest {
         return new ExportViewModel(
                 List.of(table, chart),
                 new ExportViewModel.Place(folder, ZoneId.of("Europe/Berlin"), NOW),
-                (drawing, _) -> new Picture.Marks(drawing, colours()),
+                (drawing, _) -> new Picture.Vector(drawing, colours()),
                 disk::add,
                 Runnable::run);
     }

@@ -118,7 +118,8 @@ class RecordingsViewModelTest {
         newer[11] = 2;
         model.open(Files.write(folder.resolve("newer.rec"), newer));
         assertThat(model.openingProperty().get())
-                .isEqualTo(new Opening.Failed(AppProblem.of("recording.version", folder.resolve("newer.rec"), 2, 1)));
+                .isEqualTo(new OpeningStatus.Failed(
+                        AppProblem.of("recording.version", folder.resolve("newer.rec"), 2, 1)));
 
         assertThat(shown).isEmpty();
     }
@@ -144,7 +145,7 @@ class RecordingsViewModelTest {
         model.open(Files.write(file, Arrays.copyOf(whole, whole.length - 1)));
 
         assertThat(model.openingProperty().get())
-                .isEqualTo(new Opening.Failed(AppProblem.of("recording.damaged", file)));
+                .isEqualTo(new OpeningStatus.Failed(AppProblem.of("recording.damaged", file)));
     }
 
     static Path record(Path file) throws IOException {

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.ticketing.app.archive.DiskArchive;
 import io.ticketing.app.audit.AuditFile;
 import io.ticketing.app.audit.AuditTrail;
-import io.ticketing.app.console.PastScene;
+import io.ticketing.app.console.PastDisplay;
 import io.ticketing.app.console.ReplayWindow;
 import io.ticketing.app.drill.FakeDrills;
 import io.ticketing.app.fx.FxBridge;
@@ -103,7 +103,7 @@ final class ConsoleFixture {
                 FxBridge::later,
                 InstantSource.system());
         recordings = new ReplayWindow(keeper, worker, worker, System::nanoTime, drills, audit, archive, servers);
-        past = new PastScene(stage, recordings).model();
+        past = new PastDisplay(stage, recordings).model();
         window = new ConsoleWindow(new ConsoleServices(
                 keeper,
                 servers,

@@ -3,8 +3,8 @@ package io.ticketing.app.ui.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.ticketing.app.settings.Marks;
 import io.ticketing.app.settings.Profile;
+import io.ticketing.app.settings.ProfileMarks;
 import io.ticketing.app.settings.Settings;
 import io.ticketing.app.settings.TokenPlace;
 import io.ticketing.app.state.Target;
@@ -52,7 +52,7 @@ class ProfilesUiTest {
         UiRobot.settle();
     }
 
-    private void save(String name, String place, Marks marks) throws Exception {
+    private void save(String name, String place, ProfileMarks marks) throws Exception {
         HostPort client = new HostPort(name + ".example", 5225);
         Target target = new Target(name, client, client.observerByConvention());
         onFx(() -> console.servers.save(Profile.of(target, place, marks, TokenPlace.NONE), Tokens.NONE));
@@ -66,8 +66,8 @@ class ProfilesUiTest {
 
     @Test
     void aServerIsSavedWithItsTokensAndOpenedFromTheList(FxRobot robot) throws Exception {
-        save("orders", "prod/eu", new Marks(Marks.Colour.RED, true, false));
-        save("stock", "prod/us", new Marks(Marks.Colour.ORANGE, false, true));
+        save("orders", "prod/eu", new ProfileMarks(ProfileMarks.Colour.RED, true, false));
+        save("stock", "prod/us", new ProfileMarks(ProfileMarks.Colour.ORANGE, false, true));
         write(robot, "#connect-address", "db7:6000");
         write(robot, "#connect-name", "mine");
         write(robot, "#connect-client-token", "client-secret");
@@ -92,8 +92,8 @@ class ProfilesUiTest {
 
     @Test
     void aSavedServerIsOpenedByItsAddressAndForgottenOnlyOnASecondWord(FxRobot robot) throws Exception {
-        save("orders", "prod/eu", new Marks(Marks.Colour.RED, true, false));
-        save("stock", "prod/us", Marks.NONE);
+        save("orders", "prod/eu", new ProfileMarks(ProfileMarks.Colour.RED, true, false));
+        save("stock", "prod/us", ProfileMarks.NONE);
         write(robot, "#connect-address", "orders.example");
         robot.type(KeyCode.ENTER);
         connectedTo(1);
@@ -122,7 +122,8 @@ class ProfilesUiTest {
         console.ring.problem = Optional.of(AppProblem.of("keyring.silent"));
         HostPort client = new HostPort("db7", 5225);
         Target target = new Target("mine", client, client.observerByConvention());
-        onFx(() -> console.servers.connect(Profile.of(target, "", Marks.NONE, TokenPlace.KEY_RING), Tokens.NONE));
+        onFx(() ->
+                console.servers.connect(Profile.of(target, "", ProfileMarks.NONE, TokenPlace.KEY_RING), Tokens.NONE));
 
         await().until(() -> robot.lookup("#connect-standing-words")
                 .<Labeled>query()
@@ -135,8 +136,8 @@ class ProfilesUiTest {
 
     @Test
     void eachServerComesBackAsItWasArranged(FxRobot robot) throws Exception {
-        save("orders", "", Marks.NONE);
-        save("stock", "", Marks.NONE);
+        save("orders", "", ProfileMarks.NONE);
+        save("stock", "", ProfileMarks.NONE);
         open(robot, "orders", 1);
         write(robot, "#key-filter", "customer:7");
         open(robot, "stock", 2);

@@ -64,8 +64,8 @@ class TimeLineViewModelTest {
 
     @Test
     void whatIsNoKeyAndNoOwnerIsSaid() {
-        assertThat(model.showTyped("a b", false)).contains(TimeLineViewModel.Problem.NO_KEY);
-        assertThat(model.showTyped("-1", true)).contains(TimeLineViewModel.Problem.NO_OWNER);
+        assertThat(model.showTyped("a b", false)).contains(TimeLineViewModel.Mistake.NO_KEY);
+        assertThat(model.showTyped("-1", true)).contains(TimeLineViewModel.Mistake.NO_OWNER);
         assertThat(model.subject()).isEmpty();
         assertThat(model.showTyped("18446744073709551615", true)).isEmpty();
         assertThat(model.subject()).contains(new Subject.OfOwner(-1));

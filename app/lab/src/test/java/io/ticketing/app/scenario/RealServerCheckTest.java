@@ -6,19 +6,19 @@ import io.ticketing.protocol.Key;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class ArrangeableTest {
+class RealServerCheckTest {
     private static String problem(String name, boolean cluster, long mostSeconds) {
         return ScenarioFiles.ofSpecification().stream()
                 .filter(scenario -> scenario.name().equals(name))
                 .findFirst()
-                .flatMap(scenario -> Arrangeable.problem(scenario, "p:", cluster, mostSeconds))
+                .flatMap(scenario -> RealServerCheck.problem(scenario, "p:", cluster, mostSeconds))
                 .orElse("");
     }
 
     private static List<String> onASingleServer() {
         return ScenarioFiles.ofSpecification().stream()
                 .filter(scenario ->
-                        Arrangeable.problem(scenario, "p:", false, 60).isEmpty())
+                        RealServerCheck.problem(scenario, "p:", false, 60).isEmpty())
                 .map(Scenario::name)
                 .toList();
     }
@@ -49,8 +49,8 @@ class ArrangeableTest {
                 .formatted("k".repeat(Key.MAX_BYTES - 2));
         Scenario scenario = ((ReadOutcome.Valid) ScenarioReader.read("x.yaml", text)).scenario();
 
-        assertThat(Arrangeable.problem(scenario, "p:", false, 60)).isEmpty();
-        assertThat(Arrangeable.problem(scenario, "pp:", false, 60))
+        assertThat(RealServerCheck.problem(scenario, "p:", false, 60)).isEmpty();
+        assertThat(RealServerCheck.problem(scenario, "pp:", false, 60))
                 .get()
                 .asString()
                 .contains("no room for the prefix");

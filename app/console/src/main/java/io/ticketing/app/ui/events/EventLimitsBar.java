@@ -15,13 +15,13 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
 
 /** How many events are kept, in memory and on disk, and in which zone their times are. */
-final class KeptBar extends FlowPane {
+final class EventLimitsBar extends FlowPane {
     private final Texts texts;
     private final Label now = Labels.of("", "hint");
     private EventLimits chosen;
 
     /** @param changes told each choice */
-    KeptBar(Texts texts, EventLimits first, Consumer<EventLimits> changes) {
+    EventLimitsBar(Texts texts, EventLimits first, Consumer<EventLimits> changes) {
         super(8, 6);
         this.texts = texts;
         this.chosen = first;

@@ -10,9 +10,9 @@ import io.ticketing.app.state.Safeguards;
  * @param production whether people depend on it
  * @param readOnly whether the console may only look
  */
-public record Marks(Colour colour, boolean production, @JsonAlias({"read-only", "read_only"}) boolean readOnly) {
+public record ProfileMarks(Colour colour, boolean production, @JsonAlias({"read-only", "read_only"}) boolean readOnly) {
     /** None. */
-    public static final Marks NONE = new Marks(Colour.NONE, false, false);
+    public static final ProfileMarks NONE = new ProfileMarks(Colour.NONE, false, false);
 
     /** The colours there are; each theme has its own shade of it. */
     public enum Colour {
@@ -26,7 +26,7 @@ public record Marks(Colour colour, boolean production, @JsonAlias({"read-only", 
 
     /** What a file leaves out is not marked. */
     @SuppressWarnings("ConstantValue")
-    public Marks {
+    public ProfileMarks {
         colour = colour == null ? Colour.NONE : colour;
     }
 
@@ -36,7 +36,7 @@ public record Marks(Colour colour, boolean production, @JsonAlias({"read-only", 
     }
 
     /** With the safeguards of both. */
-    Marks asCarefulAs(Marks other) {
-        return new Marks(colour, production || other.production, readOnly || other.readOnly);
+    ProfileMarks asCarefulAs(ProfileMarks other) {
+        return new ProfileMarks(colour, production || other.production, readOnly || other.readOnly);
     }
 }

@@ -21,7 +21,7 @@ import javafx.geometry.Orientation;
 import javafx.scene.Node;
 
 /** The table of keys, with the events below it and the details of the selected key beside it. On the JavaFX thread. */
-final class KeysRoom implements View {
+final class KeysPage implements View {
     // In pixels at the usual size of the text.
     private static final double DETAILS_WIDTH = 260;
     private static final double WIDTH_FOR_EMPTY_DETAILS = 1_100;
@@ -40,7 +40,7 @@ final class KeysRoom implements View {
     private final SideSplit view;
 
     /** @param actions offered for the selected key */
-    KeysRoom(ConsoleServices services, Navigation navigation, KeyActions actions, LayoutPerServer layouts) {
+    KeysPage(ConsoleServices services, Navigation navigation, KeyActions actions, LayoutPerServer layouts) {
         this.settings = services.settings();
         this.layouts = layouts;
         this.columns = new SavedColumns(settings, layouts);

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** What there is to be measured, as last seen: keys that somebody waits for, and nodes that are not seen. */
-final class Watched {
+final class ThresholdInputs {
     private final Predicate<Key> passes;
     private final Map<Key, ObservedKey> contended = new HashMap<>();
     private final Map<HostPort, Long> unseenSince = new HashMap<>();
@@ -27,7 +27,7 @@ final class Watched {
     private List<NodeState> nodes = List.of();
     private boolean isLive;
 
-    Watched(Predicate<Key> passes) {
+    ThresholdInputs(Predicate<Key> passes) {
         this.passes = passes;
     }
 

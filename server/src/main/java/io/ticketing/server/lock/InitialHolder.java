@@ -9,7 +9,7 @@ import io.ticketing.protocol.KeySet;
  * @param fencingToken unsigned
  * @param grantedNanos by the clock of the table's commands; the lease ends {@code leaseNanos} later
  */
-public record Held(KeySet keys, long owner, long fencingToken, long grantedNanos, long leaseNanos) {
+public record InitialHolder(KeySet keys, long owner, long fencingToken, long grantedNanos, long leaseNanos) {
     /** Stands for a requester whose connection another server or an earlier process had. */
     public static final Requester GONE = new Requester(0, 0);
 

@@ -8,21 +8,21 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /** How a file stands that is to be opened. */
-public sealed interface Opening {
+public sealed interface OpeningStatus {
     /** Nothing was asked for. */
-    record Nothing() implements Opening {}
+    record Nothing() implements OpeningStatus {}
 
     /** All of it is being checked. */
-    record Reading(Path file) implements Opening {}
+    record Reading(Path file) implements OpeningStatus {}
 
     /** It is shown. */
-    record Shown(Path file) implements Opening {}
+    record Shown(Path file) implements OpeningStatus {}
 
     /** It is missing, no recording, or cannot be read. */
-    record Failed(Problem problem) implements Opening {}
+    record Failed(Problem problem) implements OpeningStatus {}
 
     /** Why this file cannot be read. */
-    static Opening failed(Path file, IOException cause) {
+    static OpeningStatus failed(Path file, IOException cause) {
         return new Failed(
                 switch (cause) {
                     case NoSuchFileException _ -> AppProblem.of("file.missing", file);

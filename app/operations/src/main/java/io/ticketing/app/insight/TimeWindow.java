@@ -3,7 +3,7 @@ package io.ticketing.app.insight;
 import java.util.concurrent.TimeUnit;
 
 /** How far back figures reach. Each is counted in slots, the newest of which is still being filled. */
-public enum Window {
+public enum TimeWindow {
     /** The last minute. */
     MINUTE(60),
     /** The last five minutes. */
@@ -16,7 +16,7 @@ public enum Window {
 
     private final int seconds;
 
-    Window(int seconds) {
+    TimeWindow(int seconds) {
         this.seconds = seconds;
     }
 

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
  * Looks at a server or all nodes of a cluster for a store, and opens no client: nothing can be sent. What it opens follows the
  * state, on a thread of its own.
  */
-public final class Watching implements AutoCloseable {
+public final class ObserveOnlyConnections implements AutoCloseable {
     private final ExecutorService thread = new SerialExecutor("watching");
     private final Store store;
     private final Target target;
@@ -40,12 +40,12 @@ public final class Watching implements AutoCloseable {
     }
 
     /** Begins to look at all of this target, as the only one of the store. */
-    public Watching(Store store, Target target, Observing network) {
+    public ObserveOnlyConnections(Store store, Target target, Observing network) {
         this(store, target, ObserverSubscription.EVERYTHING, network);
     }
 
     /** The same for these keys, queues and events alone. */
-    public Watching(Store store, Target target, ObserverSubscription scope, Observing network) {
+    public ObserveOnlyConnections(Store store, Target target, ObserverSubscription scope, Observing network) {
         this.scope = scope;
         this.store = store;
         this.target = target;

@@ -7,8 +7,8 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Whether a scenario can be arranged on a server of which nothing but its client port is known. */
-public final class Arrangeable {
-    private Arrangeable() {}
+public final class RealServerCheck {
+    private RealServerCheck() {}
 
     /**
      * Why it cannot be, or empty if it can.
@@ -25,7 +25,7 @@ public final class Arrangeable {
             return Optional.of("It needs timers that are late, which a client cannot bring about.");
         }
         if (scenario.steps().stream()
-                .flatMap(Arrangeable::keysSentBy)
+                .flatMap(RealServerCheck::keysSentBy)
                 .anyMatch(key -> Key.problemOf(prefix + key.text()).isPresent())) {
             return Optional.of("A key leaves no room for the prefix \"" + prefix + "\" within " + Key.MAX_BYTES
                     + " bytes; shorten it.");

@@ -5,7 +5,7 @@ package io.ticketing.server.config;
  *
  * @param source as in {@link ConfigProblem}
  */
-record Stated<T>(T value, String source, Origin origin) {
+record SourcedValue<T>(T value, String source, Origin origin) {
     /** From the one that counts most. */
     enum Origin {
         FLAG,
@@ -14,7 +14,7 @@ record Stated<T>(T value, String source, Origin origin) {
         DEFAULT
     }
 
-    <U> Stated<U> with(U other) {
-        return new Stated<>(other, source, origin);
+    <U> SourcedValue<U> with(U other) {
+        return new SourcedValue<>(other, source, origin);
     }
 }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Shows a moment of the server's past on the stage of the present. The present goes on out of sight, so that its alarms are still
  * told and it is up to date when it returns. On the JavaFX thread.
  */
-public final class PastScene implements PastViewModel.Display {
+public final class PastDisplay implements PastViewModel.Display {
     private final Stage stage;
     private final ReplayWindow windows;
     private final PastViewModel model = new PastViewModel(this, FxBridge::later);
@@ -36,7 +36,7 @@ public final class PastScene implements PastViewModel.Display {
     private Runnable closePast = () -> {};
 
     /** For the console that this stage will show. */
-    public PastScene(Stage stage, ReplayWindow windows) {
+    public PastDisplay(Stage stage, ReplayWindow windows) {
         this.stage = stage;
         this.windows = windows;
         stage.addEventHandler(WindowEvent.WINDOW_HIDING, new WeakEventHandler<>(onHiding));
