@@ -14,15 +14,17 @@ abstract class BaseCommand extends CommandPart implements Callable<Integer> {
         try {
             return run().number();
         } catch (OutOfMemoryError full) {
-            if (!String.valueOf(full.getMessage()).startsWith("Java heap")) {
-                throw full;
-            }
-            // What filled the heap is garbage by now.
-            long mebibytes = Runtime.getRuntime().maxMemory() >> 20;
-            String sentence = "The command has run out of memory, with a heap of " + mebibytes
-                    + " MiB. Give Java more, as with JAVA_TOOL_OPTIONS=-Xmx2g.";
-            return fail(ExitCode.BROKEN, sentence).number();
+            // What filled the memory is garbage by now.
+            return fail(ExitCode.BROKEN, "The command has run out of memory" + whichMemory(full))
+                    .number();
         }
+    }
+
+    private static String whichMemory(OutOfMemoryError full) {
+        return String.valueOf(full.getMessage()).startsWith("Java heap")
+                ? ", with a heap of " + (Runtime.getRuntime().maxMemory() >> 20)
+                        + " MiB. Give Java more, as with JAVA_TOOL_OPTIONS=-Xmx2g."
+                : " (" + full.getMessage() + "). Look at the limits of this machine and of Java.";
     }
 
     final TokenOption environmentTokens() {

@@ -3,6 +3,7 @@ package io.ticketing.app.state;
 import io.ticketing.observer.proto.Mode;
 import io.ticketing.observer.proto.Role;
 import io.ticketing.protocol.HostPort;
+import java.util.Set;
 
 /**
  * One server, or one node of a cluster, as its own observer session shows it. Immutable.
@@ -62,9 +63,11 @@ public record NodeState(Endpoint endpoint, int slot, boolean told, Link link, Se
         return link instanceof Link.Refused;
     }
 
-    /** It has answered and serves its clients, but has no room to show its keys. */
+    /** It has answered and serves its clients, but it, or this program, has no room to show its keys. */
     boolean isRefusedForMemory() {
-        return link instanceof Link.Refused refused && refused.problem().code().equals("observer.memory");
+        return link instanceof Link.Refused refused
+                && Set.of("observer.memory", "observer.heap")
+                        .contains(refused.problem().code());
     }
 
     /** Whether it says, now, that it leads. */

@@ -25,6 +25,8 @@ import io.ticketing.protocol.Key;
 import io.ticketing.protocol.WireVersion;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ClusterReducerTest {
     private long now = 100 * SECOND;
@@ -89,9 +91,10 @@ class ClusterReducerTest {
         assertThat(state.nodes().leadership().changes()).hasSize(2);
     }
 
-    @Test
-    void aLeaderWithoutMemoryToShowItsKeysIsNotTakenForAClusterWithoutALeader() {
-        Problem noMemory = Problem.of("observer.memory", "No room.");
+    @ParameterizedTest
+    @ValueSource(strings = {"observer.memory", "observer.heap"})
+    void aLeaderWithoutMemoryToShowItsKeysIsNotTakenForAClusterWithoutALeader(String code) {
+        Problem noMemory = Problem.of(code, "No room.");
         clusterLedBy(0);
 
         observe(0, new ObserverSignal.Refused(observer(0), noMemory));
