@@ -43,8 +43,7 @@ public final class ServerRun implements AutoCloseable {
     private final Scenario scenario;
     private final Function<String, TicketingClient> connect;
     private final LongSupplier nanoTime;
-    private final long startNanos;
-    private final long endNanos;
+    private final long mostNanos;
     private final String prefix;
     private final Map<String, TicketingClient> clients = new HashMap<>();
     private final BlockingQueue<Answer> told = new LinkedBlockingQueue<>();
@@ -53,13 +52,14 @@ public final class ServerRun implements AutoCloseable {
     private final GrantedTokens tokens = new GrantedTokens();
     private final RequestNumbers requests = new RequestNumbers();
     private final ProtectedResources resources = new ProtectedResources();
+    private long startNanos;
 
     /**
      * At its beginning.
      *
      * @param prefix in front of every key that is touched
      * @param connect opens a client for an actor
-     * @param mostSeconds that it may take
+     * @param mostSeconds that its steps may take
      */
     public ServerRun(
             Scenario scenario,
@@ -71,13 +71,13 @@ public final class ServerRun implements AutoCloseable {
         this.prefix = prefix;
         this.connect = connect;
         this.nanoTime = nanoTime;
-        this.startNanos = nanoTime.getAsLong();
-        this.endNanos = startNanos + TimeUnit.SECONDS.toNanos(mostSeconds);
+        this.mostNanos = TimeUnit.SECONDS.toNanos(mostSeconds);
     }
 
     /** Runs to the first step that does not go as written, or to the end: that step, or empty. */
     public Optional<StepReport> firstMismatch() throws InterruptedException {
         connectActors();
+        startNanos = nanoTime.getAsLong();
         for (Step step : scenario.steps()) {
             StepReport report = run(step);
             if (report.mismatch().isPresent()) {
@@ -87,7 +87,7 @@ public final class ServerRun implements AutoCloseable {
         return Optional.empty();
     }
 
-    /** A slow handshake is to use up neither a step's time nor a lease. Who has no connection then fails at its step, with the reason. */
+    /** A slow handshake is to use up neither a step's time nor a lease. Who has no connection then fails at its step. */
     private void connectActors() throws InterruptedException {
         List<TicketingClient> all =
                 scenario.actors().stream().map(this::clientOf).toList();
@@ -102,9 +102,12 @@ public final class ServerRun implements AutoCloseable {
         return state instanceof ConnectionState.Connecting || state instanceof ConnectionState.Waiting;
     }
 
+    private boolean isOverdue() {
+        return nanoTime.getAsLong() - startNanos > mostNanos;
+    }
+
     private StepReport run(Step step) throws InterruptedException {
-        Optional<Problem> problem =
-                nanoTime.getAsLong() > endNanos ? Optional.of(AppProblem.of("scenario.time")) : act(step);
+        Optional<Problem> problem = isOverdue() ? Optional.of(AppProblem.of("scenario.time")) : act(step);
         List<Answer> arrived = problem.isPresent()
                 ? List.of()
                 : collect(ExpectationCheck.repliesOf(step.expected()).size());
@@ -211,7 +214,7 @@ public final class ServerRun implements AutoCloseable {
 
     private Optional<Problem> await(String actor) throws InterruptedException {
         while (isOpen(actor)) {
-            if (nanoTime.getAsLong() > endNanos) {
+            if (isOverdue()) {
                 return Optional.of(AppProblem.of("scenario.time.waiting", actor));
             }
             Thread.sleep(LOOK_EVERY_MILLIS);
