@@ -45,7 +45,7 @@ class PackagingTest {
 
     @Test
     void theVariablesOfTheUnitAndItsEnvironmentFileAreDocumented() throws Exception {
-        String docs = Files.readString(ROOT.resolve("docs/command-line.md"));
+        String docs = Files.readString(ROOT.resolve("docs/configuration.md"));
         List<String> set = lines("installer/systemd/ticketing.env").stream()
                 .filter(line -> line.startsWith("#TICKETING_"))
                 .toList();
