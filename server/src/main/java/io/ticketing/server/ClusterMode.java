@@ -89,7 +89,7 @@ final class ClusterMode implements ServingMode {
     @Override
     public ServerWire wireOf(Listener listener) {
         return switch (listener.wire()) {
-            case V0_3 -> new ServerWire03(listener.waitZero(), addresses(WireVersion.V0_3));
+            case V0_3 -> new ServerWire03(listener.options(), addresses(WireVersion.V0_3));
             case V0_4 ->
                 new ServerWire04(
                         Identity.node(cluster.slot(), cluster.fingerprint().bytes()));

@@ -45,7 +45,7 @@ final class SingleMode implements ServingMode {
     @Override
     public ServerWire wireOf(Listener listener) {
         return switch (listener.wire()) {
-            case V0_3 -> new ServerWire03(listener.waitZero());
+            case V0_3 -> new ServerWire03(listener.options());
             case V0_4 -> new ServerWire04(Identity.single());
         };
     }

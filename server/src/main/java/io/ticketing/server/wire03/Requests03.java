@@ -1,6 +1,7 @@
 package io.ticketing.server.wire03;
 
 import io.ticketing.protocol.KeySet;
+import io.ticketing.server.config.Listener;
 import io.ticketing.server.config.Listener.WaitZero;
 import io.ticketing.server.frontend.ClientConnection;
 import io.ticketing.server.frontend.ServerWire;
@@ -18,11 +19,11 @@ final class Requests03 implements ServerWire.Requests {
     private static final int FOREVER_SECONDS = Integer.MAX_VALUE;
 
     private final ClientConnection connection;
-    private final WaitZero waitZero;
+    private final Listener.Options options;
 
-    Requests03(ClientConnection connection, WaitZero waitZero) {
+    Requests03(ClientConnection connection, Listener.Options options) {
         this.connection = connection;
-        this.waitZero = waitZero;
+        this.options = options;
     }
 
     @Override
@@ -42,7 +43,7 @@ final class Requests03 implements ServerWire.Requests {
     }
 
     private int waitSeconds(Acquire acquire) {
-        boolean forever = acquire.waitSeconds() == 0 && waitZero == WaitZero.FOREVER;
+        boolean forever = acquire.waitSeconds() == 0 && options.waitZero() == WaitZero.FOREVER;
         return forever ? FOREVER_SECONDS : acquire.waitSeconds();
     }
 

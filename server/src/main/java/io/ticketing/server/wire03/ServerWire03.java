@@ -4,7 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandler;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
-import io.ticketing.server.config.Listener.WaitZero;
+import io.ticketing.server.config.Listener;
 import io.ticketing.server.frontend.ClientConnection;
 import io.ticketing.server.frontend.ServerHandshake;
 import io.ticketing.server.frontend.ServerWire;
@@ -21,12 +21,12 @@ import java.util.List;
 
 /** Wire 0.3. Source: {@code docs/wire.md}, wire 0.3. */
 public final class ServerWire03 implements ServerWire {
-    private final WaitZero waitZero;
+    private final Listener.Options options;
     private final List<HostPort> nodes;
 
-    /** In single mode, a wire on which an acquire with wait 0 means this. */
-    public ServerWire03(WaitZero waitZero) {
-        this(waitZero, List.of());
+    /** For a single server. */
+    public ServerWire03(Listener.Options options) {
+        this(options, List.of());
     }
 
     /**
@@ -34,8 +34,8 @@ public final class ServerWire03 implements ServerWire {
      *
      * @param nodes where clients of this wire reach each node, in slot order, letter for letter as clients have it
      */
-    public ServerWire03(WaitZero waitZero, List<HostPort> nodes) {
-        this.waitZero = waitZero;
+    public ServerWire03(Listener.Options options, List<HostPort> nodes) {
+        this.options = options;
         this.nodes = List.copyOf(nodes);
     }
 
@@ -56,7 +56,7 @@ public final class ServerWire03 implements ServerWire {
 
     @Override
     public Requests requests(ClientConnection connection) {
-        return new Requests03(connection, waitZero);
+        return new Requests03(connection, options);
     }
 
     @Override

@@ -196,13 +196,17 @@ class ClusterConfigReaderTest {
     @Test
     void aListenerReplacesTheOwnAddressOfItsWireOnly() {
         ServerFlags flags = ServerFlags.NONE
-                .with(LISTEN, List.of("0.3=127.0.0.1:7000,wait-zero=forever"))
+                .with(LISTEN, List.of("0.3=127.0.0.1:7000,wait-zero=forever,retry=reclaim"))
                 .with(SELF, "127.0.0.1:5225")
                 .with(ServerSettings.PEERS, List.of(PEERS, PEERS_04));
 
         assertThat(valid(read(IDENTIFIED, flags)).listeners())
                 .containsExactly(
-                        new Listener(WireVersion.V0_3, local(7000), Listener.WaitZero.FOREVER), listener("0.4", 5235));
+                        new Listener(
+                                WireVersion.V0_3,
+                                local(7000),
+                                new Listener.Options(Listener.WaitZero.FOREVER, Listener.Retry.RECLAIM)),
+                        listener("0.4", 5235));
     }
 
     @Test

@@ -350,8 +350,10 @@ class ServerConfigReaderTest {
     void waitZeroForEverIsAnOptionOf03ListenersOnly() {
         assertThat(valid(read("", Map.of(), listening("0.3=127.0.0.1:6000,wait-zero=forever")))
                         .listeners())
-                .containsExactly(
-                        new Listener(WireVersion.V0_3, new HostPort("127.0.0.1", 6000), Listener.WaitZero.FOREVER));
+                .containsExactly(new Listener(
+                        WireVersion.V0_3,
+                        new HostPort("127.0.0.1", 6000),
+                        new Listener.Options(Listener.WaitZero.FOREVER, Listener.Retry.SPECIFICATION)));
         assertThat(problems(read("", Map.of(), listening("0.4=127.0.0.1:6000,wait-zero=forever"))))
                 .singleElement()
                 .asString()

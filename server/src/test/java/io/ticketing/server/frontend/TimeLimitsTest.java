@@ -14,7 +14,7 @@ import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.WireVersion;
-import io.ticketing.server.config.Listener.WaitZero;
+import io.ticketing.server.config.Listener.Options;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.loop.FrontEndFigures;
 import io.ticketing.server.loop.ManualLoopThread;
@@ -198,7 +198,7 @@ class TimeLimitsTest {
 
     private static ServerWire wireOf(WireVersion wire) {
         return switch (wire) {
-            case V0_3 -> new ServerWire03(WaitZero.SPECIFICATION);
+            case V0_3 -> new ServerWire03(Options.SPECIFICATION);
             case V0_4 -> new ServerWire04(Identity.single());
         };
     }

@@ -16,7 +16,7 @@ import io.netty.util.concurrent.GlobalEventExecutor;
 import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
-import io.ticketing.server.config.Listener.WaitZero;
+import io.ticketing.server.config.Listener.Options;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.loop.FrontEndFigures;
 import io.ticketing.server.loop.ManualLoopThread;
@@ -70,7 +70,7 @@ class TlsGrantsTest {
                 new FrontEndFigures(),
                 channels,
                 new RateLimitedLog(LoggerFactory.getLogger(TlsGrantsTest.class), thread));
-        server = new EmbeddedChannel(new FrontEnd(context, new ServerWire03(WaitZero.SPECIFICATION), Optional.of(tls)));
+        server = new EmbeddedChannel(new FrontEnd(context, new ServerWire03(Options.SPECIFICATION), Optional.of(tls)));
         server.pipeline().addFirst(socket);
         client = new EmbeddedChannel(SslContextBuilder.forClient()
                 .trustManager(InsecureTrustManagerFactory.INSTANCE)

@@ -2,7 +2,7 @@ package io.ticketing.server.warmup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.server.config.Listener.WaitZero;
+import io.ticketing.server.config.Listener.Options;
 import io.ticketing.server.frontend.ServerWire;
 import io.ticketing.server.wire03.ServerWire03;
 import io.ticketing.server.wire04.Identity;
@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 final class WarmUpTest {
     private static List<ServerWire> wires() {
-        return List.of(new ServerWire03(WaitZero.SPECIFICATION), new ServerWire04(Identity.node(0, new byte[32])));
+        return List.of(new ServerWire03(Options.SPECIFICATION), new ServerWire04(Identity.node(0, new byte[32])));
     }
 
     @ParameterizedTest

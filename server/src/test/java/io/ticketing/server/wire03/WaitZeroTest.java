@@ -39,7 +39,12 @@ class WaitZeroTest {
     @BeforeEach
     void start() {
         ServerConfig config = new ServerConfig(
-                List.of(new Listener(WireVersion.V0_3, FREE), new Listener(WireVersion.V0_3, FREE, WaitZero.FOREVER)),
+                List.of(
+                        new Listener(WireVersion.V0_3, FREE),
+                        new Listener(
+                                WireVersion.V0_3,
+                                FREE,
+                                new Listener.Options(WaitZero.FOREVER, Listener.Retry.SPECIFICATION))),
                 Optional.empty(),
                 LockLimits.DEFAULT,
                 ClientToken.NONE);
