@@ -17,7 +17,7 @@ final class AbandonedRequests {
 
     /** One that does not wait is of no use to others: its answer would be older than their question. */
     synchronized void add(LockRequest request) {
-        if (request.terms.waitSeconds() > 0 && !request.hasEnded()) {
+        if (request.terms.waits() && !request.hasEnded()) {
             byTerms.computeIfAbsent(request.terms, terms -> new LinkedHashSet<>())
                     .add(request);
         }

@@ -4,19 +4,28 @@ import static io.ticketing.lock.LockRequest.SECOND_NANOS;
 import static io.ticketing.lock.LockRequest.secondsRoundedUp;
 
 import io.ticketing.client.AcquireOutcome;
+import io.ticketing.client.Refusal;
 import io.ticketing.protocol.Key;
 import io.ticketing.wire.v04.WireLimits;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One wait for a lock, of any length, made of requests that wait whole seconds and 255 at most. The wire cannot take a request back, so
  * a grant that comes after the caller has left is released, unless another has {@linkplain AbandonedRequests taken its place}.
  */
 final class Acquisition {
+    private static final Logger LOG = LoggerFactory.getLogger(Locks.class);
+    private static final Set<Refusal.Reason> OUTAGES =
+            EnumSet.of(Refusal.Reason.NO_CONNECTION, Refusal.Reason.NOT_ACTIVE, Refusal.Reason.NO_LEADER);
     private static final long LONGEST_REQUEST_NANOS = WireLimits.MAX_WAIT_SECONDS * SECOND_NANOS;
     private static final Duration LONGEST_LEASE = Duration.ofSeconds(io.ticketing.wire.v03.WireLimits.MAX_SECONDS);
 
@@ -24,19 +33,22 @@ final class Acquisition {
     final CompletableFuture<Optional<HeldLock>> result = new CompletableFuture<>();
 
     private final LockConnection connection;
-    private final Scheduler scheduler;
     private final Key key;
     private final long waitNanos;
     private final int leaseSeconds;
+    private final Optional<Thread> caller;
     private final long startNanos;
 
-    Acquisition(LockConnection connection, Scheduler scheduler, Key key, Duration wait, Duration lease) {
+    private volatile boolean hasAskedAfterWait;
+
+    /** @param caller the thread that blocks for the lock, if one does */
+    Acquisition(LockConnection connection, Key key, Duration wait, Duration lease, Optional<Thread> caller) {
         this.connection = connection;
-        this.scheduler = scheduler;
         this.key = key;
         this.waitNanos = Math.max(0, TimeUnit.NANOSECONDS.convert(wait));
         this.leaseSeconds = secondsRoundedUp(checkedLease(lease).toNanos());
-        this.startNanos = scheduler.nanoTime();
+        this.caller = caller;
+        this.startNanos = connection.clock.nanoTime();
     }
 
     static Duration checkedLease(Duration lease) {
@@ -47,13 +59,22 @@ final class Acquisition {
         return lease;
     }
 
-    /** A wait under a second may be over before any reply, so it first asks whether the key is free. */
+    /**
+     * Two kinds of wait first ask whether the key is free: one under a second, which may be over before any reply, and one that would
+     * have to queue here behind the waiters for other keys.
+     */
     void start() {
-        if (waitNanos < SECOND_NANOS) {
-            var unused = request(0, waitNanos == 0);
+        if (!connection.admit(this)) {
+            refuseAsClosed();
+        } else if (waitNanos < SECOND_NANOS || connection.slots.isFilledByOtherKeys(key)) {
+            askIfFree(waitNanos == 0);
         } else {
             queue(waitNanos);
         }
+    }
+
+    void refuseAsClosed() {
+        result.completeExceptionally(failure(SharedClient.CLOSED));
     }
 
     /** The caller has left, whether before the grant or just after it. */
@@ -66,11 +87,66 @@ final class Acquisition {
         var unused = held.release();
     }
 
+    private long leftNanos() {
+        return waitNanos - (connection.clock.nanoTime() - startNanos);
+    }
+
+    private void askIfFree(boolean isLast) {
+        CompletableFuture<AcquireOutcome> outcome = new CompletableFuture<>();
+        LockRequest.Terms terms = new LockRequest.Terms(key, 0, leaseSeconds);
+        inSlot(
+                connection.slots.take(key, false),
+                () -> follow(connection.send(terms, outcome), outcome, isLast, false));
+    }
+
     private void queue(long leftNanos) {
+        CompletableFuture<AcquireOutcome> outcome = new CompletableFuture<>();
+        Optional<LockRequest> takenOver = connection.abandoned.takeOver(termsFor(leftNanos), outcome);
+        if (takenOver.isPresent()) {
+            followWaiting(takenOver.get(), outcome, leftNanos, true);
+            return;
+        }
+        CompletableFuture<@Nullable Void> slot = connection.slots.take(key, true);
+        if (slot.isDone()) {
+            sendWaiting(leftNanos, outcome);
+        } else {
+            Future<?> timer = connection.scheduler.after(leftNanos, () -> endWaitForSlot(slot));
+            var unused = slot.whenComplete((turn, cancelled) -> timer.cancel(false));
+            inSlot(slot, () -> sendWaiting(Math.max(1, leftNanos()), outcome));
+        }
+    }
+
+    private void inSlot(CompletableFuture<@Nullable Void> slot, Runnable send) {
+        var unusedLeaving = result.whenComplete((held, failure) -> slot.cancel(false));
+        var unusedSending = slot.thenRun(send).exceptionally(bug -> slot.isCancelled() ? null : failWith(bug));
+    }
+
+    private void endWaitForSlot(CompletableFuture<?> slot) {
+        if (!slot.cancel(false)) {
+            return;
+        }
+        if (connection.isServiceAvailable()) {
+            result.complete(Optional.empty());
+        } else {
+            result.completeExceptionally(failure(
+                    LockException.Reason.REFUSED, "The service was unavailable when the wait ended. Try again later."));
+        }
+    }
+
+    private LockRequest.Terms termsFor(long leftNanos) {
+        return new LockRequest.Terms(key, secondsRoundedUp(Math.min(leftNanos, LONGEST_REQUEST_NANOS)), leaseSeconds);
+    }
+
+    private void sendWaiting(long leftNanos, CompletableFuture<AcquireOutcome> outcome) {
+        followWaiting(connection.send(termsFor(leftNanos), outcome), outcome, leftNanos, false);
+    }
+
+    private void followWaiting(
+            LockRequest request, CompletableFuture<AcquireOutcome> outcome, long leftNanos, boolean isTakenOver) {
         boolean isLast = leftNanos <= LONGEST_REQUEST_NANOS;
-        LockRequest request = request(secondsRoundedUp(Math.min(leftNanos, LONGEST_REQUEST_NANOS)), isLast);
+        follow(request, outcome, isLast, isTakenOver);
         if (isLast && leftNanos % SECOND_NANOS != 0) {
-            Future<?> timer = scheduler.after(leftNanos, () -> endWait(request));
+            Future<?> timer = connection.scheduler.after(leftNanos, () -> endWait(request));
             var unused = result.whenComplete((held, failure) -> timer.cancel(false));
         }
     }
@@ -82,36 +158,32 @@ final class Acquisition {
         }
     }
 
-    private LockRequest request(int waitSeconds, boolean isLast) {
-        LockRequest.Terms terms = new LockRequest.Terms(key, waitSeconds, leaseSeconds);
-        CompletableFuture<AcquireOutcome> outcome = new CompletableFuture<>();
-        Optional<LockRequest> takenOver = connection.abandoned.takeOver(terms, outcome);
-        LockRequest request = takenOver.orElseGet(() -> send(terms, outcome));
+    /** A request that was taken over is always worth another, because its time began before this wait. */
+    private void follow(
+            LockRequest request, CompletableFuture<AcquireOutcome> outcome, boolean isLast, boolean isTakenOver) {
         var unusedLeaving = result.whenComplete((held, failure) -> connection.abandoned.add(request));
         var unused = outcome.thenAccept(
-                        answer -> answered(request, answer, takenOver.isPresent() || isWorthAnother(answer, isLast)))
-                .exceptionally(bug -> {
-                    result.completeExceptionally(bug);
-                    return null;
-                });
-        return request;
+                        answer -> answered(request, answer, isTakenOver || isWorthAnother(request, answer, isLast)))
+                .exceptionally(this::failWith);
     }
 
-    private LockRequest send(LockRequest.Terms terms, CompletableFuture<AcquireOutcome> outcome) {
-        LockRequest request = new LockRequest(terms, scheduler, outcome);
-        connection.send(request);
-        return request;
+    private @Nullable Void failWith(Throwable bug) {
+        result.completeExceptionally(bug);
+        return null;
     }
 
-    private static boolean isWorthAnother(AcquireOutcome outcome, boolean isLast) {
+    /** A refusal that comes before the request's wait is over is final, because the client's options then forbid retries. */
+    private static boolean isWorthAnother(LockRequest request, AcquireOutcome outcome, boolean isLast) {
+        if (outcome instanceof AcquireOutcome.Refused refused) {
+            return !isLast && OUTAGES.contains(refused.refusal().reason()) && request.isWaitOver();
+        }
         return (outcome instanceof AcquireOutcome.TimedOut && !isLast) || outcome instanceof AcquireOutcome.Unknown;
     }
 
-    /** @param mayAskAgain always after a request that was taken over, whose time began before this wait */
     private void answered(LockRequest request, AcquireOutcome outcome, boolean mayAskAgain) {
-        long leftNanos = waitNanos - (scheduler.nanoTime() - startNanos);
+        long leftNanos = leftNanos();
         if (outcome instanceof AcquireOutcome.Granted granted) {
-            granted(granted.fencingToken(), request.leaseStartNanos());
+            granted(granted.fencingToken(), request.lease);
         } else if (mayAskAgain && leftNanos > 0 && !result.isDone()) {
             queue(leftNanos);
         } else if (outcome instanceof AcquireOutcome.TimedOut) {
@@ -121,11 +193,39 @@ final class Acquisition {
         }
     }
 
-    private void granted(long fencingToken, long leaseStartNanos) {
-        HeldLock held = new HeldLock(
-                connection, scheduler, key, fencingToken, Duration.ofSeconds(leaseSeconds), leaseStartNanos);
+    private void granted(long fencingToken, LeaseEstimate estimate) {
+        HeldLock held = new HeldLock(connection, key, fencingToken, Duration.ofSeconds(leaseSeconds), estimate);
+        if (!estimate.isUsable()) {
+            giveBack(held);
+            replaceStale(held);
+            return;
+        }
+        connection.holders.add(held, caller);
         if (!result.complete(Optional.of(held))) {
             giveBack(held);
+        }
+    }
+
+    /** A wait that is over gets one more question, since to report a time-out would say that somebody else holds the key. */
+    private void replaceStale(HeldLock stale) {
+        if (result.isDone()) {
+            return;
+        }
+        LOG.warn(
+                "The grant of {} may have used up most of its lease of {} s before it arrived, because this program was paused or"
+                        + " the reply was slow. It is released unused.",
+                stale,
+                leaseSeconds);
+        long leftNanos = leftNanos();
+        if (leftNanos > 0) {
+            queue(leftNanos);
+        } else if (!hasAskedAfterWait) {
+            hasAskedAfterWait = true;
+            askIfFree(true);
+        } else {
+            result.completeExceptionally(failure(
+                    LockException.Reason.REFUSED,
+                    "Its grants arrived too late for a lease of " + leaseSeconds + " s. Ask for a longer lease."));
         }
     }
 

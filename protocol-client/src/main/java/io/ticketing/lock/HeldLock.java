@@ -1,5 +1,6 @@
 package io.ticketing.lock;
 
+import io.ticketing.client.ReleaseOutcome;
 import io.ticketing.protocol.Key;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -13,37 +14,34 @@ import org.slf4j.LoggerFactory;
  * A lock from its grant until it is released or lost. Any thread may use and close it. Callbacks run at most once, on threads of the
  * library, and may block.
  *
- * <p>A server tells a holder nothing unasked. The end of the lease is counted here; a forced release, or the restart of a server in
- * single mode, shows only at the release. Only the {@linkplain #fencingToken() fencing token} protects against a lease that ended and a
- * forced release. It does not against that restart, after which tokens count from 1 again: that takes a cluster.
+ * <p>A server tells a holder nothing unasked. The end of the lease is counted here; a forced release, or the restart of a server that
+ * keeps no locks on disk, shows only at the release. Only a store that checks the {@linkplain #fencingToken() fencing token} is safe
+ * from a holder that has lost its lock. A lock can still be released after its {@link Locks} were closed.
  */
 public final class HeldLock implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HeldLock.class);
+
+    /** Completes when the release is in flight. */
+    final CompletableFuture<@Nullable Void> releaseBegun = new CompletableFuture<>();
 
     private final LockConnection connection;
     private final Scheduler scheduler;
     private final Key key;
     private final long fencingToken;
     private final Duration lease;
-    private final long endNanos;
+    private final LeaseEstimate estimate;
     /** Complete from the moment the holder lets go. */
     private final CompletableFuture<@Nullable Void> closed = new CompletableFuture<>();
 
     private final CompletableFuture<@Nullable Void> lost = new CompletableFuture<>();
 
-    HeldLock(
-            LockConnection connection,
-            Scheduler scheduler,
-            Key key,
-            long fencingToken,
-            Duration lease,
-            long startNanos) {
+    HeldLock(LockConnection connection, Key key, long fencingToken, Duration lease, LeaseEstimate estimate) {
         this.connection = connection;
-        this.scheduler = scheduler;
+        this.scheduler = connection.scheduler;
         this.key = key;
         this.fencingToken = fencingToken;
         this.lease = lease;
-        this.endNanos = startNanos + lease.toNanos();
+        this.estimate = estimate;
     }
 
     /** The key as it was asked for. */
@@ -52,8 +50,8 @@ public final class HeldLock implements AutoCloseable {
     }
 
     /**
-     * Unsigned, never 0, higher than that of every earlier holder in this cluster, or since this single server started: what is
-     * protected should refuse a lower one than it has seen.
+     * An unsigned 64-bit number, never 0, and higher than the token of every earlier holder. The protected store should refuse a token
+     * that is lower than one it has seen.
      */
     public long fencingToken() {
         return fencingToken;
@@ -65,8 +63,8 @@ public final class HeldLock implements AutoCloseable {
     }
 
     /**
-     * What is left of the lease by this machine's monotonic clock; zero once released or lost. It counts from when the request was
-     * sent, or after a wait from 250 ms before the grant arrived; so it is too long if such a grant was longer on its way.
+     * What is left of the lease, or zero once the lock is released or lost. {@link LeaseEstimate} says from when the lease is counted.
+     * Time in which the machine is suspended counts, and so does setting its clock forward.
      */
     public Duration remainingLease() {
         return Duration.ofNanos(closed.isDone() ? 0 : nanosLeft());
@@ -79,28 +77,23 @@ public final class HeldLock implements AutoCloseable {
 
     /** Runs the action this long before the lease ends, at once if less is left; not if the lock is released before. */
     public HeldLock onLeaseEnding(Duration before, Runnable action) {
-        unlessClosedWithin(nanosLeft() - TimeUnit.NANOSECONDS.convert(before), () -> scheduler.callBack(action));
+        new Alarm(Math.max(0, TimeUnit.NANOSECONDS.convert(before)), () -> scheduler.callBack(action)).start();
         return this;
     }
 
     /** Runs the action when the lease ends unreleased, or the release finds the lock gone; at once if that has happened. */
     public HeldLock onLost(Runnable action) {
         var unused = lost.thenRun(() -> scheduler.callBack(action));
-        unlessClosedWithin(nanosLeft(), () -> lost.complete(null));
+        new Alarm(0, () -> lost.complete(null)).start();
         return this;
     }
 
-    private void unlessClosedWithin(long nanos, Runnable task) {
-        Future<?> timer = scheduler.after(Math.max(0, nanos), () -> {
-            if (!closed.isDone()) {
-                task.run();
-            }
-        });
-        var unused = closed.thenRun(() -> timer.cancel(false));
+    private long nanosLeft() {
+        return estimate.remaining().toNanos();
     }
 
-    private long nanosLeft() {
-        return Math.max(0, endNanos - scheduler.nanoTime());
+    boolean hasExpired() {
+        return nanosLeft() == 0;
     }
 
     /**
@@ -133,10 +126,13 @@ public final class HeldLock implements AutoCloseable {
         if (!closed.complete(null)) {
             return CompletableFuture.completedFuture(true);
         }
-        if (nanosLeft() == 0) {
+        if (hasExpired()) {
             lost.complete(null);
         }
-        return connection.release(key, fencingToken).thenApply(outcome -> {
+        CompletableFuture<ReleaseOutcome> release = connection.release(key, fencingToken);
+        releaseBegun.complete(null);
+        connection.holders.remove(this);
+        return release.thenApply(outcome -> {
             boolean wasLost =
                     switch (outcome.type()) {
                         case RELEASED -> false;
@@ -156,7 +152,7 @@ public final class HeldLock implements AutoCloseable {
         });
     }
 
-    LockException lostException() {
+    private LockException lostException() {
         return new LockException(
                 LockException.Reason.LOST,
                 "The lock " + this + " was lost: its lease of " + lease.toSeconds()
@@ -166,5 +162,41 @@ public final class HeldLock implements AutoCloseable {
     @Override
     public String toString() {
         return key + " (token " + Long.toUnsignedString(fencingToken) + ")";
+    }
+
+    /**
+     * Runs a task when only so much of the lease is left, unless the lock is released before. Timers stop while the machine is
+     * suspended, so it looks at the lease each second.
+     */
+    private final class Alarm {
+        private final long leftNanos;
+        private final Runnable task;
+        private volatile Future<?> timer = new CompletableFuture<Void>();
+
+        Alarm(long leftNanos, Runnable task) {
+            this.leftNanos = leftNanos;
+            this.task = task;
+        }
+
+        void start() {
+            lookLater();
+            var unused = closed.thenRun(() -> timer.cancel(false));
+        }
+
+        private void lookLater() {
+            long dueNanos = Math.max(0, nanosLeft() - leftNanos);
+            timer = scheduler.after(Math.min(dueNanos, LockRequest.SECOND_NANOS), this::look);
+        }
+
+        private void look() {
+            if (closed.isDone()) {
+                return;
+            }
+            if (nanosLeft() <= leftNanos) {
+                task.run();
+            } else {
+                lookLater();
+            }
+        }
     }
 }

@@ -1,54 +1,122 @@
 package io.ticketing.lock;
 
+import static io.ticketing.lock.LockRequest.SECOND_NANOS;
+
+import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
-import io.ticketing.client.ConnectionState;
 import io.ticketing.client.OwnerSource;
 import io.ticketing.client.ReleaseOutcome;
 import io.ticketing.client.ReleaseRequest;
-import io.ticketing.client.TicketingClient;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
-/** What the locks of one {@link Locks} share: the client, abandoned requests, and the releases that closing has to wait for. Any thread. */
+/** What the locks of one {@link Locks} share, and the order in which it is closed. Safe for any thread. */
 final class LockConnection {
     final AbandonedRequests abandoned = new AbandonedRequests();
+    final Holders holders = new Holders();
+    final RequestSlots slots;
+    final Scheduler scheduler;
+    final LeaseClock clock;
 
-    private final TicketingClient client;
+    private final SharedClient client;
+    private final PauseWatch pauses;
+    private final OutageLog outages = new OutageLog();
     private final OwnerSource owners = new OwnerSource(new SecureRandom());
-    private final Set<CompletableFuture<ReleaseOutcome>> releases = ConcurrentHashMap.newKeySet();
+    private final Set<Acquisition> waiting = ConcurrentHashMap.newKeySet();
+    private final AtomicBoolean isSampling = new AtomicBoolean();
+    private final AtomicBoolean isClosing = new AtomicBoolean();
+    private final CompletableFuture<@Nullable Void> graceOver = new CompletableFuture<>();
 
-    LockConnection(TicketingClient client) {
+    LockConnection(SharedClient client, int maxInFlight, Scheduler scheduler) {
         this.client = client;
+        this.slots = new RequestSlots(maxInFlight);
+        this.scheduler = scheduler;
+        this.pauses = new PauseWatch(scheduler);
+        this.clock = pauses.clock;
     }
 
-    void send(LockRequest request) {
-        LockRequest.Terms terms = request.terms;
+    /** Notes a caller whom closing has to turn away. Returns false if closing has begun already. */
+    boolean admit(Acquisition acquisition) {
+        waiting.add(acquisition);
+        var unused = acquisition.result.whenComplete((held, failure) -> waiting.remove(acquisition));
+        return !isClosing.get();
+    }
+
+    /** Sends a request in a slot that the caller has taken, and frees the slot when the request has ended. */
+    LockRequest send(LockRequest.Terms terms, CompletableFuture<AcquireOutcome> receiver) {
+        LockRequest request = new LockRequest(terms, pauses, outages::noteResend, receiver);
         AcquireRequest acquire =
                 new AcquireRequest(KeySet.of(terms.key()), terms.waitSeconds(), terms.leaseSeconds(), owners.next());
-        var unused = client.acquire(acquire, request).whenComplete((outcome, bug) -> {
+        client.acquire(acquire, request, (outcome, bug) -> {
             request.end(outcome, bug);
             abandoned.remove(request);
+            slots.free(terms.key(), terms.waits());
         });
+        sampleSoon();
+        return request;
     }
 
     boolean isConnected() {
-        return client.connection() instanceof ConnectionState.Connected;
+        return client.isConnected();
     }
 
-    @SuppressWarnings("UndefinedEquals") // The very same future is meant.
+    boolean isServiceAvailable() {
+        return isConnected() && !outages.isOngoing();
+    }
+
     CompletableFuture<ReleaseOutcome> release(Key key, long fencingToken) {
-        CompletableFuture<ReleaseOutcome> release = client.release(new ReleaseRequest(KeySet.of(key), fencingToken));
-        releases.add(release);
-        return release.whenComplete((outcome, failure) -> releases.remove(release));
+        return client.release(new ReleaseRequest(KeySet.of(key), fencingToken));
     }
 
-    void close() {
-        List.copyOf(releases).forEach(CompletableFuture::join);
-        client.close();
+    private void sampleSoon() {
+        if (isSampling.compareAndSet(false, true)) {
+            var unused = scheduler.after(SECOND_NANOS, this::sample);
+        }
+    }
+
+    private void sample() {
+        boolean isOutage = outages.sample(client.state(), waiting.size());
+        if (client.isRetired()) {
+            // A retired client that has lost its connection must not go on reconnecting for acquires that nobody wants.
+            scheduler.callBack(client::closeIfUnused);
+        }
+        isSampling.set(false);
+        if (isOutage || client.hasAcquires()) {
+            sampleSoon();
+        }
+    }
+
+    /**
+     * Turns all waiting callers away. The future completes when the answers to their requests have come and other threads have
+     * released their locks, or else after the grace period; and in both cases only when the releases in flight have ended.
+     */
+    CompletableFuture<Void> drain(long graceNanos) {
+        if (isClosing.compareAndSet(false, true)) {
+            waiting.forEach(Acquisition::refuseAsClosed);
+            List<CompletableFuture<?>> awaited = new ArrayList<>(client.answerableAcquires());
+            awaited.addAll(holders.releasesOfOtherThreads());
+            Future<?> timer = scheduler.after(graceNanos, () -> graceOver.complete(null));
+            var unusedEnd = allOf(awaited).thenRun(() -> graceOver.complete(null));
+            var unusedCancel = graceOver.thenRun(() -> timer.cancel(false));
+        }
+        return graceOver.thenCompose(over -> allOf(client.releases()));
+    }
+
+    void close(long graceNanos) {
+        drain(graceNanos).join();
+        client.retire();
+    }
+
+    private static CompletableFuture<Void> allOf(List<CompletableFuture<?>> futures) {
+        return CompletableFuture.allOf(futures.toArray(new CompletableFuture<?>[0]));
     }
 }

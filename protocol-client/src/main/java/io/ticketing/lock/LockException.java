@@ -10,7 +10,10 @@ public final class LockException extends RuntimeException {
         TIMED_OUT,
         /** The key's queue or the server is at its limit. */
         BUSY,
-        /** Nothing was acquired: no connection, no leader, a wrong client token, a lease too long for the wire. */
+        /**
+         * Nothing was acquired: there was no connection or no leader until the wait ended, the client token is wrong, the lease is too
+         * long for the wire or shorter than the reply took, or the {@link Locks} were closed.
+         */
         REFUSED,
         /** The reply was lost. The caller holds nothing, but the key may stay taken for one lease. */
         UNKNOWN,

@@ -8,31 +8,36 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** One acquire on the wire: when it was sent, and who gets its outcome. Any thread. */
+/** One acquire on the wire: how old its grant may be, and who gets its outcome. Safe for any thread. */
 final class LockRequest implements WireTap {
     static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** A reply does not say when a waiter was granted; this much is allowed for its way. */
-    private static final long TRANSIT_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
-
     final Terms terms;
+    final LeaseEstimate lease;
 
-    private final Scheduler scheduler;
+    private final LeaseClock clock;
+    private final Runnable onResend;
     private final long waitEndNanos;
     /** Null from when the outcome has come. */
     private final AtomicReference<@Nullable CompletableFuture<AcquireOutcome>> receiver;
 
-    private volatile long sentNanos;
+    private volatile boolean wasSent;
     private volatile boolean hasReply;
 
     /** What is asked for. */
-    record Terms(Key key, int waitSeconds, int leaseSeconds) {}
+    record Terms(Key key, int waitSeconds, int leaseSeconds) {
+        boolean waits() {
+            return waitSeconds > 0;
+        }
+    }
 
-    LockRequest(Terms terms, Scheduler scheduler, CompletableFuture<AcquireOutcome> receiver) {
+    LockRequest(Terms terms, PauseWatch pauses, Runnable onResend, CompletableFuture<AcquireOutcome> receiver) {
         this.terms = terms;
-        this.scheduler = scheduler;
+        this.clock = pauses.clock;
+        this.onResend = onResend;
         this.receiver = new AtomicReference<>(receiver);
-        this.waitEndNanos = scheduler.nanoTime() + terms.waitSeconds() * SECOND_NANOS;
+        this.waitEndNanos = clock.nanoTime() + terms.waitSeconds() * SECOND_NANOS;
+        this.lease = LeaseEstimate.start(pauses, terms.waitSeconds(), terms.leaseSeconds());
     }
 
     /** False if the outcome has come already. */
@@ -45,6 +50,7 @@ final class LockRequest implements WireTap {
     }
 
     void end(AcquireOutcome outcome, @Nullable Throwable bug) {
+        lease.stop();
         CompletableFuture<AcquireOutcome> last = receiver.getAndSet(null);
         if (last != null) {
             var unused = bug == null ? last.complete(outcome) : last.completeExceptionally(bug);
@@ -56,14 +62,8 @@ final class LockRequest implements WireTap {
         return hasReply;
     }
 
-    /**
-     * Of a grant that has just come. It was not made after the wait of the latest try had ended, however late this program, which
-     * may have been paused, hears of it.
-     */
-    long leaseStartNanos() {
-        long sent = sentNanos;
-        long longestNanos = secondsRoundedUp(Math.max(0, waitEndNanos - sent)) * SECOND_NANOS;
-        return sent + Math.min(Math.max(0, scheduler.nanoTime() - sent - TRANSIT_NANOS), longestNanos);
+    boolean isWaitOver() {
+        return clock.nanoTime() - waitEndNanos >= 0;
     }
 
     static int secondsRoundedUp(long nanos) {
@@ -72,7 +72,11 @@ final class LockRequest implements WireTap {
 
     @Override
     public void sent(byte[] frame) {
-        sentNanos = scheduler.nanoTime();
+        lease.sent(frame);
+        if (wasSent) {
+            onResend.run();
+        }
+        wasSent = true;
         hasReply = false;
     }
 

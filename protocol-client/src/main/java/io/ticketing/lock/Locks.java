@@ -2,7 +2,6 @@ package io.ticketing.lock;
 
 import io.ticketing.client.ClientOptions;
 import io.ticketing.client.NettyTicketingClient;
-import io.ticketing.client.TicketingClient;
 import io.ticketing.protocol.AddressText;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
@@ -13,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 
 /**
@@ -26,16 +26,24 @@ import java.util.concurrent.locks.Lock;
  *
  * <p>A key is 1..128 bytes of UTF-8 without spaces and line ends. A lease is above 0 and at most 65,535 seconds, and is rounded up to
  * seconds. Others throw {@link IllegalArgumentException}; wire 0.4 refuses a lease over 250 seconds. A wait is of any length, and none
- * if it is zero or less; every 255 seconds it goes to the end of the queue. Where the service fails, {@link LockException} is thrown.
+ * if it is zero or less; every 255 seconds it goes to the end of the queue.
+ * Any number of callers may wait: those beyond {@link ClientOptions#maxInFlight()} queue in this program.
+ *
+ * <p>A wait goes on while the service is unreachable or has no leader, and the outage is logged. If the service is still unavailable
+ * when the wait ends, after two seconds at the earliest, {@link LockException} is thrown. It is thrown at once where waiting cannot
+ * help, such as for a wrong client token, and when the server is full.
+ *
+ * <p>A grant that is not {@linkplain LeaseEstimate#isUsable() usable}, as after a long pause of this program, never reaches the caller.
+ * It is released, and the lock is asked for again.
  */
 public final class Locks implements AutoCloseable {
+    private static final Duration DEFAULT_GRACE = Duration.ofSeconds(2);
+
     private final LockConnection connection;
-    private final Scheduler scheduler;
     private final Map<TicketingLock.Holder, TicketingLock.Hold> holds = new ConcurrentHashMap<>();
 
-    Locks(TicketingClient client, Scheduler scheduler) {
-        this.connection = new LockConnection(client);
-        this.scheduler = scheduler;
+    Locks(LockConnection connection) {
+        this.connection = connection;
     }
 
     /**
@@ -54,10 +62,11 @@ public final class Locks implements AutoCloseable {
      * hear of the end after {@code close} has returned.
      */
     public static Locks connect(ClientOptions options) {
-        return new Locks(
+        SharedClient client = new SharedClient(
                 NettyTicketingClient.open(
                         options.withOnConnection(new ConnectionListenerThread(options.onConnection()))),
-                new SystemScheduler());
+                () -> NettyTicketingClient.open(options.withOnConnection(ignored -> {})));
+        return new Locks(new LockConnection(client, options.maxInFlight(), new SystemScheduler()));
     }
 
     /**
@@ -86,7 +95,7 @@ public final class Locks implements AutoCloseable {
      * this very future is cancelled or completed from outside, a grant that still comes is released.
      */
     public CompletableFuture<HeldLock> acquireAsync(String key, Duration wait, Duration lease) {
-        Acquisition acquisition = acquisition(key, wait, lease);
+        Acquisition acquisition = new Acquisition(connection, Key.of(key), wait, lease, Optional.empty());
         CompletableFuture<HeldLock> future = new CompletableFuture<>();
         var unusedEnd = future.whenComplete((held, failure) -> acquisition.result.complete(Optional.empty()));
         var unusedDelivery = acquisition.result.whenCompleteAsync(
@@ -99,7 +108,7 @@ public final class Locks implements AutoCloseable {
                         acquisition.abandon();
                     }
                 },
-                scheduler::callBack);
+                connection.scheduler::callBack);
         acquisition.start();
         return future;
     }
@@ -135,15 +144,29 @@ public final class Locks implements AutoCloseable {
     }
 
     private Acquisition acquisition(String key, Duration wait, Duration lease) {
-        return new Acquisition(connection, scheduler, Key.of(key), wait, lease);
+        return new Acquisition(connection, Key.of(key), wait, lease, Optional.of(Thread.currentThread()));
+    }
+
+    /** As {@link #close(Duration)}, with a grace period of two seconds. */
+    @Override
+    public void close() {
+        close(DEFAULT_GRACE);
     }
 
     /**
-     * Waits for the releases that are under way, and ends the connection; those who wait fail. Locks that are held stay so until their
-     * leases end, since other threads may still work under them.
+     * Refuses all waiting and later acquires with {@code REFUSED}, and ends the connection. Ignores interruption.
+     *
+     * <p>The program may exit as soon as this method returns. So it first waits, for the grace period at most, until other threads have
+     * released their locks and the server has answered the acquires in flight, whose grants it releases. Then it waits for the releases
+     * in flight. If nothing is held or asked for, it returns at once.
+     *
+     * <p>It never releases a lock that a caller holds, because the work under it may still go on. While the program lives, the holder
+     * can release it later, over a new connection. An acquire that is still queued at the server keeps the old connection open in the
+     * background, for 255 seconds at most, so that its grant can be released too.
+     *
+     * @param grace none if it is zero or less; of several calls, the first one sets it
      */
-    @Override
-    public void close() {
-        connection.close();
+    public void close(Duration grace) {
+        connection.close(Math.max(0, TimeUnit.NANOSECONDS.convert(grace)));
     }
 }

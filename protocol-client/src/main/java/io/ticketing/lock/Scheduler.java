@@ -7,6 +7,9 @@ interface Scheduler {
     /** Monotonic. */
     long nanoTime();
 
+    /** The time of day, which can jump. */
+    long currentTimeMillis();
+
     /** Runs a short task of the library after this time, unless it is cancelled. */
     Future<?> after(long nanos, Runnable task);
 

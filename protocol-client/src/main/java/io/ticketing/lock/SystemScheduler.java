@@ -27,6 +27,11 @@ final class SystemScheduler implements Scheduler {
     }
 
     @Override
+    public long currentTimeMillis() {
+        return System.currentTimeMillis();
+    }
+
+    @Override
     public Future<?> after(long nanos, Runnable task) {
         return timers.schedule(task, nanos, TimeUnit.NANOSECONDS);
     }

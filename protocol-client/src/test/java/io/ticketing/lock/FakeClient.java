@@ -13,9 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Notes requests. Acquires are answered by the test, releases at once. */
+/** Notes requests. Acquires are answered by the test, releases at once unless it says otherwise. */
 final class FakeClient implements TicketingClient {
     final List<AcquireRequest> acquires = new ArrayList<>();
+    final List<CompletableFuture<AcquireOutcome>> outcomes = new ArrayList<>();
     final List<Long> releasedTokens = new ArrayList<>();
     CompletableFuture<AcquireOutcome> lastAcquire = new CompletableFuture<>();
     WireTap lastTap = WireTap.NONE;
@@ -23,7 +24,16 @@ final class FakeClient implements TicketingClient {
     /** What happens while an acquire is on its way. */
     Runnable meanwhile = () -> {};
 
+    /** Releases are answered when this completes. */
+    CompletableFuture<Boolean> releasesAnswered = CompletableFuture.completedFuture(true);
+
     boolean isConnected = true;
+    boolean isClosed;
+
+    /** With the default limit of requests, and a client of its own for each release after closing. */
+    LockConnection lockConnection(Scheduler scheduler) {
+        return new LockConnection(new SharedClient(this, FakeClient::new), 1_024, scheduler);
+    }
 
     @Override
     public CompletableFuture<AcquireOutcome> acquire(AcquireRequest request, WireTap tap) {
@@ -33,6 +43,7 @@ final class FakeClient implements TicketingClient {
             tap.sent(new byte[0]);
         }
         lastAcquire = new CompletableFuture<>();
+        outcomes.add(lastAcquire);
         meanwhile.run();
         return lastAcquire;
     }
@@ -45,7 +56,7 @@ final class FakeClient implements TicketingClient {
     @Override
     public CompletableFuture<ReleaseOutcome> release(ReleaseRequest request, WireTap tap) {
         releasedTokens.add(request.fencingToken());
-        return CompletableFuture.completedFuture(releaseOutcome);
+        return releasesAnswered.thenApply(_ -> releaseOutcome);
     }
 
     @Override
@@ -56,5 +67,7 @@ final class FakeClient implements TicketingClient {
     }
 
     @Override
-    public void close() {}
+    public void close() {
+        isClosed = true;
+    }
 }

@@ -29,7 +29,7 @@ class LocksTest {
 
     private final ManualScheduler time = new ManualScheduler();
     private final FakeClient client = new FakeClient();
-    private final Locks locks = new Locks(client, time);
+    private final Locks locks = new Locks(client.lockConnection(time));
     private final List<String> told = new ArrayList<>();
 
     private HeldLock watchedLock() {
@@ -80,6 +80,7 @@ class LocksTest {
         lock.close();
         assertThat(client.releasedTokens).containsExactly(1L);
         assertThat(lock.remainingLease()).isZero();
+        time.pass(ofSeconds(1));
         assertThat(time.hasTimers()).isFalse();
     }
 
@@ -108,13 +109,6 @@ class LocksTest {
         var queued = locks.acquireAsync("k", ofSeconds(60), LEASE);
         answerAfter(ofSeconds(40), new AcquireOutcome.Granted(2));
         assertThat(queued.resultNow().remainingLease()).hasMillis(29_750);
-    }
-
-    @Test
-    void aGrantThatCameDuringALongPauseCountsFromTheEndOfItsWait() {
-        var paused = locks.acquireAsync("k", ofSeconds(10), LEASE);
-        answerAfter(ofSeconds(60), new AcquireOutcome.Granted(1));
-        assertThat(paused.resultNow().isHeld()).isFalse();
     }
 
     @Test
@@ -290,15 +284,41 @@ class LocksTest {
     }
 
     @Test
-    void aLostLockIsNotEnteredAgainUntilItWasUnlocked() {
+    void aThreadThatNeverUnlocksGetsANewGrantAfterEachLease() {
+        client.meanwhile = client::grant;
+        TicketingLock lock = locks.asLock("k", LEASE);
+        for (int token = 1; token <= 3; token++) {
+            assertThat(lock.tryLock()).isTrue();
+            assertThat(lock.held().fencingToken()).isEqualTo(token);
+            time.pass(LEASE);
+        }
+        assertThat(lock.tryLock()).isTrue();
+        lock.unlock();
+        assertThat(client.releasedTokens).containsExactly(4L);
+    }
+
+    @Test
+    void aThreadWhoseLeaseHasEndedDoesNotEnterBesideTheNextHolder() {
         client.meanwhile = client::grant;
         TicketingLock lock = locks.asLock("k", LEASE);
         assertThat(lock.tryLock()).isTrue();
         time.pass(LEASE);
-        assertLost(lock::lock);
+        client.meanwhile = () -> client.lastAcquire.complete(new AcquireOutcome.TimedOut());
+        assertThat(lock.tryLock()).isFalse();
         assertLost(lock::unlock);
+    }
+
+    @Test
+    void anOuterSectionHearsOfItsLossThoughAnInnerOneLockedAnew() {
+        client.meanwhile = client::grant;
+        TicketingLock lock = locks.asLock("k", LEASE);
         assertThat(lock.tryLock()).isTrue();
-        assertThat(lock.held().fencingToken()).isEqualTo(2);
+        time.pass(LEASE);
+        assertThat(lock.tryLock()).isTrue();
+        lock.unlock();
+        assertThat(client.releasedTokens).containsExactly(2L);
+        assertLost(lock::unlock);
+        assertThatThrownBy(lock::unlock).isInstanceOf(IllegalMonitorStateException.class);
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.ticketing.client.AcquireOutcome;
 import io.ticketing.protocol.Key;
 import io.ticketing.testing.Interleavings;
 import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -16,7 +17,7 @@ class LocksThreadsTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
     private static Acquisition acquisition(LockConnection connection) {
-        return new Acquisition(connection, new ManualScheduler(), Key.of("k"), MINUTE, MINUTE);
+        return new Acquisition(connection, Key.of("k"), MINUTE, MINUTE, Optional.empty());
     }
 
     private static Acquisition started(LockConnection connection) {
@@ -29,7 +30,7 @@ class LocksThreadsTest {
     void aGrantThatComesAsItsCallerLeavesIsReleasedOnce() {
         Interleavings.check(() -> {
             FakeClient client = new FakeClient();
-            together(client::grant, started(new LockConnection(client))::abandon);
+            together(client::grant, started(client.lockConnection(new ManualScheduler()))::abandon);
             require(client.releasedTokens.size() == 1, "one release is sent");
         });
     }
@@ -38,7 +39,7 @@ class LocksThreadsTest {
     void aGrantThatComesAsItsRequestIsTakenOverIsKeptOrReleasedButNotBoth() {
         Interleavings.check(() -> {
             FakeClient client = new FakeClient();
-            LockConnection connection = new LockConnection(client);
+            LockConnection connection = client.lockConnection(new ManualScheduler());
             started(connection).abandon();
             var left = client.lastAcquire;
             Acquisition next = acquisition(connection);
@@ -52,11 +53,24 @@ class LocksThreadsTest {
     void aLockThatTwoThreadsCloseIsReleasedOnce() {
         Interleavings.check(() -> {
             FakeClient client = new FakeClient();
-            Acquisition acquisition = started(new LockConnection(client));
+            Acquisition acquisition = started(client.lockConnection(new ManualScheduler()));
             client.grant();
             HeldLock held = acquisition.result.join().orElseThrow();
             together(held::close, held::close);
             require(client.releasedTokens.size() == 1, "one release is sent");
+        });
+    }
+
+    @Test
+    void aSlotThatIsFreedAsItsNextCallerLeavesIsNotLost() {
+        Interleavings.check(() -> {
+            Key key = Key.of("k");
+            RequestSlots slots = new RequestSlots(1);
+            var _ = slots.take(key, true);
+            var leaving = slots.take(key, true);
+            var last = slots.take(key, true);
+            together(() -> slots.free(key, true), () -> leaving.cancel(false));
+            require(leaving.isCancelled() == last.isDone(), "exactly one caller has the slot");
         });
     }
 }

@@ -12,6 +12,7 @@ final class ManualScheduler implements Scheduler {
 
     private final PriorityQueue<Timer> timers = new PriorityQueue<>(Comparator.comparingLong(Timer::atNanos));
     private long now = -7;
+    private long wallAheadMillis = 1_700_000_000_000L;
 
     @Override
     public long nanoTime() {
@@ -19,9 +20,14 @@ final class ManualScheduler implements Scheduler {
     }
 
     @Override
-    public Future<?> after(long nanos, Runnable task) {
+    public long currentTimeMillis() {
+        return Math.floorDiv(now, 1_000_000) + wallAheadMillis;
+    }
+
+    @Override
+    public synchronized Future<?> after(long nanos, Runnable task) {
         FutureTask<?> future = new FutureTask<>(task, true);
-        timers.add(new Timer(now + nanos, future));
+        timers.add(new Timer(now + Math.min(nanos, Long.MAX_VALUE / 2), future));
         return future;
     }
 
@@ -33,10 +39,20 @@ final class ManualScheduler implements Scheduler {
     void pass(Duration time) {
         long end = now + time.toNanos();
         while (!timers.isEmpty() && timers.element().atNanos() <= end) {
-            now = timers.element().atNanos();
+            now = Math.max(now, timers.element().atNanos());
             timers.remove().task().run();
         }
         now = end;
+    }
+
+    /** As under SIGSTOP: the clocks go on, and no timer runs. */
+    void pause(Duration time) {
+        now += time.toNanos();
+    }
+
+    /** As when the machine is suspended, or its clock is set: only the time of day changes. */
+    void moveTimeOfDay(Duration time) {
+        wallAheadMillis += time.toMillis();
     }
 
     boolean hasTimers() {

@@ -14,6 +14,10 @@ import org.springframework.integration.support.locks.LockRegistry;
 /**
  * Spring Integration's locks in Ticketing. They behave and fail as a {@link TicketingLock} does; a time to live is a lease, and cannot
  * be renewed. Nothing is kept of a lock that is not held, so there is nothing to expire. Safe for any thread.
+ *
+ * <p>{@code lock()} and {@code executeLocked} without a duration wait through an outage of the service, which is logged. {@code tryLock},
+ * and {@code executeLocked} with a duration, throw {@link io.ticketing.lock.LockException} if the service is unavailable when their time is over. A job that is still
+ * running when the application closes its {@link Locks} keeps its lock and can unlock it; see {@link Locks#close(Duration)}.
  */
 public final class TicketingLockRegistry implements LockRegistry<DistributedLock> {
     private final Locks locks;

@@ -59,11 +59,15 @@ final class LockServer implements AutoCloseable {
         return locks;
     }
 
-    void forceRelease(String key) {
-        long token = read(it -> it.loop().state().view(Key.of(key)))
+    long tokenOf(String key) {
+        return read(it -> it.loop().state().view(Key.of(key)))
                 .map(view -> view.holder())
                 .orElseThrow()
                 .fencingToken();
+    }
+
+    void forceRelease(String key) {
+        long token = tokenOf(key);
         try (TicketingClient operator = NettyTicketingClient.open(ClientOptions.to(address(WireVersion.V0_3)))) {
             assertThat(operator.release(new ReleaseRequest(KeySet.of(Key.of(key)), token))
                             .join())
@@ -76,9 +80,13 @@ final class LockServer implements AutoCloseable {
     }
 
     void awaitWaiter() {
+        awaitWaiters(1);
+    }
+
+    void awaitWaiters(int count) {
         await().forever()
                 .pollInterval(Duration.ofMillis(5))
-                .until(() -> read(it -> it.loop().state().waiterCount()) == 1);
+                .until(() -> read(it -> it.loop().state().waiterCount()) == count);
     }
 
     private <T> T read(Function<TicketingServer, T> question) {
@@ -88,7 +96,7 @@ final class LockServer implements AutoCloseable {
 
     @Override
     public void close() {
-        clients.forEach(Locks::close);
+        clients.forEach(locks -> locks.close(Duration.ZERO));
         server.close();
     }
 }

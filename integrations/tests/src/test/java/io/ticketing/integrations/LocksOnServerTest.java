@@ -132,9 +132,56 @@ class LocksOnServerTest {
         locks.acquire("held", LONG, LONG);
         var waiting = locks.acquireAsync("held", LONG, LONG);
         var _ = locks.acquire("released", LONG, LONG).closeAsync();
-        locks.close();
+        locks.close(Duration.ZERO);
         assertThatThrownBy(waiting::get).hasCauseInstanceOf(LockException.class).hasMessageContaining("closed");
         assertThat(server.keyCount()).isOne();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aLockCanBeReleasedAfterClosing(WireVersion wire) throws Exception {
+        Locks locks = server.connect(wire);
+        HeldLock held = locks.acquire("k", LONG, LONG);
+        locks.close();
+        assertThat(server.keyCount()).isOne();
+        held.close();
+        assertThat(server.keyCount()).isZero();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aGrantToAWaiterThatClosingTurnedAwayGoesToTheNext(WireVersion wire) throws Exception {
+        Locks other = server.connect(wire);
+        Locks closing = server.connect(wire);
+        HeldLock first = other.acquire("k", LONG, LONG);
+        var _ = closing.acquireAsync("k", LONG, LONG);
+        server.awaitWaiter();
+        closing.close(Duration.ZERO);
+        first.close();
+        assertThat(other.acquire("k", LONG, LONG).fencingToken()).isGreaterThan(first.fencingToken());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void moreThreadsThanRequestsInFlightAllGetTheirTurnAndLeaveRoomForOtherKeys(WireVersion wire) throws Exception {
+        Locks locks = server.connect(wire);
+        HeldLock first = locks.acquire("hot", LONG, LONG);
+        List<Future<?>> turns = new ArrayList<>();
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (int i = 0; i < 1_200; i++) {
+                turns.add(threads.submit(() -> {
+                    locks.acquire("hot", LONG, LONG).close();
+                    return true;
+                }));
+            }
+            server.awaitWaiters(512);
+            locks.acquire("other", LONG, LONG).close();
+            first.close();
+        }
+        for (Future<?> turn : turns) {
+            turn.get();
+        }
+        assertThat(server.keyCount()).isZero();
     }
 
     @Test

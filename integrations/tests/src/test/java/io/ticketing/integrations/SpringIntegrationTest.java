@@ -6,11 +6,13 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ticketing.lock.Locks;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.spring.TicketingLockRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -43,6 +45,17 @@ class SpringIntegrationTest {
         });
         assertThat(result).isEqualTo("nested");
         assertThat(there.executeLocked("order 42", () -> "there")).isEqualTo("there");
+    }
+
+    @Test
+    void aJobThatOutlivesItsLocksKeepsItsKeyAndThenReleasesIt() throws Exception {
+        Locks locks = server.connect(WireVersion.V0_3);
+        new TicketingLockRegistry(locks, "app:", LONG).executeLocked("job", () -> {
+            CompletableFuture.runAsync(() -> locks.close(Duration.ZERO), Thread::startVirtualThread)
+                    .join();
+            assertThat(there.obtain("job").tryLock()).isFalse();
+        });
+        assertThat(there.obtain("job").tryLock()).isTrue();
     }
 
     @Test

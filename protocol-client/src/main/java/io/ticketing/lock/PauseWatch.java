@@ -1,0 +1,70 @@
+package io.ticketing.lock;
+
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Notices that this process did not run for a while: it was stopped, its machine was suspended, or it collected garbage. A timer ticks
+ * while anybody listens, and a long gap between two ticks is a pause. Safe for any thread.
+ */
+final class PauseWatch {
+    /** A shorter pause goes unnoticed. */
+    static final long MIN_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+    private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** Is called under the watch's monitor, and so must not call the watch. */
+    interface Listener {
+        void paused(long fromNanos, long toNanos);
+    }
+
+    final LeaseClock clock;
+
+    private final Scheduler scheduler;
+    private final Set<Listener> listeners = new HashSet<>();
+    private boolean isTicking;
+    private long lastRunningNanos;
+
+    PauseWatch(Scheduler scheduler) {
+        this.scheduler = scheduler;
+        this.clock = new LeaseClock(scheduler);
+    }
+
+    synchronized void add(Listener listener) {
+        if (isTicking) {
+            var unused = check();
+        } else {
+            isTicking = true;
+            lastRunningNanos = clock.nanoTime();
+            var unused = scheduler.after(TICK_NANOS, this::tick);
+        }
+        listeners.add(listener);
+    }
+
+    synchronized void remove(Listener listener) {
+        listeners.remove(listener);
+    }
+
+    /**
+     * Tells the listeners of a pause that has just ended, and returns the time. After a pause, the thread that reads the socket may
+     * well run before the timer does.
+     */
+    synchronized long check() {
+        long now = clock.nanoTime();
+        long from = lastRunningNanos;
+        lastRunningNanos = now;
+        if (now - from > MIN_PAUSE_NANOS) {
+            listeners.forEach(listener -> listener.paused(from, now));
+        }
+        return now;
+    }
+
+    private synchronized void tick() {
+        var unusedTime = check();
+        isTicking = !listeners.isEmpty();
+        if (isTicking) {
+            var unused = scheduler.after(TICK_NANOS, this::tick);
+        }
+    }
+}

@@ -1,0 +1,156 @@
+package io.ticketing.lock;
+
+import io.ticketing.protocol.Key;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Shares out the client's limit of acquires in flight, and queues the callers for whom no slot is free. Safe for any thread.
+ *
+ * <p>A request that waits keeps its slot for minutes, so busy keys must not get all slots. A key that has a waiting request gets
+ * another only while half of the slots are free. The last eighth is kept for requests that do not wait. Waiters for one key get their
+ * slots in order, and keys take turns.
+ */
+final class RequestSlots {
+    /** Completes when the caller may send one request. Cancelling it leaves the queue. */
+    private static final class Turn extends CompletableFuture<@Nullable Void> {
+        final Key key;
+        final boolean waits;
+
+        Turn(Key key, boolean waits) {
+            this.key = key;
+            this.waits = waits;
+        }
+    }
+
+    /** The waiting requests of one key. */
+    private static final class Line {
+        final Set<Turn> queued = new LinkedHashSet<>();
+        int inFlight;
+    }
+
+    private final int limit;
+    private final int limitForFirstOfKey;
+    private final int limitForFurtherOfKey;
+
+    private final Set<Turn> queuedWithoutWait = new LinkedHashSet<>();
+    private final Map<Key, Line> lines = new HashMap<>();
+    private final Set<Line> needFirst = new LinkedHashSet<>();
+    private final Set<Line> needFurther = new LinkedHashSet<>();
+    private int taken;
+
+    RequestSlots(int limit) {
+        this.limit = limit;
+        this.limitForFirstOfKey = Math.max(1, limit - Math.max(1, limit / 8));
+        this.limitForFurtherOfKey = limit / 2;
+    }
+
+    /** The future is complete at once if a slot is free. If it completes normally, the slot must be given back with {@link #free}. */
+    CompletableFuture<@Nullable Void> take(Key key, boolean waits) {
+        Turn turn = new Turn(key, waits);
+        var unused = turn.exceptionally(cancelled -> {
+            leave(turn);
+            return null;
+        });
+        start(enqueue(turn));
+        return turn;
+    }
+
+    void free(Key key, boolean waits) {
+        start(giveBack(key, waits));
+    }
+
+    /** Whether a waiting request for this key would be queued here although nobody in this program waits for the key. */
+    synchronized boolean isFilledByOtherKeys(Key key) {
+        return taken >= limitForFirstOfKey && !lines.containsKey(key);
+    }
+
+    /** Runs outside the monitor, because completing a turn sends its request. */
+    private void start(List<Turn> turns) {
+        for (Turn turn : turns) {
+            if (!turn.complete(null)) {
+                free(turn.key, turn.waits);
+            }
+        }
+    }
+
+    private synchronized List<Turn> enqueue(Turn turn) {
+        if (turn.waits) {
+            Line line = lines.computeIfAbsent(turn.key, key -> new Line());
+            line.queued.add(turn);
+            file(turn.key, line);
+        } else {
+            queuedWithoutWait.add(turn);
+        }
+        return admit();
+    }
+
+    private synchronized void leave(Turn turn) {
+        queuedWithoutWait.remove(turn);
+        Line line = lines.get(turn.key);
+        if (line != null && line.queued.remove(turn)) {
+            file(turn.key, line);
+        }
+    }
+
+    private synchronized List<Turn> giveBack(Key key, boolean waits) {
+        taken--;
+        Line line = lines.get(key);
+        if (waits && line != null) {
+            line.inFlight--;
+            file(key, line);
+        }
+        return admit();
+    }
+
+    private List<Turn> admit() {
+        List<Turn> admitted = new ArrayList<>();
+        for (Turn turn = next(); turn != null; turn = next()) {
+            taken++;
+            admitted.add(turn);
+        }
+        return admitted;
+    }
+
+    private @Nullable Turn next() {
+        if (taken < limit && !queuedWithoutWait.isEmpty()) {
+            return removeFirst(queuedWithoutWait);
+        }
+        if (taken < limitForFirstOfKey && !needFirst.isEmpty()) {
+            return nextOf(removeFirst(needFirst));
+        }
+        return taken < limitForFurtherOfKey && !needFurther.isEmpty() ? nextOf(removeFirst(needFurther)) : null;
+    }
+
+    private Turn nextOf(Line line) {
+        Turn turn = removeFirst(line.queued);
+        line.inFlight++;
+        file(turn.key, line);
+        return turn;
+    }
+
+    /** Puts a line that has changed where it belongs. A line that stays in its set keeps its position there. */
+    private void file(Key key, Line line) {
+        setMember(needFirst, line, !line.queued.isEmpty() && line.inFlight == 0);
+        setMember(needFurther, line, !line.queued.isEmpty() && line.inFlight > 0);
+        if (line.queued.isEmpty() && line.inFlight == 0) {
+            lines.remove(key);
+        }
+    }
+
+    private static void setMember(Set<Line> set, Line line, boolean isMember) {
+        var unused = isMember ? set.add(line) : set.remove(line);
+    }
+
+    private static <T> T removeFirst(Set<T> set) {
+        T first = set.iterator().next();
+        set.remove(first);
+        return first;
+    }
+}

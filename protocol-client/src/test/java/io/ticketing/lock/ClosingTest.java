@@ -1,0 +1,122 @@
+package io.ticketing.lock;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.Test;
+
+class ClosingTest {
+    private static final Duration LONG = ofMinutes(4);
+    private static final Duration GRACE = ofSeconds(2);
+
+    private final ManualScheduler time = new ManualScheduler();
+    private final FakeClient client = new FakeClient();
+    private final FakeClient lateClient = new FakeClient();
+    private final LockConnection connection =
+            new LockConnection(new SharedClient(client, () -> lateClient), 1_024, time);
+    private final Locks locks = new Locks(connection);
+
+    private Future<?> beginToClose() {
+        return connection.drain(GRACE.toNanos()).thenRun(locks::close);
+    }
+
+    private HeldLock lockOfAnotherThread() {
+        client.meanwhile = client::grant;
+        return CompletableFuture.supplyAsync(
+                        () -> locks.tryAcquire("k", LONG).orElseThrow(), Thread::startVirtualThread)
+                .join();
+    }
+
+    @Test
+    void closingWaitsForAGrantOnItsWayAndForItsRelease() {
+        locks.acquireAsync("k", LONG, LONG).cancel(false);
+        client.releasesAnswered = new CompletableFuture<>();
+        Future<?> closing = beginToClose();
+        time.pass(ofMillis(200));
+        client.grant();
+        assertThat(client.releasedTokens).containsExactly(1L);
+        time.pass(GRACE);
+        assertThat(closing).isNotDone();
+        client.releasesAnswered.complete(true);
+        assertThat(closing).isDone();
+        assertThat(client.isClosed).isTrue();
+    }
+
+    @Test
+    void waitersAndLaterCallersAreRefusedAtOnce() {
+        var before = locks.acquireAsync("k", LONG, LONG);
+        var _ = beginToClose();
+        var after = locks.acquireAsync("other", LONG, LONG);
+        time.pass(Duration.ZERO);
+        assertThat(List.of(before.exceptionNow(), after.exceptionNow())).allSatisfy(failure -> assertThat(failure)
+                .hasFieldOrPropertyWithValue("reason", LockException.Reason.REFUSED)
+                .hasMessageContaining("closed"));
+        assertThat(client.acquires).hasSize(1);
+    }
+
+    @Test
+    void aRequestThatIsStillQueuedKeepsTheConnectionUntilItsGrantIsReleased() {
+        var _ = locks.acquireAsync("k", LONG, LONG);
+        Future<?> closing = beginToClose();
+        time.pass(ofMinutes(1));
+        assertThat(closing).isDone();
+        assertThat(client.isClosed).isFalse();
+        client.grant();
+        assertThat(client.releasedTokens).containsExactly(1L);
+        assertThat(client.isClosed).isTrue();
+    }
+
+    @Test
+    void aClosedClientDoesNotGoOnReconnectingForAnUnwantedRequest() {
+        var _ = locks.acquireAsync("k", LONG, LONG);
+        var _ = beginToClose();
+        time.pass(GRACE);
+        client.isConnected = false;
+        time.pass(ofSeconds(1));
+        assertThat(client.isClosed).isTrue();
+    }
+
+    @Test
+    void closingWaitsForAJobThatEndsWithinTheGracePeriod() {
+        HeldLock job = lockOfAnotherThread();
+        Future<?> closing = beginToClose();
+        time.pass(ofSeconds(1));
+        assertThat(closing).isNotDone();
+        job.close();
+        assertThat(closing).isDone();
+        assertThat(client.releasedTokens).containsExactly(1L);
+        assertThat(client.isClosed).isTrue();
+    }
+
+    @Test
+    void aLongerJobKeepsItsLockAndReleasesItOverANewConnection() {
+        HeldLock job = lockOfAnotherThread();
+        Future<?> closing = beginToClose();
+        time.pass(GRACE);
+        assertThat(closing).isDone();
+        assertThat(client.isClosed).isTrue();
+        assertThat(job.isHeld()).isTrue();
+        job.close();
+        assertThat(client.releasedTokens).isEmpty();
+        assertThat(lateClient.releasedTokens).containsExactly(1L);
+        assertThat(lateClient.isClosed).isTrue();
+    }
+
+    @Test
+    void closingDoesNotWaitForItsOwnThreadNorForAnEndedLeaseNorWithoutAConnection() {
+        lockOfAnotherThread();
+        time.pass(LONG);
+        assertThat(locks.tryAcquire("own", LONG)).isPresent();
+        client.meanwhile = () -> {};
+        client.isConnected = false;
+        var _ = locks.acquireAsync("unsent", LONG, LONG);
+        assertThat(beginToClose()).isDone();
+        assertThat(client.isClosed).isTrue();
+    }
+}

@@ -1,0 +1,135 @@
+package io.ticketing.lock;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.client.AcquireRequest;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class GrantAgeTest {
+    private static final Duration LEASE = ofSeconds(30);
+    private static final Duration WAIT = ofSeconds(200);
+
+    private final ManualScheduler time = new ManualScheduler();
+    private final FakeClient client = new FakeClient();
+    private final Locks locks = new Locks(client.lockConnection(time));
+
+    private void grant() {
+        client.grant();
+        time.pass(Duration.ZERO);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aGrantThatMayHaveExpiredInAPauseIsReleasedAndAskedForAgain(boolean hasTimerRunFirst) {
+        var waiting = locks.acquireAsync("k", WAIT, LEASE);
+        time.pass(ofSeconds(5));
+        time.pause(ofSeconds(45));
+        if (hasTimerRunFirst) {
+            time.pass(Duration.ZERO);
+        }
+        grant();
+        assertThat(waiting).isNotDone();
+        assertThat(client.releasedTokens).containsExactly(1L);
+        assertThat(client.acquires).extracting(AcquireRequest::waitSeconds).containsExactly(200, 150);
+        grant();
+        assertThat(waiting.resultNow().remainingLease()).isEqualTo(LEASE);
+    }
+
+    @Test
+    void aSuspendedMachineCountsThoughItsMonotonicClockStoodStillAndTheGrantIsRetransmittedLate() {
+        var waiting = locks.acquireAsync("k", WAIT, LEASE);
+        time.moveTimeOfDay(ofSeconds(40));
+        time.pass(ofSeconds(20));
+        grant();
+        assertThat(waiting).isNotDone();
+        assertThat(client.releasedTokens).containsExactly(1L);
+    }
+
+    @Test
+    void aShortPauseIsTakenOffTheLease() {
+        var waiting = locks.acquireAsync("k", WAIT, LEASE);
+        time.pass(ofSeconds(100));
+        time.pause(ofSeconds(4));
+        grant();
+        assertThat(waiting.resultNow().remainingLease()).hasMillis(25_750);
+    }
+
+    @Test
+    void pausesInARowCountFromTheFirstAndMayTakeHalfTheLeaseAtMost() {
+        var waiting = locks.acquireAsync("k", WAIT, LEASE);
+        time.pause(ofSeconds(8));
+        time.pass(ofMillis(100));
+        time.pause(ofSeconds(8));
+        grant();
+        assertThat(waiting).isNotDone();
+    }
+
+    @Test
+    void aPauseLongBeforeTheGrantCostsNothing() {
+        var waiting = locks.acquireAsync("k", WAIT, LEASE);
+        time.pause(ofSeconds(40));
+        time.pass(ofSeconds(100));
+        grant();
+        assertThat(waiting.resultNow().remainingLease()).hasMillis(29_750);
+    }
+
+    @Test
+    void aPauseBeforeTheRequestWasSentAgainCostsNothing() {
+        var waiting = locks.acquireAsync("k", WAIT, LEASE);
+        time.pause(ofSeconds(60));
+        client.lastTap.sent(new byte[0]);
+        time.pass(ofSeconds(20));
+        grant();
+        assertThat(waiting.resultNow().remainingLease()).hasMillis(29_750);
+    }
+
+    @Test
+    void aCallerWhoseWaitIsOverAsksOnceMoreAndIsThenToldToAskForALongerLease() {
+        var waiting = locks.acquireAsync("k", ofSeconds(10), LEASE);
+        for (int i = 0; i < 2; i++) {
+            time.pause(ofMinutes(1));
+            grant();
+        }
+        assertThat(client.acquires).extracting(AcquireRequest::waitSeconds).containsExactly(10, 0);
+        assertThat(client.releasedTokens).containsExactly(1L, 2L);
+        assertThat(waiting.exceptionNow())
+                .hasFieldOrPropertyWithValue("reason", LockException.Reason.REFUSED)
+                .hasMessageContaining("longer lease");
+    }
+
+    @Test
+    void aSlowReplyWithoutAPauseYieldsWhatIsLeft() {
+        var waiting = locks.acquireAsync("k", Duration.ZERO, ofSeconds(1));
+        time.pass(ofMillis(700));
+        grant();
+        assertThat(waiting.resultNow().remainingLease()).hasMillis(300);
+    }
+
+    @Test
+    void aHolderHearsWithinASecondThatItsLeaseEndedWhileTheMachineWasSuspended() {
+        client.meanwhile = client::grant;
+        List<String> told = new ArrayList<>();
+        HeldLock lock = locks.tryAcquire("k", LEASE).orElseThrow().onLost(() -> told.add("lost"));
+        time.moveTimeOfDay(LEASE);
+        assertThat(lock.isHeld()).isFalse();
+        time.pass(ofSeconds(1));
+        assertThat(told).containsExactly("lost");
+    }
+
+    @Test
+    void settingTheClockBackDoesNotLengthenALease() {
+        client.meanwhile = client::grant;
+        HeldLock lock = locks.tryAcquire("k", LEASE).orElseThrow();
+        time.moveTimeOfDay(ofMinutes(-60));
+        time.pass(ofSeconds(10));
+        assertThat(lock.remainingLease()).hasSeconds(20);
+    }
+}
