@@ -14,8 +14,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps ShedLock's locks in Ticketing. {@code lockAtMostFor} is the lease, and cannot be extended. {@code lockAtLeastFor} delays the
- * release; if the program ends meanwhile, the key stays taken until the lease ends. Safe for any thread.
+ * Keeps ShedLock's locks in Ticketing. {@code lockAtMostFor} is the lease. {@code lockAtLeastFor} delays the release; if the program ends
+ * meanwhile, the key stays taken until the lease ends. A task finds its fencing token in {@link TaskLease#current()}. Safe for any
+ * thread.
+ *
+ * <p>The service cannot extend a lease. {@code LockExtender} therefore throws {@link UnsupportedOperationException}, and this is no
+ * {@code ExtensibleLockProvider}, which {@code KeepAliveLockProvider} needs.
  */
 public final class TicketingLockProvider implements LockProvider {
     private static final Logger LOG = LoggerFactory.getLogger(TicketingLockProvider.class);
@@ -47,14 +51,25 @@ public final class TicketingLockProvider implements LockProvider {
 
     private static final class TaskLock extends AbstractSimpleLock {
         private final HeldLock held;
+        private final TaskLease lease;
 
         TaskLock(LockConfiguration task, HeldLock held) {
             super(task);
             this.held = held;
+            this.lease = TaskLease.begin(held);
+        }
+
+        @Override
+        protected Optional<SimpleLock> doExtend(LockConfiguration longer) {
+            throw new UnsupportedOperationException("The lock of the task " + lockConfiguration.getName()
+                    + " was not extended. Ticketing cannot extend a lease, so LockExtender and KeepAliveLockProvider do not work"
+                    + " with it. Set lockAtMostFor to cover the whole task, and use TaskLease.current().onLeaseEnding to stop in"
+                    + " time.");
         }
 
         @Override
         protected void doUnlock() {
+            lease.end();
             Duration spare = held.lease().minus(lockConfiguration.getLockAtLeastFor());
             if (held.remainingLease().compareTo(spare) <= 0) {
                 release();

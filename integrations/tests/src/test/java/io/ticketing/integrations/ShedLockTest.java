@@ -5,10 +5,12 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.ticketing.lock.LockException;
 import io.ticketing.lock.Locks;
 import io.ticketing.protocol.WireVersion;
+import io.ticketing.shedlock.TaskLease;
 import io.ticketing.shedlock.TicketingLockProvider;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import net.javacrumbs.shedlock.core.DefaultLockingTaskExecutor;
 import net.javacrumbs.shedlock.core.LockConfiguration;
+import net.javacrumbs.shedlock.core.LockExtender;
 import net.javacrumbs.shedlock.core.LockProvider;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -77,6 +80,57 @@ class ShedLockTest {
                     throw new IllegalStateException("of the task");
                 }))
                 .hasMessage("of the task");
+    }
+
+    @Test
+    void aTaskFindsItsOwnTokenAlsoAroundANestedTask() {
+        List<Long> tokens = new ArrayList<>();
+        run(here, task("outer", Duration.ZERO), () -> {
+            tokens.add(TaskLease.current().fencingToken());
+            run(
+                    there,
+                    task("inner", Duration.ZERO),
+                    () -> tokens.add(TaskLease.current().fencingToken()));
+            tokens.add(TaskLease.current().fencingToken());
+            assertThat(tokens).containsExactly(server.tokenOf("jobs:outer"), tokens.get(1), tokens.get(0));
+        });
+        assertThat(tokens.get(1)).isGreaterThan(tokens.get(0));
+        assertThatThrownBy(TaskLease::current).hasMessageContaining("runs no task");
+    }
+
+    @Test
+    void aTaskThatOverrunsIsWarnedAndNeverGetsTheTokenOfItsNextRun() {
+        run(here, new LockConfiguration(Instant.now(), "slow", ofSeconds(1), Duration.ZERO), () -> {
+            CompletableFuture<Boolean> ending = new CompletableFuture<>();
+            CompletableFuture<Boolean> lost = new CompletableFuture<>();
+            long token = TaskLease.current()
+                    .onLeaseEnding(ofMillis(500), () -> ending.complete(true))
+                    .onLost(() -> lost.complete(true))
+                    .fencingToken();
+            CompletableFuture.allOf(ending, lost).join();
+            await().until(() -> here.lock(task("slow", Duration.ZERO)).isPresent());
+            assertThat(TaskLease.current().fencingToken()).isEqualTo(token);
+            assertThat(TaskLease.current().remainingLease()).isZero();
+        });
+    }
+
+    @Test
+    void aTaskThatHasEndedIsNotCalledBackWhileItsLockIsKept() throws Exception {
+        CompletableFuture<TaskLease> lease = new CompletableFuture<>();
+        CompletableFuture<Boolean> calledBack = new CompletableFuture<>();
+        run(here, task("kept", ofMillis(300)), () -> lease.complete(TaskLease.current()));
+        lease.join().onLeaseEnding(LONG, () -> calledBack.complete(true));
+        assertThat(locks.tryAcquire("jobs:kept", LONG, LONG)).isPresent();
+        assertThat(calledBack).isNotDone();
+    }
+
+    @Test
+    void extendingSaysWhyItCannotWorkAndTheLockIsStillReleased() {
+        assertThatThrownBy(() -> run(
+                        here, task("report", Duration.ZERO), () -> LockExtender.extendActiveLock(LONG, Duration.ZERO)))
+                .isInstanceOf(UnsupportedOperationException.class)
+                .hasMessageContainingAll("report", "LockExtender", "KeepAliveLockProvider", "lockAtMostFor");
+        assertThat(server.keyCount()).isZero();
     }
 
     @Test

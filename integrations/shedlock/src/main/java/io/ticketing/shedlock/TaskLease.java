@@ -1,0 +1,103 @@
+package io.ticketing.shedlock;
+
+import io.ticketing.lock.HeldLock;
+import java.lang.ref.WeakReference;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/**
+ * The lease under which a ShedLock task runs. The task gets it from {@link #current()}, and may pass it to any thread.
+ *
+ * <pre>{@code
+ * TaskLease lease = TaskLease.current();
+ * lease.onLeaseEnding(Duration.ofSeconds(5), Thread.currentThread()::interrupt);
+ * reports.write(lease.fencingToken());
+ * }</pre>
+ *
+ * <p>Callbacks run at most once, on threads of the library, and may block. None starts after the task has ended, even where {@code
+ * lockAtLeastFor} keeps the lock for longer.
+ */
+public final class TaskLease {
+    /**
+     * The innermost task is last. Leases go by thread and not by name, because a task that outlives its lease must never get the token
+     * of its next run. The references are weak, because a caller of the provider may drop a lock without unlocking it.
+     */
+    private static final ThreadLocal<Deque<WeakReference<TaskLease>>> OF_THREAD =
+            ThreadLocal.withInitial(ArrayDeque::new);
+
+    private final HeldLock held;
+    private volatile boolean hasTaskEnded;
+
+    private TaskLease(HeldLock held) {
+        this.held = held;
+    }
+
+    /**
+     * The lease of the task that runs on this thread; of nested tasks, the innermost.
+     *
+     * @throws IllegalStateException if this thread runs no task under a lock of a {@link TicketingLockProvider}
+     */
+    public static TaskLease current() {
+        WeakReference<TaskLease> innermost = running().peekLast();
+        TaskLease lease = innermost == null ? null : innermost.get();
+        if (lease == null) {
+            throw new IllegalStateException("This thread runs no task under a lock of a TicketingLockProvider. Call"
+                    + " TaskLease.current() on the task's own thread, and pass the result to other threads.");
+        }
+        return lease;
+    }
+
+    static TaskLease begin(HeldLock held) {
+        TaskLease lease = new TaskLease(held);
+        running().addLast(new WeakReference<>(lease));
+        return lease;
+    }
+
+    /** May be called on another thread than the task's. */
+    void end() {
+        hasTaskEnded = true;
+        if (running().isEmpty()) {
+            OF_THREAD.remove();
+        }
+    }
+
+    private static Deque<WeakReference<TaskLease>> running() {
+        Deque<WeakReference<TaskLease>> leases = OF_THREAD.get();
+        leases.removeIf(reference -> {
+            TaskLease lease = reference.get();
+            return lease == null || lease.hasTaskEnded;
+        });
+        return leases;
+    }
+
+    /** The {@linkplain HeldLock#fencingToken() fencing token} of this run, to be sent with each write. */
+    public long fencingToken() {
+        return held.fencingToken();
+    }
+
+    /** What is {@linkplain HeldLock#remainingLease() left of the lease}, or zero once the task has ended. */
+    public Duration remainingLease() {
+        return hasTaskEnded ? Duration.ZERO : held.remainingLease();
+    }
+
+    /** Runs the action this long before the lease ends, or at once if less is left. */
+    public TaskLease onLeaseEnding(Duration before, Runnable action) {
+        held.onLeaseEnding(before, whileTaskRuns(action));
+        return this;
+    }
+
+    /** Runs the action when the lease ends, or at once if it has ended. */
+    public TaskLease onLost(Runnable action) {
+        held.onLost(whileTaskRuns(action));
+        return this;
+    }
+
+    private Runnable whileTaskRuns(Runnable action) {
+        return () -> {
+            if (!hasTaskEnded) {
+                action.run();
+            }
+        };
+    }
+}
