@@ -4,82 +4,124 @@ import io.ticketing.comparison.Side.Round;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
- * Runs {@link ContendedLoad} on ours and on theirs in turn; the ratios within each round are the figures. Wants a directory for data,
- * and takes whose the others are (hazelcast, zookeeper or etcd) and the number of rounds, which follow the warming up of each side.
+ * Runs {@link ContendedLoad} on our cluster and on another one in turn, and prints the ratios within the rounds. Its arguments are a
+ * directory for data, and optionally the other service and the number of measured rounds. It exits with code 1 and prints no ratio if
+ * a side was not {@linkplain Steadiness steady}.
  */
 final class ClusterComparison {
-    private static final String ROUNDS = "9";
-    /** On two cores the compilers of three nodes and a client need some two minutes of load. */
-    private static final long WARM_UP_NANOS = 150_000_000_000L;
+    private static final List<String> SERVICES = List.of("hazelcast", "zookeeper", "etcd");
+    private static final String DEFAULT_ROUNDS = "11";
+    /** Rounds have a fixed length, so that both sides warm up equally long and a run is no longer beside a slow service. */
+    private static final Duration ROUND_LENGTH = Duration.ofSeconds(4);
+    /** On two cores, the compilers of three nodes and a client need about two minutes, and progress is uneven before that. */
+    private static final int MIN_WARM_UP_ROUNDS = 16;
 
-    private ClusterComparison() {}
+    private static final int MAX_WARM_UP_ROUNDS = 24;
 
-    public static void main(String[] arguments) throws Exception {
-        int rounds = Integer.parseInt(arguments.length > 2 ? arguments[2] : ROUNDS);
-        Path directory = Files.createTempDirectory(Files.createDirectories(Path.of(arguments[0])), "nodes-");
-        System.out.println("Data and logs of the nodes are in " + directory + ".");
-        try (Side ours = Side.of(() -> TicketingLocks.open(directory));
-                Side theirs = Side.of(() -> theirs(arguments.length > 1 ? arguments[1] : "hazelcast", directory))) {
-            warmUp(ours);
-            warmUp(theirs);
-            compare(ours, theirs, rounds);
-        }
+    private final Side ours;
+    private final Side theirs;
+
+    private ClusterComparison(Side ours, Side theirs) {
+        this.ours = ours;
+        this.theirs = theirs;
     }
 
-    private static ComparedLocks theirs(String whose, Path directory) throws IOException, InterruptedException {
-        return switch (whose) {
+    public static void main(String[] arguments) throws Exception {
+        String service = arguments.length > 1 ? arguments[1] : SERVICES.getFirst();
+        String rounds = arguments.length > 2 ? arguments[2] : DEFAULT_ROUNDS;
+        if (!SERVICES.contains(service)
+                || !rounds.matches("\\d{1,6}")
+                || Integer.parseInt(rounds) < Steadiness.MIN_MEASURED_ROUNDS) {
+            System.err.println("bench: name one of " + String.join(", ", SERVICES) + ", and then at least "
+                    + Steadiness.MIN_MEASURED_ROUNDS + " rounds. Fewer rounds cannot show whether a side drifts.");
+            System.exit(2);
+        }
+        Path directory = Files.createTempDirectory(Files.createDirectories(Path.of(arguments[0])), "nodes-");
+        System.out.println("Data and logs of the nodes are in " + directory + ".");
+        boolean wasSteady;
+        try (Side ours = Side.of(() -> TicketingLocks.open(directory));
+                Side theirs = Side.of(() -> open(service, directory))) {
+            wasSteady = new ClusterComparison(ours, theirs).compare(Integer.parseInt(rounds));
+        }
+        System.exit(wasSteady ? 0 : 1);
+    }
+
+    private static ComparedLocks open(String service, Path directory) throws IOException, InterruptedException {
+        return switch (service) {
             case "hazelcast" -> HazelcastLocks.open();
             case "zookeeper" -> ZooKeeperLocks.open(directory);
             case "etcd" -> EtcdLocks.open(Path.of("target", "etcd").toAbsolutePath(), directory);
-            default ->
-                throw new IllegalArgumentException("No comparison with " + whose + "; hazelcast, zookeeper or etcd.");
+            default -> throw new IllegalArgumentException(service);
         };
     }
 
-    /** For as long on either side, however many rounds that are. */
-    private static void warmUp(Side side) throws InterruptedException {
-        long endNanos = System.nanoTime() + WARM_UP_NANOS;
-        while (System.nanoTime() - endNanos < 0) {
-            System.out.println("warming up: " + side.locks().name() + ": " + side.run());
+    /** Returns whether both sides were steady. */
+    private boolean compare(int rounds) throws InterruptedException {
+        int warmUpRounds = warmUp();
+        for (int round = 1; round <= rounds; round++) {
+            runBoth("round " + round);
+        }
+        List<String> drifts = Steadiness.drifts(ours.speeds(), theirs.speeds(), warmUpRounds);
+        if (drifts.isEmpty()) {
+            printFigures(warmUpRounds);
+        } else {
+            drifts.forEach(System.err::println);
+            System.err.println("bench: this run gives no ratio, because a side drifted. Repeat it on a quiet machine."
+                    + " If the same side drifts again, look for the cause in that side or in how the load uses it.");
+        }
+        return drifts.isEmpty();
+    }
+
+    /** Returns the number of rounds that it took. */
+    private int warmUp() throws InterruptedException {
+        for (int round = 1; round <= MAX_WARM_UP_ROUNDS; round++) {
+            runBoth("warm-up " + round);
+            if (round >= MIN_WARM_UP_ROUNDS && Steadiness.isWarm(ours.speeds()) && Steadiness.isWarm(theirs.speeds())) {
+                return round;
+            }
+        }
+        System.out.println("A side was still getting faster when the warm-up reached its limit.");
+        return MAX_WARM_UP_ROUNDS;
+    }
+
+    private void runBoth(String label) throws InterruptedException {
+        for (Side side : List.of(ours, theirs)) {
+            System.out.println(label + ": " + side.name() + ": " + side.run(ROUND_LENGTH));
         }
     }
 
-    private static void compare(Side ours, Side theirs, int rounds) throws InterruptedException {
-        List<Round> our = new ArrayList<>();
-        List<Round> their = new ArrayList<>();
-        for (int i = 0; i < rounds; i++) {
-            our.add(ours.run());
-            their.add(theirs.run());
-        }
-        print(ours, our);
-        print(theirs, their);
+    private void printFigures(int warmUpRounds) {
+        List<Round> our = ours.roundsAfter(warmUpRounds);
+        List<Round> their = theirs.roundsAfter(warmUpRounds);
+        printMedianRound(ours, our);
+        printMedianRound(theirs, their);
         printRatio("operations a second, ours to theirs", our, their, round -> round.load()
                 .opsPerSecond());
         printRatio("processor time for an operation, theirs to ours", their, our, Round::micros);
     }
 
-    private static void print(Side side, List<Round> rounds) {
+    private static void printMedianRound(Side side, List<Round> rounds) {
         Round median = rounds.stream()
                 .sorted(Comparator.comparingDouble(round -> round.load().opsPerSecond()))
                 .toList()
                 .get(rounds.size() / 2);
-        System.out.println(side.locks().name() + ", median round: " + median);
+        System.out.println(side.name() + ", median round: " + median);
     }
 
     private static void printRatio(String what, List<Round> one, List<Round> other, ToDoubleFunction<Round> figure) {
-        double[] ratios = IntStream.range(0, one.size())
-                .mapToDouble(i -> figure.applyAsDouble(one.get(i)) / figure.applyAsDouble(other.get(i)))
-                .sorted()
-                .toArray();
+        List<Double> ratios = IntStream.range(0, one.size())
+                .mapToObj(i -> figure.applyAsDouble(one.get(i)) / figure.applyAsDouble(other.get(i)))
+                .toList();
         System.out.printf(
                 "%s, median of %d rounds: %.2f (%.2f to %.2f)%n",
-                what, ratios.length, ratios[ratios.length / 2], ratios[0], ratios[ratios.length - 1]);
+                what, ratios.size(), Speeds.median(ratios), Collections.min(ratios), Collections.max(ratios));
     }
 }

@@ -1,49 +1,66 @@
 package io.ticketing.comparison;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongSupplier;
 import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 
 /**
- * 64 tasks, each a virtual thread, take the next of 40,000 shuffled turns over 32 keys, acquire it, yield, add one to a plain
- * counter and release it. An operation is one acquire and its release, acknowledged; what two tasks did to a counter at once, or a
- * token that did not rise, ends the program.
+ * The work of a comparison. Each of 64 virtual threads takes the next of 32 keys from a shuffled list, acquires it, yields, adds one
+ * to a plain counter and releases it. An operation is one acquire and its acknowledged release. A round fails if two threads held a
+ * key at once, or if a token did not rise. One thread runs the rounds.
  */
-final class ContendedLoad {
+final class ContendedLoad implements AutoCloseable {
     static final int KEYS = 32;
-    static final int TASKS = 64;
-    static final int OPERATIONS = 40_000;
+    static final int THREADS = 64;
+    private static final int TURNS_PER_KEY = 1_250;
+    private static final Duration STALL_TIMEOUT = Duration.ofMinutes(2);
 
     private final ComparedLocks locks;
-    private final List<Integer> turns = new ArrayList<>();
-    private final AtomicInteger next = new AtomicInteger();
-    private final int[] counters = new int[KEYS];
-    private final long[] tokens = new long[KEYS];
-    private final Histogram latency = new ConcurrentHistogram(600_000_000_000L, 3);
+    private final LongSupplier nanoTime;
+    /** All rounds use the same threads, as a service does. Hazelcast gets slower with each new thread that takes a lock. */
+    private final ExecutorService threads =
+            Executors.newFixedThreadPool(THREADS, Thread.ofVirtual().factory());
 
-    private ContendedLoad(ComparedLocks locks) {
+    private final List<Integer> turns = new ArrayList<>();
+    private final AtomicLong nextTurn = new AtomicLong();
+    private final long[] counters = new long[KEYS];
+    private final long[] tokens = new long[KEYS];
+
+    ContendedLoad(ComparedLocks locks, LongSupplier nanoTime) {
         this.locks = locks;
+        this.nanoTime = nanoTime;
         for (int key = 0; key < KEYS; key++) {
-            turns.addAll(Collections.nCopies(OPERATIONS / KEYS, key));
+            turns.addAll(Collections.nCopies(TURNS_PER_KEY, key));
         }
         Collections.shuffle(turns, new Random(1));
     }
 
     /**
-     * Figures of one run.
+     * The figures of one round.
      *
-     * @param latency in nanoseconds, from acquire to the release's acknowledgement
+     * @param opsPerSecond of the operations that ended before the round did; after that, fewer and fewer threads work
+     * @param latency of all operations, in nanoseconds from the acquire to the acknowledgement of the release
      */
     record Result(double opsPerSecond, Histogram latency) {
+        long operations() {
+            return latency.getTotalCount();
+        }
+
         double millisAt(double percentile) {
             return latency.getValueAtPercentile(percentile) / 1e6;
         }
@@ -56,55 +73,69 @@ final class ContendedLoad {
         }
     }
 
-    /** Runs once. */
-    static Result run(ComparedLocks locks) throws InterruptedException {
-        ContendedLoad contention = new ContendedLoad(locks);
-        long start = System.nanoTime();
-        contention.runTasks();
-        double seconds = (System.nanoTime() - start) / 1e9;
-        contention.check();
-        return new Result(OPERATIONS / seconds, contention.latency);
+    /** Starts operations for this long, and returns when the last of them has ended. */
+    Result run(Duration length) throws InterruptedException {
+        Histogram latency = new ConcurrentHistogram(600_000_000_000L, 3);
+        LongAdder endedInTime = new LongAdder();
+        long endNanos = nanoTime.getAsLong() + length.toNanos();
+        CompletionService<Void> running = new ExecutorCompletionService<>(threads);
+        for (int i = 0; i < THREADS; i++) {
+            var _ = running.submit(() -> {
+                endedInTime.add(takeTurns(endNanos, latency));
+                return null;
+            });
+        }
+        awaitAll(running, length.plus(STALL_TIMEOUT));
+        if (Arrays.stream(counters).sum() != nextTurn.get()) {
+            throw new IllegalStateException(locks.name() + " let two threads hold a key at once.");
+        }
+        return new Result(endedInTime.sum() * 1e9 / length.toNanos(), latency);
     }
 
-    private void runTasks() throws InterruptedException {
-        try (ExecutorService tasks = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<Future<?>> running = new ArrayList<>();
-            for (int i = 0; i < TASKS; i++) {
-                running.add(tasks.submit(this::takeTurns));
-            }
-            for (Future<?> task : running) {
-                task.get();
+    /** Takes the threads in the order in which they end, because one that failed may have left a key locked for the others. */
+    private void awaitAll(CompletionService<Void> running, Duration timeout) throws InterruptedException {
+        try {
+            for (int i = 0; i < THREADS; i++) {
+                Future<Void> ended = running.poll(timeout.toNanos(), TimeUnit.NANOSECONDS);
+                if (ended == null) {
+                    throw new IllegalStateException(locks.name() + " has stopped answering.");
+                }
+                ended.get();
             }
         } catch (ExecutionException failed) {
             throw new IllegalStateException(locks.name() + " failed.", failed.getCause());
         }
     }
 
-    private Void takeTurns() throws InterruptedException {
-        for (int turn = next.getAndIncrement(); turn < turns.size(); turn = next.getAndIncrement()) {
-            take(turns.get(turn));
+    /** Returns how many of this thread's operations ended before {@code endNanos}. */
+    private long takeTurns(long endNanos, Histogram latency) throws InterruptedException {
+        long endedInTime = 0;
+        long startNanos = nanoTime.getAsLong();
+        while (startNanos - endNanos < 0) {
+            operate(turns.get((int) (nextTurn.getAndIncrement() % turns.size())));
+            long nowNanos = nanoTime.getAsLong();
+            latency.recordValue(nowNanos - startNanos);
+            endedInTime += nowNanos - endNanos < 0 ? 1 : 0;
+            startNanos = nowNanos;
         }
-        return null;
+        return endedInTime;
     }
 
     @SuppressWarnings("ThreadPriorityCheck") // Yielding only gives a second holder its chance to show.
-    private void take(int key) throws InterruptedException {
-        long start = System.nanoTime();
+    private void operate(int key) throws InterruptedException {
         long token = locks.acquire(key);
         if (Long.compareUnsigned(token, tokens[key]) <= 0) {
             throw new IllegalStateException("Token " + token + " of key " + key + " follows " + tokens[key] + ".");
         }
         tokens[key] = token;
-        int counter = counters[key];
+        long counter = counters[key];
         Thread.yield();
         counters[key] = counter + 1;
         locks.release(key, token);
-        latency.recordValue(System.nanoTime() - start);
     }
 
-    private void check() {
-        if (Arrays.stream(counters).anyMatch(counter -> counter != OPERATIONS / KEYS)) {
-            throw new IllegalStateException(locks.name() + " let two in at once: " + Arrays.toString(counters));
-        }
+    @Override
+    public void close() {
+        threads.shutdownNow();
     }
 }

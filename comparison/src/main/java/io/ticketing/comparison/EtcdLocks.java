@@ -26,8 +26,8 @@ final class EtcdLocks implements ComparedLocks {
 
     private final Members members;
     private final Client client;
-    /** One for each task, since a lease has at most one place in a lock's queue. */
-    private final BlockingQueue<Long> leases = new ArrayBlockingQueue<>(ContendedLoad.TASKS);
+    /** One for each thread, since a lease has at most one place in a lock's queue. */
+    private final BlockingQueue<Long> leases = new ArrayBlockingQueue<>(ContendedLoad.THREADS);
 
     private final AtomicReferenceArray<Held> held = new AtomicReferenceArray<>(ContendedLoad.KEYS);
 
@@ -77,7 +77,7 @@ final class EtcdLocks implements ComparedLocks {
 
     private void lease() throws IOException, InterruptedException {
         try {
-            for (int i = 0; i < ContendedLoad.TASKS; i++) {
+            for (int i = 0; i < ContendedLoad.THREADS; i++) {
                 leases.add(client.getLeaseClient()
                         .grant(LEASE_SECONDS)
                         .get(PATIENCE_SECONDS, TimeUnit.SECONDS)

@@ -2,14 +2,22 @@ package io.ticketing.comparison;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
-/**
- * One cluster of a comparison, with what its work costs.
- *
- * @param nodes the processes that it started
- */
-record Side(ComparedLocks locks, List<ProcessHandle> nodes) implements AutoCloseable {
+/** One cluster of a comparison, with its load and the rounds that it has run. Used by one thread. */
+final class Side implements AutoCloseable {
+    private final ComparedLocks locks;
+    private final List<ProcessHandle> nodes;
+    private final ContendedLoad load;
+    private final List<Round> rounds = new ArrayList<>();
+
+    private Side(ComparedLocks locks, List<ProcessHandle> nodes) {
+        this.locks = locks;
+        this.nodes = nodes;
+        this.load = new ContendedLoad(locks, System::nanoTime);
+    }
+
     /** Starts a cluster. */
     @FunctionalInterface
     interface Opening {
@@ -46,15 +54,32 @@ record Side(ComparedLocks locks, List<ProcessHandle> nodes) implements AutoClose
                         .toList());
     }
 
-    Round run() throws InterruptedException {
+    String name() {
+        return locks.name();
+    }
+
+    /** The rounds so far, oldest first, without the first {@code skipped}. */
+    List<Round> roundsAfter(int skipped) {
+        return List.copyOf(rounds.subList(skipped, rounds.size()));
+    }
+
+    Speeds speeds() {
+        return new Speeds(
+                name(),
+                rounds.stream().map(round -> round.load().opsPerSecond()).toList());
+    }
+
+    Round run(Duration length) throws InterruptedException {
         List<ProcessHandle> client = List.of(ProcessHandle.current());
         double nodesBefore = microsOf(nodes);
         double clientBefore = microsOf(client);
-        ContendedLoad.Result load = ContendedLoad.run(locks);
-        return new Round(
-                load,
-                (microsOf(nodes) - nodesBefore) / ContendedLoad.OPERATIONS,
-                (microsOf(client) - clientBefore) / ContendedLoad.OPERATIONS);
+        ContendedLoad.Result result = load.run(length);
+        Round round = new Round(
+                result,
+                (microsOf(nodes) - nodesBefore) / result.operations(),
+                (microsOf(client) - clientBefore) / result.operations());
+        rounds.add(round);
+        return round;
     }
 
     private static double microsOf(List<ProcessHandle> processes) {
@@ -69,6 +94,7 @@ record Side(ComparedLocks locks, List<ProcessHandle> nodes) implements AutoClose
 
     @Override
     public void close() {
+        load.close();
         locks.close();
     }
 }

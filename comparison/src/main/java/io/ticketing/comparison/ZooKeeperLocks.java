@@ -26,14 +26,19 @@ final class ZooKeeperLocks implements ComparedLocks {
 
     private final Members members;
     private final CuratorFramework client;
-    private final List<Mutex> locks;
+    /**
+     * Each thread has mutexes of its own, as separate processes would. Threads that share one all wake at each release and ask
+     * ZooKeeper again one after the other. A long queue is then served more slowly than a short one, until all wait for one key.
+     */
+    @SuppressWarnings("ThreadLocalUsage") // The mutexes belong to this client.
+    private final ThreadLocal<List<Mutex>> mutexes;
 
     private ZooKeeperLocks(Members members, CuratorFramework client) {
         this.members = members;
         this.client = client;
-        this.locks = IntStream.range(0, ContendedLoad.KEYS)
+        this.mutexes = ThreadLocal.withInitial(() -> IntStream.range(0, ContendedLoad.KEYS)
                 .mapToObj(i -> new Mutex(client, "/bench-" + i))
-                .toList();
+                .toList());
     }
 
     /** Tells the number that ZooKeeper gave to the holder's place in the queue, which rises with each. */
@@ -113,15 +118,16 @@ final class ZooKeeperLocks implements ComparedLocks {
     @Override
     public long acquire(int key) {
         return told(() -> {
-            locks.get(key).acquire();
-            return locks.get(key).place();
+            Mutex mutex = mutexes.get().get(key);
+            mutex.acquire();
+            return mutex.place();
         });
     }
 
     @Override
     public void release(int key, long fencingToken) {
         told(() -> {
-            locks.get(key).release();
+            mutexes.get().get(key).release();
             return fencingToken;
         });
     }
