@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * A table as CSV. Source: RFC 4180. Text that a spreadsheet would take for a formula has an apostrophe before it; numbers
+ * A table as CSV. Source: RFC 4180. Text that a spreadsheet would take for a formula is {@linkplain Formulas escaped}; numbers
  * are as they are.
  */
 public final class Csv {
-    private static final String FORMULA = "=+-@\t\r";
+    private static final String QUOTED = ",;\t\"\r\n";
     private static final String END = "\r\n";
 
     private final IsoTimes zoned;
@@ -52,15 +52,13 @@ public final class Csv {
         };
     }
 
-    /** Keys and reasons are what somebody else wrote; a spreadsheet must not compute them. */
+    /** Some spreadsheets skip a tab or a carriage return at the start of a cell, and compute what follows. */
     private static String harmless(String text) {
-        boolean looksLikeFormula = !text.isEmpty() && FORMULA.indexOf(text.charAt(0)) >= 0;
-        return looksLikeFormula ? "'" + text : text;
+        return (text.startsWith("\t") || text.startsWith("\r") ? "'" : "") + Formulas.escaped(text);
     }
 
     private static String field(String text) {
-        boolean needsQuotes = text.chars().anyMatch(c -> c == ',' || c == '"' || c == '\r' || c == '\n')
-                || !text.equals(text.strip());
+        boolean needsQuotes = text.chars().anyMatch(c -> QUOTED.indexOf(c) >= 0) || !text.equals(text.strip());
         return needsQuotes ? "\"" + text.replace("\"", "\"\"") + "\"" : text;
     }
 }

@@ -2,6 +2,7 @@ package io.ticketing.app.export;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.protocol.Key;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.time.ZoneId;
@@ -58,9 +59,25 @@ class SheetsTest {
     @ParameterizedTest
     @ValueSource(strings = {"=1+1", "+1", "-1", "@SUM(A1)", "\tx", "\rx"})
     void noSpreadsheetComputesAText(String text) throws IOException {
-        String quoted = text.isBlank() || text.startsWith("\r") ? "\"'" + text + "\"" : "'" + text;
+        String quoted = text.startsWith("\t") || text.startsWith("\r") ? "\"'" + text + "\"" : "'" + text;
         assertThat(csv("UTC", new Cell.Text(text))).contains("\n" + quoted + ",2\r\n");
         assertThat(csv("UTC", new Cell.Texts(List.of(text, "b")))).contains("'" + text + " b");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"x;=1+1;", "x\t+1", "x,-1", "x\n@A1", "x\r=1", "x;\"=1\"", "x; =1", " =1", ";=1;=2,=3"})
+    void noCellIsAFormulaWhereverASpreadsheetSplits(String text) throws IOException {
+        String written = csv("UTC", new Cell.Text(text), new Cell.OfKey(Key.of(text.replaceAll("[ \r\n]", ";"))));
+
+        assertThat(written.split("[,;\t\r\n]"))
+                .noneMatch(cell -> cell.replace("\"", "").strip().matches("[=+@-].*"));
+        assertThat(written.replace("'", "").replace("\"\"", "\"")).contains(text);
+    }
+
+    @Test
+    void aTextWithASemicolonStaysOneCellAndChangesOnlyBeforeAFormula() throws IOException {
+        assertThat(field(new Cell.Text("x;=1+1;"))).isEqualTo("\"x;'=1+1;\"");
+        assertThat(field(new Cell.Text("a=1;b-2, @desk; +49 30"))).isEqualTo("\"a=1;b-2, @desk; +49 30\"");
     }
 
     @Test

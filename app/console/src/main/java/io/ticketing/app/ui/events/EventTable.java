@@ -2,6 +2,7 @@ package io.ticketing.app.ui.events;
 
 import io.ticketing.app.archive.EventLine;
 import io.ticketing.app.archive.EventWords;
+import io.ticketing.app.export.Formulas;
 import io.ticketing.app.table.EventColumns;
 import io.ticketing.app.ui.kit.Clipboards;
 import io.ticketing.app.ui.kit.LiveTable;
@@ -35,7 +36,7 @@ final class EventTable extends LiveTable<EventLine> {
 
     void copySelected() {
         Clipboards.copy(getSelectionModel().getSelectedItems().stream()
-                .map(line -> words.line(line, names()))
+                .map(line -> Formulas.escaped(words.line(line, names())))
                 .collect(Collectors.joining("\n")));
     }
 }

@@ -13,6 +13,7 @@ import javafx.scene.control.ComboBox;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TableView;
 import javafx.scene.control.TextInputControl;
+import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
@@ -87,6 +88,25 @@ class EventsUiTest {
         Screenshots.take("history-disk-light-1240", console.window);
         Bounds kept = onScreen(robot.lookup("#events-kept-disk").query());
         assertThat(kept.getMaxY()).isLessThanOrEqualTo(onScreen(console.window).getMaxY());
+    }
+
+    @Test
+    void noSpreadsheetComputesAKeyInACopiedEvent(FxRobot robot) throws Exception {
+        console.connectAndAwaitKeys();
+        robot.clickOn("#rail-events");
+        console.network.script(granted(1, "=1;=2", 1));
+        await().until(() -> rows(robot, ".event-search .events-table") == 1);
+        TableView<?> table = robot.lookup(".event-search .events-table").query();
+        robot.interact(() -> {
+            table.requestFocus();
+            table.getSelectionModel().selectFirst();
+        });
+
+        robot.push(KeyCode.CONTROL, KeyCode.C);
+
+        await().untilAsserted(() -> assertThat(
+                        UiRobot.onFx(() -> Clipboard.getSystemClipboard().getString()))
+                .contains("\t'=1;'=2\t"));
     }
 
     private static Bounds onScreen(Node node) {
