@@ -13,15 +13,21 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
- * A link that opens a server in the console: {@code ticketing://HOST:PORT,...?observer=HOST:PORT,...&name=TEXT&tls=system&readonly=yes&key=KEY&at=INSTANT}, or
+ * A link that opens a server in the console:
+ * {@code ticketing://HOST:PORT?nodes=HOST:PORT,...&observer=HOST:PORT,...&name=TEXT&tls=system&readonly=yes&key=KEY&at=INSTANT}, or
  * {@code ticketing://NAME} for a saved profile. A link comes from anywhere, so it carries no secret, and cannot have anybody
  * trusted or a safeguard taken away.
+ *
+ * <p>A URL has room for one host, so a cluster's other nodes stand in {@code nodes}. Links that list all nodes before the question
+ * mark are not valid URLs, but are read too.
  *
  * @param address client addresses, or the name of a profile
  * @param observer empty for the convention
@@ -42,8 +48,10 @@ public record ProfileLink(
     /** What such a link begins with. */
     public static final String SCHEME = "ticketing://";
 
-    private static final Set<String> KNOWN = Set.of("observer", "name", "tls", "readonly", "key", "at");
+    private static final Set<String> KNOWN = Set.of("nodes", "observer", "name", "tls", "readonly", "key", "at");
     private static final int MAX_LENGTH = 2_000;
+    /** What all readers of URLs accept as a host. They disagree about IPv6 zones and about letters outside ASCII. */
+    private static final Pattern AUTHORITY = Pattern.compile("(?:[\\w.-]+|\\[[\\p{XDigit}:.]+]):\\d+");
 
     /** What became of reading one. */
     public sealed interface Parsed {
@@ -59,11 +67,22 @@ public record ProfileLink(
         boolean isUsual = target.endpoints().stream()
                 .allMatch(node -> node.observer().host().equals(node.client().host())
                         && node.observer().port() == node.client().port() + HostPort.OBSERVER_PORT_OFFSET);
-        return SCHEME + encoded(target.clientText().replace(" ", "")) + "?"
+        return SCHEME + addresses(target)
                 + (isUsual ? "" : "observer=" + encoded(target.observerText().replace(" ", "")) + "&")
                 + (target.tls() instanceof ClientTls.Off ? "" : "tls=system&")
                 + key.map(named -> "key=" + encoded(named.text()) + "&").orElse("")
                 + "at=" + at.truncatedTo(ChronoUnit.MILLIS);
+    }
+
+    /** The first node as the host of the URL and the others as a parameter, up to where the next parameter can follow. */
+    private static String addresses(Target target) {
+        List<String> nodes = target.endpoints().stream()
+                .map(node -> node.client().toString())
+                .toList();
+        int inAuthority = AUTHORITY.matcher(nodes.getFirst()).matches() ? 1 : 0;
+        String others = String.join(",", nodes.subList(inAuthority, nodes.size()));
+        return (inAuthority == 1 ? nodes.getFirst() : "/") + "?"
+                + (others.isEmpty() ? "" : "nodes=" + encoded(others) + "&");
     }
 
     private static String encoded(String text) {
@@ -116,7 +135,9 @@ public record ProfileLink(
         return found;
     }
 
-    private static Parsed link(String address, Map<String, String> parameters) {
+    private static Parsed link(String authority, Map<String, String> parameters) {
+        String nodes = parameters.getOrDefault("nodes", "");
+        String address = authority.isEmpty() || nodes.isEmpty() ? authority + nodes : authority + "," + nodes;
         if (address.isBlank() || address.contains("@")) {
             return new Parsed.Bad(AppProblem.of("link.secrets"));
         }
