@@ -30,6 +30,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -198,14 +199,19 @@ final class ReplayCommand extends BaseCommand {
     }
 
     private long instant(Recording recording, String time) {
-        long nanos =
-                time.strip().startsWith("+") ? offset(recording, time) : recording.nanos(wallMillis(recording, time));
-        if (nanos < recording.startNanos() || nanos > recording.endNanos()) {
+        long[] inside = readings(recording, time)
+                .filter(nanos -> nanos >= recording.startNanos() && nanos <= recording.endNanos())
+                .toArray();
+        if (inside.length == 0) {
             throw wrong("--at " + time + " lies outside of the recording, which goes from "
                     + Instant.ofEpochMilli(recording.startWallMillis()) + " to "
                     + Instant.ofEpochMilli(recording.wallMillis(recording.endNanos())) + ".");
         }
-        return nanos;
+        if (inside.length > 1) {
+            warn("--at " + time + " occurs twice in the recording, because the clocks went back. This is the first;"
+                    + " for the second, use --at " + Instant.ofEpochMilli(recording.wallMillis(inside[1])) + ".");
+        }
+        return inside[0];
     }
 
     private long offset(Recording recording, String time) {
@@ -215,11 +221,18 @@ final class ReplayCommand extends BaseCommand {
                         .toNanos();
     }
 
-    private long wallMillis(Recording recording, String time) {
-        return new TimeText(ZoneId.systemDefault(), recording.wallMillis(recording.endNanos()))
-                .read(time)
-                .orElseThrow(
-                        () -> wrong("--at " + time + " is no time, such as 19:25:48, 2026-03-02 12:03, +90s or -5m."));
+    /** The instants that the text can mean, by the recording's clock and earliest first. */
+    private LongStream readings(Recording recording, String time) {
+        if (time.strip().startsWith("+")) {
+            return LongStream.of(offset(recording, time));
+        }
+        long[] wallMillis = new TimeText(ZoneId.systemDefault(), recording.wallMillis(recording.endNanos()))
+                .readings(time)
+                .toArray();
+        if (wallMillis.length == 0) {
+            throw wrong("--at " + time + " is no time, such as 19:25:48, 2026-03-02 12:03, +90s or -5m.");
+        }
+        return LongStream.of(wallMillis).map(recording::nanos);
     }
 
     private void warnOfUnseen(Path recording) {

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.TimeZone;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -134,6 +135,38 @@ class ReplayCommandTest {
     void aCountBelowZeroIsAWrongArgument() {
         assertThat(replay("full.rec --at +5 --first -1")).isEqualTo(ExitCode.USAGE.number());
         assertThat(err.toString()).contains("--first is a count, or 0 for all, not -1.");
+    }
+
+    /** Berlin's clocks go back at 01:00 UTC. The key is named after the minute in which it is held. */
+    @ParameterizedTest
+    @CsvSource({
+        "20, 40, minute-30, ''",
+        "80, 100, minute-90, ''",
+        "20, 100, minute-30, 'for the second, use --at 2026-10-25T01:30:10Z.'"
+    })
+    void aTimeInTheRepeatedHourIsOfTheRoundThatWasRecorded(int fromMinute, int toMinute, String key, String warning)
+            throws IOException {
+        Instant midnight = Instant.parse("2026-10-25T00:00:00Z");
+        long[] now = {fromMinute * 60 * SECOND};
+        try (Recorder recorder = Recorder.create(
+                folder.resolve("night.rec"), 1_000_000, () -> now[0], () -> midnight.plusNanos(now[0]))) {
+            for (int minute = fromMinute; minute <= toMinute; minute++) {
+                now[0] = minute * 60 * SECOND;
+                ObservedKey held = Observed.held("minute-" + minute, minute, now[0] + 60 * SECOND);
+                recorder.accept(HostPort.DEFAULT, new ObserverSignal.Snapshot(List.of(held), 1, now[0]));
+            }
+        }
+        TimeZone before = TimeZone.getDefault();
+        TimeZone.setDefault(TimeZone.getTimeZone("Europe/Berlin"));
+        try {
+            assertThat(replay("night.rec --at 2026-10-25T02:30:10")).isZero();
+        } finally {
+            TimeZone.setDefault(before);
+        }
+
+        assertThat(out.toString()).contains(key);
+        assertThat(err.toString()).contains(warning);
+        assertThat(err.toString().contains("occurs twice")).isEqualTo(!warning.isEmpty());
     }
 
     private int replay(String line) {

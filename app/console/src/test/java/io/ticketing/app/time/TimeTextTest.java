@@ -75,4 +75,26 @@ class TimeTextTest {
         assertThat(atTenPastTwoAgain.read("02:50"))
                 .hasValue(Instant.parse("2026-10-25T00:50:00Z").toEpochMilli());
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2026-10-25T00:10:00Z, 2026-10-25T00:30:00Z",
+        "2026-10-25T01:29:59Z, 2026-10-25T00:30:00Z",
+        "2026-10-25T01:30:00Z, 2026-10-25T01:30:00Z",
+        "2026-12-24T20:00:00Z, 2026-10-25T01:30:00Z"
+    })
+    void aDayWithATimeInTheRepeatedHourIsOfTheLatestRoundThatHasCome(Instant now, Instant meant) {
+        assertThat(new TimeText(ZoneId.of("Europe/Berlin"), now.toEpochMilli()).read("25.10.2026 02:30"))
+                .hasValue(meant.toEpochMilli());
+    }
+
+    @Test
+    void onlyARepeatedTimeWithoutAZoneHasTwoReadings() {
+        long first = Instant.parse("2026-10-25T00:30:00Z").toEpochMilli();
+
+        assertThat(times.readings("Oct 25, 02:30")).containsExactly(first, first + 3_600_000);
+        assertThat(times.readings("2026-10-25 02:30+02:00")).containsExactly(first);
+        assertThat(times.readings("2026-10-25 03:00")).hasSize(1);
+        assertThat(times.readings("2026-03-29 02:30")).hasSize(1);
+    }
 }

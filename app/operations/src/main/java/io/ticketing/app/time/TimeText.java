@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,35 +42,51 @@ public record TimeText(ZoneId zone, long nowMillis) {
     /** Not 02/03/2026, which is in February for some and in March for others. */
     private static final List<String> DAYS = List.of("uuuu-M-d", "uuuu/M/d", "d.M.uuuu", "d.M.uu", "d.M.");
 
-    /** In milliseconds since 1970; empty for what is no time. */
+    /**
+     * The moment that the text means, in milliseconds since 1970; empty for what is no time. Of two {@linkplain #readings readings}
+     * it is the later one, unless that one is yet to come.
+     */
     public OptionalLong read(String text) {
+        return readings(text).reduce((first, second) -> second <= nowMillis ? second : first);
+    }
+
+    /**
+     * All moments that the text can mean, earliest first, in milliseconds since 1970. There are two for a day with a time in the hour
+     * that the clock repeats in autumn, unless the text names a zone. There is none for what is no time.
+     */
+    public LongStream readings(String text) {
         String typed = TypedText.plain(text);
         if (typed.isEmpty()) {
-            return OptionalLong.empty();
+            return LongStream.empty();
         }
         if (typed.startsWith("-")) {
-            return DurationText.read(typed.substring(1)).stream()
-                    .mapToLong(ago -> nowMillis - ago.toMillis())
-                    .findFirst();
+            return DurationText.read(typed.substring(1)).stream().mapToLong(ago -> nowMillis - ago.toMillis());
         }
         try {
-            return OptionalLong.of(at(typed).toInstant().toEpochMilli());
+            return LongStream.of(at(typed)
+                    .mapToLong(moment -> moment.toInstant().toEpochMilli())
+                    .distinct()
+                    .toArray());
         } catch (DateTimeException | ArithmeticException _) {
-            return OptionalLong.empty();
+            return LongStream.empty();
         }
     }
 
-    private ZonedDateTime at(String typed) {
+    private Stream<ZonedDateTime> at(String typed) {
         Matcher parts = DAY_AND_TIME.matcher(typed);
         if (!parts.matches()) {
-            return day(typed).atStartOfDay(zone);
+            return Stream.of(day(typed).atStartOfDay(zone));
         }
         String named = parts.group("zone");
         ZoneId where = named == null ? zone : ZoneId.of(named.toUpperCase(Locale.ROOT));
         LocalTime time = LocalTime.parse("00" + parts.group("rest").replace(',', '.'))
                 .withHour(hour(Integer.parseInt(parts.group("hour")), parts.group("half")));
         String day = parts.group("day");
-        return day == null ? latest(time, where) : ZonedDateTime.of(day(day), time, where);
+        if (day == null) {
+            return Stream.of(latest(time, where));
+        }
+        ZonedDateTime first = ZonedDateTime.of(day(day), time, where);
+        return Stream.of(first, first.withLaterOffsetAtOverlap());
     }
 
     private static int hour(int typed, @Nullable String half) {

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.LongStream;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
@@ -112,7 +113,7 @@ final class EventFilterForm {
         return switch (field) {
             case TEXT, KEY, NODE -> Optional.empty();
             case OWNER, TOKEN -> number(field).isPresent() ? Optional.empty() : Optional.of(Mistake.NO_NUMBER);
-            case FROM, UNTIL -> time(field).isPresent() ? Optional.empty() : Optional.of(Mistake.NO_TIME);
+            case FROM, UNTIL -> times(field).findAny().isPresent() ? Optional.empty() : Optional.of(Mistake.NO_TIME);
         };
     }
 
@@ -129,8 +130,8 @@ final class EventFilterForm {
                 Optional.ofNullable(outcome.get()),
                 EventFilter.whole(text(Field.NODE)),
                 new EventFilter.Times(
-                        time(Field.FROM).orElse(Long.MIN_VALUE),
-                        time(Field.UNTIL).orElse(Long.MAX_VALUE)),
+                        times(Field.FROM).min().orElse(Long.MIN_VALUE),
+                        times(Field.UNTIL).max().orElse(Long.MAX_VALUE)),
                 names));
     }
 
@@ -142,7 +143,8 @@ final class EventFilterForm {
         return UnsignedText.read(text(field));
     }
 
-    private OptionalLong time(Field field) {
-        return new TimeText(zone, wall.millis()).read(text(field));
+    /** A time in the hour that repeats in autumn has two readings. The filter takes the one that hides less. */
+    private LongStream times(Field field) {
+        return new TimeText(zone, wall.millis()).readings(text(field));
     }
 }

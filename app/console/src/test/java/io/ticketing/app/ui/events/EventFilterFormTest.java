@@ -114,4 +114,15 @@ class EventFilterFormTest {
     void whatIsNoTimeIsNone(String typed) {
         assertThat(new TimeText(BERLIN, NOW.toEpochMilli()).read(typed)).isEmpty();
     }
+
+    @Test
+    void aRangeInTheRepeatedHourHidesNeitherOfItsRounds() {
+        form.typed(Field.FROM).set("2025-10-26 02:10");
+        form.typed(Field.UNTIL).set("2025-10-26 02:20");
+
+        assertThat(form.filterProperty().get().times())
+                .isEqualTo(new EventFilter.Times(
+                        Instant.parse("2025-10-26T00:10:00Z").toEpochMilli(),
+                        Instant.parse("2025-10-26T01:20:00Z").toEpochMilli()));
+    }
 }
