@@ -17,6 +17,40 @@ tests:
           - exp_labels: {job: ticketing, severity: critical}
             exp_annotations: {summary: 'No server of ticketing answers Prometheus. Ask them with "ticketing doctor".'}
 
+  - name: a service whose targets all vanish is missed, although other services remain
+    interval: 1m
+    input_series:
+      - {series: 'up{job="ticketing", instance="a"}', values: 1 1 stale}
+      - {series: 'up{job="ticketing", instance="b"}', values: 1 0 stale}
+      - {series: 'up{job="ticketing-replaced", instance="a"}', values: 1 1 stale}
+      - {series: 'up{job="ticketing-replaced", instance="b"}', values: _ _ _ 1x9}
+      - {series: 'up{job="ticketing-down", instance="a"}', values: 0x12}
+      - {series: 'up{job="other", instance="a"}', values: 1 1 stale}
+    alert_rule_test:
+      - {alertname: TicketingTargetsMissing, eval_time: 3m, exp_alerts: []}
+      - alertname: TicketingTargetsMissing
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {job: ticketing, severity: critical}
+            exp_annotations: {summary: 'Prometheus knows no server of ticketing. Check the servers and their service discovery.'}
+
+  - name: the only service is missed once by its name, and after a day without it
+    interval: 1m
+    input_series:
+      - {series: 'up{job="ticketing", instance="a"}', values: 1 1 stale}
+    alert_rule_test:
+      - {alertname: TicketingTargetsMissing, eval_time: 1m, exp_alerts: []}
+      - alertname: TicketingTargetsMissing
+        eval_time: 23h
+        exp_alerts:
+          - exp_labels: {job: ticketing, severity: critical}
+            exp_annotations: {summary: 'Prometheus knows no server of ticketing. Check the servers and their service discovery.'}
+      - alertname: TicketingTargetsMissing
+        eval_time: 25h
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations: {summary: 'Prometheus knows no server of Ticketing. Check the servers and their service discovery.'}
+
   - name: a cluster without a leader is reported, an election is not
     interval: 1m
     input_series:

@@ -12,6 +12,17 @@ groups:
         annotations:
           summary: 'No server of {{ $labels.job }} answers Prometheus. Ask them with "ticketing doctor".'
 
+      # Service discovery drops a server that is gone, and with it the "up" that TicketingDown needs. A job is missed by name
+      # for a day. If there is no job at all, the alert stands without a name.
+      - alert: TicketingTargetsMissing
+        expr: |
+          (group by (job) (last_over_time(up{job=~"ticketing.*"}[1d])) unless on (job) up{job=~"ticketing.*"})
+          or on () absent(up{job=~"ticketing.*"})
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: 'Prometheus knows no server of {{ or $labels.job "Ticketing" }}. Check the servers and their service discovery.'
+
       - alert: TicketingNoLeader
         expr: max by (job) (ticketing_cluster_role{role="leader"}) == 0
         for: 30s

@@ -13,6 +13,7 @@ import io.ticketing.server.loop.FrontEndFigures;
 import io.ticketing.server.loop.LockWatcher;
 import io.ticketing.server.observer.FiguresSource;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /** The metrics of locks and clients: how often requests ended how, and how long that took. Used on the loop only. */
 final class LockMetrics implements LockWatcher {
@@ -29,10 +30,8 @@ final class LockMetrics implements LockWatcher {
     private long expiries;
     private final Buckets answering =
             new Buckets(1, 10, 100, 500, 1_000, 2_500, 5_000, 10_000, 25_000, 50_000, 100_000, 250_000, 1_000_000);
-    private final Buckets waiting =
-            new Buckets(1_000, 10_000, 100_000, 500_000, 1_000_000, 5_000_000, 30_000_000, 120_000_000, 600_000_000);
-    private final Buckets holding =
-            new Buckets(1_000, 10_000, 100_000, 500_000, 1_000_000, 5_000_000, 30_000_000, 120_000_000, 600_000_000);
+    private final Buckets waiting = LockDurations.buckets();
+    private final Buckets holding = LockDurations.buckets();
 
     /** Why somebody got a key. */
     enum GrantCause {
@@ -93,7 +92,8 @@ final class LockMetrics implements LockWatcher {
     private void timedOut(Effect.TimedOut timedOut, long atNanos) {
         if (timedOut.row() == MatrixRow.A4) {
             refusals.add(MatrixRow.A4, 1);
-            waiting.add(timedOut.waitedNanos());
+            // Clients ask for whole seconds. The timer's slight delay would put each time-out into the next bucket.
+            waiting.add(TimeUnit.SECONDS.toNanos(TimeUnit.NANOSECONDS.toSeconds(timedOut.waitedNanos())));
         } else {
             refused(timedOut, atNanos);
         }

@@ -122,6 +122,19 @@ class MetricsPortTest {
     }
 
     @Test
+    void aWaitThatTimesOutCountsInTheBucketOfItsLimit() throws Exception {
+        try (NettyTicketingClient client = client()) {
+            client.acquire(acquire("key", 0, 1)).join();
+            client.acquire(acquire("key", 1, 2)).join();
+        }
+        awaitMetric("ticketing_wait_seconds_count 1");
+        String body = get("/metrics").body();
+        String waited = body.replaceFirst("(?s).*\nticketing_wait_seconds_sum (\\S+).*", "$1");
+
+        assertThat(body.lines()).contains("ticketing_wait_seconds_bucket{le=\"" + waited + "\"} 1");
+    }
+
+    @Test
     void theFormatIsThePlainOneUnlessTheOtherIsAskedFor() throws Exception {
         HttpResponse<String> plain = get("/metrics");
         assertThat(plain.headers().firstValue("content-type"))
