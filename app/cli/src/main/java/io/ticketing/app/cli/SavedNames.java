@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 final class SavedNames {
     private SavedNames() {}
 
-    /** None where they cannot be read, which stops no command; {@code warn} is told what is wrong with their file. */
+    /** Returns the names that can be read. A faulty file stops no command; {@code warn} is told what is wrong with it. */
     static Names of(Target target, Consumer<String> warn) {
         return SettingsFile.standard()
                 .flatMap(settings -> fileOf(target, settings))
@@ -34,7 +34,9 @@ final class SavedNames {
 
     private static Names read(String file, Consumer<String> warn) {
         try {
-            return new NameTable(new NamesFile(PathText.readPasted(file)).read().rows());
+            NamesFile.Content content = new NamesFile(PathText.readPasted(file)).read();
+            content.warnings().forEach(warning -> warn.accept(file + ": " + warning));
+            return new NameTable(content.rows());
         } catch (InvalidValue | InvalidPathException wrong) {
             warn.accept("Names are left out. " + file + ": " + wrong.getMessage());
             return NameTable.EMPTY;

@@ -64,6 +64,21 @@ class NamedCommandsTest extends ShellWithServer {
     }
 
     @Test
+    void aBadRowAndAnUnknownHeadingAreWarnedOfAndTheOtherRowsNameTheKeys() throws Exception {
+        Files.writeString(
+                folder.resolve("names.csv"),
+                "Lock prefix;Service;Contacts;Floor\nno key;shop\nbill:,pay:;billing;#desk or Ida;3\n");
+
+        assertThat(shell.run("ticketing keys --json" + there + " 2>warnings; echo exit $?"))
+                .contains("\"keyService\":\"billing\"", "\"keyContact\":\"#desk or Ida\"", "exit 0")
+                .doesNotContain("warning");
+        assertThat(shell.run("cat warnings").lines())
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("warning", "names.csv: Line 1: The heading \"Floor\""),
+                        line -> assertThat(line).contains("warning", "names.csv: Line 2: No key begins"));
+    }
+
+    @Test
     void aFileWithAMistakeIsSaidAndTheKeysArePrintedWithoutNames() throws Exception {
         Files.writeString(folder.resolve("names.csv"), "addresses,service\nnowhere,shop\n");
 

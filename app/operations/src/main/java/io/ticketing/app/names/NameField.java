@@ -3,33 +3,62 @@ package io.ticketing.app.names;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The columns of a table of names, with the headings that people give them. */
 public enum NameField {
-    PREFIX("(key|schlüssel)?(prefix|präfix)(es)?|keys?|schlüssel", NameRow::prefix),
-    ADDRESSES("(client|ip)?(add?ress(es?|en)?)(range)?|ips?|(ip)?range|cidr|network|subnet", NameRow::addresses),
-    SERVICE("service(name)?|dienst", row -> row.service().name()),
-    TEAM("team", row -> row.service().team()),
-    CONTACT("contact|kontakt", row -> row.service().contact()),
-    RUNBOOK("runbook(link|url)?", row -> row.service().runbook());
+    PREFIX(
+            "(key|schlüssel)?(prefix|präfix)(es)?|keys?|schlüssel",
+            "(lock|sperr)?(key|schlüssel)?(name)?(prefix|präfix|praefix)(es?)?|lock(key|name)s?|keypatterns?",
+            NameRow::prefix),
+    ADDRESSES(
+            "(client|ip)?(add?ress(es?|en)?)(range)?|ips?|(ip)?range|cidr|network|subnet",
+            "(client|source)?(ip)?(add?ress(es?|en)?|ips?|cidrs?|networks?|subnets?|(sub)?netze?)(ranges?|bereiche?)?",
+            NameRow::addresses),
+    SERVICE("service(name)?|dienst", "services|dienst(e|name)|application(name)?|anwendung", row -> row.service()
+            .name()),
+    TEAM("team", "teams|teamname|(owner|owning|responsible)team", row -> row.service()
+            .team()),
+    CONTACT(
+            "contact|kontakt",
+            "contact(s|person|details|info)|kontakt(e|person)|oncall(contact)?|ansprechpartner(in)?",
+            row -> row.service().contact()),
+    RUNBOOK("runbook(link|url)?", "(run|play)books?(links?|urls?)?", row -> row.service()
+            .runbook());
 
-    private final String headings;
+    private static final Pattern NO_LETTER = Pattern.compile("\\P{L}");
+    private static final Pattern REMARK = Pattern.compile("\\([^()]*\\)");
+
+    private final Pattern headings;
+    private final Pattern synonyms;
 
     @SuppressWarnings("ImmutableEnumChecker") // Getters have no state.
     private final Function<NameRow, String> value;
 
-    NameField(String headings, Function<NameRow, String> value) {
-        this.headings = headings;
+    NameField(String headings, String synonyms, Function<NameRow, String> value) {
+        this.headings = Pattern.compile(headings);
+        this.synonyms = Pattern.compile(headings + "|" + synonyms);
         this.value = value;
     }
 
-    /** Only the letters of a heading count, in any case. */
+    /** Only the letters of a heading count, in any case, and a remark in parentheses may follow them. */
     static Optional<NameField> headed(String heading) {
-        String letters = heading.toLowerCase(Locale.ROOT).replaceAll("\\P{L}", "");
+        String whole = letters(heading);
+        String withoutRemark = letters(REMARK.matcher(heading).replaceAll(""));
         return Stream.of(values())
-                .filter(field -> letters.matches(field.headings))
+                .filter(field -> field.headings.matcher(whole).matches()
+                        || field.synonyms.matcher(withoutRemark).matches())
                 .findFirst();
+    }
+
+    /** In a table with both "Service" and "Application", the first is the main heading and the second only a synonym. */
+    boolean hasMainHeading(String heading) {
+        return headings.matcher(letters(heading)).matches();
+    }
+
+    private static String letters(String heading) {
+        return NO_LETTER.matcher(heading.toLowerCase(Locale.ROOT)).replaceAll("");
     }
 
     /** The heading that is written. */
@@ -40,5 +69,10 @@ public enum NameField {
     /** What a row has in this column. */
     public String of(NameRow row) {
         return value.apply(row);
+    }
+
+    /** The text for a file or an input field from which {@link NameRow#read} gets the same value again. */
+    public String written(NameRow row) {
+        return this == PREFIX ? PrefixText.escape(of(row)) : of(row);
     }
 }

@@ -3,41 +3,94 @@ package io.ticketing.app.names;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.problem.InvalidValue;
 import io.ticketing.problem.Problem;
-import java.util.EnumMap;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 
-/** What a file of names holds, gathered entry by entry whatever its format. A mistake is an {@link InvalidValue} with its line. */
+/** Gathers the rows of a file and the warnings about it, entry by entry and whatever its format. Lines count from 1. */
 final class NamesReading {
     private static final int MAX_ROWS = 10_000;
+    private static final int MAX_WARNINGS = 20;
+    private static final int MAX_REASONS_OF_REFUSAL = 3;
+
+    private record Warning(int line, Problem problem) {}
 
     private final Set<NameRow> rows = new LinkedHashSet<>();
-    private final Set<String> ignored = new LinkedHashSet<>();
+    private final Conflicts conflicts = new Conflicts();
+    private final Set<String> unusedHeadings = new HashSet<>();
+    private final List<Warning> firstWarnings = new ArrayList<>();
+    private int warningCount;
     private boolean isRewritable = true;
+    private boolean hasLeftOut;
 
-    /** Takes the values of one entry, each under the heading of the same index. */
-    void add(int line, List<String> headings, List<String> values) {
-        Map<NameField, String> fields = new EnumMap<>(NameField.class);
-        for (int i = 0; i < Math.min(headings.size(), values.size()); i++) {
-            Optional<NameField> field = NameField.headed(headings.get(i));
-            if (field.isPresent() && fields.put(field.get(), values.get(i)) != null) {
-                throw mistake(line, AppProblem.of("names.twice", headings.get(i)));
-            }
-            if (field.isEmpty() && !values.get(i).isBlank()) {
-                ignored.add(NameRow.oneLine(headings.get(i)));
-                forbidRewriting();
+    /**
+     * Reads one entry, and returns whether it gave any rows.
+     *
+     * @param line where the entry begins
+     * @param lineOf where each of its fields stands
+     * @throws InvalidValue if the table has too many rows
+     */
+    boolean add(int line, Map<NameField, String> fields, ToIntFunction<NameField> lineOf) {
+        NameEntry entry;
+        try {
+            entry = new NameEntry(fields);
+        } catch (InvalidValue wrong) {
+            leaveOutEntry(line, wrong.problem());
+            return false;
+        }
+        for (NameEntry.Remark remark : entry.remarks()) {
+            if (remark.isLeftOut()) {
+                leaveOut(lineOf.applyAsInt(remark.field()), AppProblem.of("names.without.value", remark.problem()));
+            } else {
+                warn(lineOf.applyAsInt(remark.field()), remark.problem());
             }
         }
-        try {
-            rows.addAll(NameRow.read(fields));
-        } catch (InvalidValue wrong) {
-            throw mistake(line, wrong.problem());
+        for (NameRow row : entry.rows()) {
+            if (rows.add(row)) {
+                conflicts.add(row).forEach(conflict -> warn(line, AppProblem.of("names.first", conflict)));
+            }
         }
         if (rows.size() > MAX_ROWS) {
             throw mistake(line, AppProblem.of("names.many", MAX_ROWS));
+        }
+        return !entry.rows().isEmpty();
+    }
+
+    /** The values under this heading are not read. Each heading gets one warning, however many entries have it. */
+    void skipHeading(int line, String written) {
+        forbidRewriting();
+        String heading = CellText.clean(written);
+        if (!Headings.isForNotes(heading) && unusedHeadings.add(heading)) {
+            warn(
+                    line,
+                    NameField.headed(heading).isPresent()
+                            ? AppProblem.of("names.heading.second", heading)
+                            : AppProblem.of("names.heading.unknown", heading));
+        }
+    }
+
+    void leaveOutEntry(int line, Problem why) {
+        leaveOut(line, AppProblem.of("names.without.entry", why));
+    }
+
+    /** Warns of something that is missing from the rows, and that rewriting the file would therefore delete. */
+    void leaveOut(int line, Problem problem) {
+        hasLeftOut = true;
+        forbidRewriting();
+        warn(line, problem);
+    }
+
+    void warn(int line, Problem problem) {
+        warningCount++;
+        firstWarnings.add(new Warning(line, problem));
+        firstWarnings.sort(Comparator.comparingInt(Warning::line));
+        if (firstWarnings.size() > MAX_WARNINGS) {
+            firstWarnings.removeLast();
         }
     }
 
@@ -50,7 +103,19 @@ final class NamesReading {
         return new InvalidValue(AppProblem.of("names.line", line, problem));
     }
 
+    /** @throws InvalidValue if the file has entries and none of them could be read */
     NamesFile.Content content() {
-        return new NamesFile.Content(List.copyOf(rows), List.copyOf(ignored), isRewritable);
+        List<Problem> warnings = new ArrayList<>();
+        firstWarnings.forEach(warning -> warnings.add(AppProblem.of("names.line", warning.line(), warning.problem())));
+        if (rows.isEmpty() && hasLeftOut) {
+            throw new InvalidValue(warnings.stream()
+                    .limit(MAX_REASONS_OF_REFUSAL)
+                    .reduce((first, next) -> AppProblem.of("names.both", first, next))
+                    .orElseThrow());
+        }
+        if (warningCount > MAX_WARNINGS) {
+            warnings.add(AppProblem.of("names.more", warningCount - MAX_WARNINGS));
+        }
+        return new NamesFile.Content(List.copyOf(rows), List.copyOf(warnings), isRewritable);
     }
 }

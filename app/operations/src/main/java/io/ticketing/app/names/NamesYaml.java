@@ -1,95 +1,171 @@
 package io.ticketing.app.names;
 
 import io.ticketing.app.words.AppProblem;
+import io.ticketing.problem.InvalidValue;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.Optional;
+import java.util.Set;
+import java.util.StringJoiner;
 import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.api.Dump;
 import org.snakeyaml.engine.v2.api.DumpSettings;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.common.FlowStyle;
-import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
-/** Names as a YAML list, alone or under one heading. Every value is the text that stands there: 007 is no number. */
+/**
+ * Names as YAML: a list of entries, lists under headings, or entries under the names of their services. Every value is the text
+ * that stands there, so 007 is no number.
+ */
 final class NamesYaml {
-    /** A # after a blank, outside of quotes. */
-    private static final Pattern COMMENT = Pattern.compile("(?m)^(?:'[^'\\n]*'|\"[^\"\\n]*\"|[^#\\n]|(?<=\\S)#)*+#");
-    /** YAML would take the chat channel in "contact: #billing" for a comment, and stumble over @anna or a colon at the end. */
-    private static final Pattern NEEDS_QUOTES =
-            Pattern.compile("(?m)^([ -]*\\w[\\w -]*: +)([#@]\\w[^\\s']*|\\w[^\\s']*:)(?= *$| +#)");
+    private static final int MAX_DEPTH = 8;
 
-    private NamesYaml() {}
+    private final NamesReading reading;
+    private final YamlDocument document;
 
-    static NamesFile.Content read(String written) {
-        String text = NEEDS_QUOTES
-                .matcher(written.replaceAll("\\p{Zs}", " ").replace("\t", "  "))
-                .replaceAll("$1'$2'");
-        NamesReading reading = new NamesReading();
-        if (COMMENT.matcher(text).find()) {
+    /** An alias may lead to a node again, even from within that node. */
+    private final Set<Node> visited = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    private NamesYaml(NamesReading reading, YamlDocument document) {
+        this.reading = reading;
+        this.document = document;
+    }
+
+    static void read(String text, NamesReading reading) {
+        YamlDocument.parse(text, reading, document -> new NamesYaml(reading, document).visit(document.root(), "", 0));
+    }
+
+    /** @param heading the key that the node stands under, or empty */
+    private void visit(Node node, String heading, int depth) {
+        if (!visited.add(node) || isEmpty(node)) {
+            return;
+        }
+        if (node instanceof SequenceNode list && depth < MAX_DEPTH) {
+            list.getValue().forEach(item -> visit(item, "", depth + 1));
+        } else if (node instanceof MappingNode mapping && isEntry(mapping, depth)) {
+            addEntry(mapping, heading);
+        } else if (node instanceof MappingNode sections && depth < MAX_DEPTH) {
+            visitSections(sections, depth);
+        } else {
+            reading.leaveOutEntry(document.lineOf(node), AppProblem.of("names.yaml"));
+        }
+    }
+
+    private void visitSections(MappingNode sections, int depth) {
+        if (sections.getValue().size() > 1) {
             reading.forbidRewriting();
         }
-        try {
-            for (Node root : new Compose(LoadSettings.builder().build()).composeAllFromString(text)) {
-                entries(root).forEach(entry -> add(entry, reading));
+        for (NodeTuple section : sections.getValue()) {
+            Node content = section.getValueNode();
+            if (content instanceof ScalarNode && (depth > 0 || !isEmpty(content))) {
+                reading.leaveOut(
+                        document.lineOf(section.getKeyNode()), AppProblem.of("names.heading.unknown", keyOf(section)));
+            } else {
+                visit(content, keyOf(section), depth + 1);
             }
-        } catch (MarkedYamlEngineException wrong) {
-            throw NamesReading.mistake(
-                    wrong.getProblemMark().map(mark -> mark.getLine() + 1).orElse(1), AppProblem.of("names.yaml"));
-        } catch (YamlEngineException | NumberFormatException | StackOverflowError _) {
-            // The last two are the parser's answers to an escape beyond Unicode, and to thousands of levels.
-            throw NamesReading.mistake(1, AppProblem.of("names.yaml"));
         }
-        return reading.content();
     }
 
-    private static List<Node> entries(Node root) {
-        Node list = root instanceof MappingNode top && top.getValue().size() == 1
-                ? top.getValue().getFirst().getValueNode()
-                : root;
-        if (list instanceof SequenceNode entries) {
-            return entries.getValue();
-        }
-        return list instanceof ScalarNode && scalar(list).isEmpty() ? List.of() : List.of(root);
+    /** A heading such as "services" looks like a field too, but entries stand under it rather than a value. */
+    private static boolean isEntry(MappingNode mapping, int depth) {
+        return mapping.getValue().stream()
+                .filter(field -> NameField.headed(keyOf(field)).isPresent())
+                .map(NodeTuple::getValueNode)
+                .anyMatch(value -> isEmpty(value) ? depth > 0 : isValue(value));
     }
 
-    private static void add(Node entry, NamesReading reading) {
-        if (!(entry instanceof MappingNode mapping)) {
-            throw NamesReading.mistake(lineOf(entry), AppProblem.of("names.yaml"));
+    private static boolean isValue(Node node) {
+        return node instanceof SequenceNode list
+                ? !list.getValue().isEmpty() && list.getValue().stream().allMatch(NamesYaml::isWord)
+                : node instanceof ScalarNode;
+    }
+
+    /** YAML takes an unquoted "invoice:" for a key without a value. */
+    private static boolean isWord(Node node) {
+        return node instanceof ScalarNode
+                || (node instanceof MappingNode mapping
+                        && mapping.getValue().size() == 1
+                        && isEmpty(mapping.getValue().getFirst().getValueNode()));
+    }
+
+    private void addEntry(MappingNode entry, String heading) {
+        List<NodeTuple> pairs = entry.getValue();
+        Headings headings = new Headings(pairs.stream().map(NamesYaml::keyOf).toList());
+        Set<String> keys = new HashSet<>();
+        List<String> values = new ArrayList<>();
+        for (NodeTuple pair : pairs) {
+            int line = document.lineOf(pair.getKeyNode());
+            try {
+                if (NameField.headed(keyOf(pair)).isPresent() && !keys.add(keyOf(pair))) {
+                    throw new InvalidValue(AppProblem.of("names.twice", keyOf(pair)));
+                }
+                boolean isUsed = headings.isUsed(values.size());
+                values.add(isUsed ? valueOf(pair) : "");
+                if (!isUsed) {
+                    reading.skipHeading(line, keyOf(pair));
+                }
+            } catch (InvalidValue wrong) {
+                reading.leaveOutEntry(line, wrong.problem());
+                return;
+            }
         }
-        List<String> headings = mapping.getValue().stream()
-                .map(field -> scalar(field.getKeyNode()))
-                .toList();
+        Map<NameField, String> fields = headings.read(values);
+        if (!headings.fields().contains(NameField.SERVICE)) {
+            fields.put(NameField.SERVICE, heading);
+        }
         reading.add(
-                lineOf(entry),
-                headings,
-                mapping.getValue().stream().map(NamesYaml::value).toList());
+                document.lineOf(entry),
+                fields,
+                field -> document.lineOf(
+                        pairs.get(headings.columnsOf(field).getFirst()).getKeyNode()));
     }
 
-    private static String value(NodeTuple field) {
-        return field.getValueNode() instanceof SequenceNode several
-                ? several.getValue().stream().map(NamesYaml::scalar).collect(Collectors.joining(", "))
-                : scalar(field.getValueNode());
+    private static String valueOf(NodeTuple field) {
+        boolean isContact = NameField.headed(keyOf(field)).equals(Optional.of(NameField.CONTACT));
+        Node value = field.getValueNode();
+        StringJoiner text = new StringJoiner(", ");
+        for (Node item : value instanceof SequenceNode list ? list.getValue() : List.of(value)) {
+            if (item instanceof MappingNode labelled && (isContact || isWord(item))) {
+                labelled.getValue()
+                        .forEach(pair -> append(text, scalar(pair.getKeyNode()) + ": " + scalar(pair.getValueNode())));
+            } else {
+                append(text, scalar(item));
+            }
+        }
+        return text.toString();
+    }
+
+    /** The length is checked at each step, because aliases can repeat a long text very often. */
+    private static void append(StringJoiner text, String item) {
+        if (!item.isBlank() && text.add(item.strip()).length() > NameEntry.MAX_VALUE_LENGTH) {
+            throw new InvalidValue(AppProblem.of("names.long", NameEntry.MAX_VALUE_LENGTH));
+        }
     }
 
     private static String scalar(Node node) {
         if (node instanceof ScalarNode scalar) {
-            return scalar.isPlain() && scalar.getValue().matches("~|null") ? "" : scalar.getValue();
+            return isEmpty(scalar) ? "" : scalar.getValue();
         }
-        throw NamesReading.mistake(lineOf(node), AppProblem.of("names.yaml"));
+        throw new InvalidValue(AppProblem.of("names.yaml"));
     }
 
-    private static int lineOf(Node node) {
-        return node.getStartMark().map(mark -> mark.getLine() + 1).orElse(1);
+    private static boolean isEmpty(Node node) {
+        return node instanceof ScalarNode scalar
+                && (scalar.getValue().isEmpty()
+                        || (scalar.isPlain() && scalar.getValue().matches("~|null")));
+    }
+
+    private static String keyOf(NodeTuple pair) {
+        return pair.getKeyNode() instanceof ScalarNode key ? key.getValue() : "?";
     }
 
     static String write(List<NameRow> rows) {
@@ -102,7 +178,7 @@ final class NamesYaml {
 
     private static Map<String, String> entry(NameRow row) {
         Map<String, String> entry = new LinkedHashMap<>();
-        Stream.of(NameField.values()).forEach(field -> entry.put(field.id(), field.of(row)));
+        Stream.of(NameField.values()).forEach(field -> entry.put(field.id(), field.written(row)));
         entry.values().removeIf(String::isEmpty);
         return entry;
     }

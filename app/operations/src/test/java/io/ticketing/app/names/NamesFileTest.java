@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,35 +52,51 @@ class NamesFileTest {
             value = {
                 "csv | a,b | Line 1: The headings are missing",
                 "csv | key,service~~a,b,c | Line 3: There are more values",
-                "csv | key,service~a,\"b~c,d | Line 2: A quote is not closed",
+                "csv | key,service~a,\"b | Line 2: A quote is not closed",
                 "csv | key,service~a b,c | Line 2: No key begins",
                 "csv | ip,service~10.0.3,c | Line 2: \"10.0.3\" is no range",
                 "csv | ip,service~10.0.3.0/33,c | is no range",
-                "csv | key,service~a,b~a,c | belongs both to b and to c",
-                "csv | key,service,runbook~a,b,file:///a | is no web page",
-                "yaml | - {key: a, service: b}~- service: c | Line 2: Give a service, and a key prefix",
+                "yaml | ~- service: c | Line 2: Give a service, and a key prefix",
+                "yaml | colour: red | Line 1: The heading",
                 "yaml | - service: a~  service: b | is given twice",
                 "yaml | - service: a~ key: b | Line 2: This is no YAML list"
             })
-    void aMistakeIsToldWithItsPlace(String ending, String lines, String words) {
+    void aFileWithoutAnyUsableRowIsRefusedWithTheLine(String ending, String lines, String words) {
         assertThatThrownBy(() -> file(ending, lines.replace('~', '\n')).read()).hasMessageContaining(words);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"new/names.csv", "new/names.yaml"})
     void whatIsWrittenIsReadAndCanBeChangedAgain(String name) {
-        NameRow odd =
-                new NameRow("=a,b", "::1", new Service("null", "\"A\" #1", "+49 30 1", "https://wiki.example/a#b"));
+        NameRow odd = new NameRow(
+                "=a:,b;=*<c\\,", "::1", new Service("null", "\"A\" #1", "+49 30 1", "https://wiki.example/a#b"));
         NamesFile file = new NamesFile(folder.resolve(name));
         file.change(_ -> List.of(BILLING, odd));
         file.change(List::reversed);
         assertThat(file.read().rows()).containsExactly(odd, BILLING);
+        assertThat(file.read().warnings()).isEmpty();
         file.change(_ -> List.of());
         assertThat(file.read()).isEqualTo(NamesFile.Content.EMPTY);
     }
 
+    @Test
+    void aChangeMayRemoveOneOfSeveralConflictsButNotAddOne() throws IOException {
+        NamesFile file = file("csv", "key,service\na,one\na,two\nb,one\nb,two");
+        file.change(rows -> rows.subList(0, 3));
+        assertThat(file.read().warnings()).hasSize(1);
+        NameRow rival = new NameRow("b", "", new Service("three", "", "", ""));
+        assertThatThrownBy(() -> file.change(
+                        rows -> Stream.concat(rows.stream(), Stream.of(rival)).toList()))
+                .hasMessageContaining("\"b\" belongs both to one and to three");
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"- {key: a, service: b} # ask Anna", "- {key: a, service: b, note: c}"})
+    @ValueSource(
+            strings = {
+                "- {key: a, service: b} # ask Anna",
+                "- {key: a, service: b, note: c}",
+                "- {key: a, service: b}\n- {key: c"
+            })
     void aFileWithMoreThanItsRowsIsNotOverwritten(String text) throws IOException {
         NamesFile file = file("yaml", text);
         assertThatThrownBy(() -> file.change(_ -> List.of())).hasMessageContaining("would lose");

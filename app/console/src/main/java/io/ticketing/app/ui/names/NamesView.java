@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 import javafx.collections.FXCollections;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -45,7 +46,7 @@ public final class NamesView extends ScrollPane implements View {
     private final Map<NameField, TextField> fields = new EnumMap<>(NameField.class);
     private final CheckBox lookup = new CheckBox(texts.text("lookup"));
     private final Label where = Labels.note("names-file", "hint");
-    private final Label ignored = Labels.note("names-ignored", "warning-line");
+    private final Label warnings = Labels.note("names-warnings", "warning-line");
     private final Label problem = Labels.note("names-problem", "problem");
     private final List<Node> needServer;
 
@@ -57,7 +58,7 @@ public final class NamesView extends ScrollPane implements View {
         table.fillWidth(0.4);
         table.getSelectionModel().selectedItemProperty().addListener((_, _, row) -> {
             if (row != null) {
-                fields.forEach((field, input) -> input.setText(field.of(row)));
+                fields.forEach((field, input) -> input.setText(field.written(row)));
             }
         });
         Ems.prefHeight(table, 160);
@@ -72,7 +73,7 @@ public final class NamesView extends ScrollPane implements View {
                 Labels.paragraph(texts.text("title"), "view-title"),
                 files,
                 where,
-                ignored,
+                warnings,
                 table,
                 form));
         setFitToWidth(true);
@@ -145,7 +146,7 @@ public final class NamesView extends ScrollPane implements View {
         empty.say(model.target().isEmpty() ? "unconnected" : "empty");
         lookup.setSelected(model.isLookupAllowed());
         where.setText(model.file().map(file -> texts.text("where", file)).orElse(""));
-        ignored.setText(content.ignored().isEmpty() ? "" : texts.text("ignored", String.join(", ", content.ignored())));
+        warnings.setText(content.warnings().stream().map(Texts::said).collect(Collectors.joining("\n")));
         problem.setText(model.problem().map(Texts::said).orElse(""));
     }
 }

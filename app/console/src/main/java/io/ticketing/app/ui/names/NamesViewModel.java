@@ -46,7 +46,7 @@ public final class NamesViewModel {
      * Of no server yet.
      *
      * @param disk runs one task after the other
-     * @param notice told once when the file cannot be read
+     * @param notice told once when the file cannot be read, and once when it has new warnings
      */
     public NamesViewModel(
             SettingsKeeper settings, ServerNames names, Executor disk, Executor fx, Consumer<Problem> notice) {
@@ -179,6 +179,7 @@ public final class NamesViewModel {
                 NamesFile.Content read = file.read();
                 NameTable table = new NameTable(read.rows());
                 finish(asked, () -> {
+                    noticeNewWarnings(path, read);
                     show(read, table);
                     done.run();
                 });
@@ -186,6 +187,13 @@ public final class NamesViewModel {
                 finish(asked, () -> failed.accept(AppProblem.of("names.file", path, wrong.problem())));
             }
         });
+    }
+
+    private void noticeNewWarnings(Path path, NamesFile.Content read) {
+        read.warnings().stream()
+                .filter(warning -> !content.warnings().contains(warning))
+                .findFirst()
+                .ifPresent(warning -> notice.accept(AppProblem.of("names.warned", path, warning)));
     }
 
     /** What was read for one server names nothing on the next. */

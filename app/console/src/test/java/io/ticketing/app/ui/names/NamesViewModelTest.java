@@ -80,6 +80,21 @@ class NamesViewModelTest {
     }
 
     @Test
+    void aFileWithABadRowIsUsedAndItsWarningIsToldOnce() throws IOException {
+        Path shared = Files.writeString(folder.resolve("team.csv"), "prefix,service\nno key,shop\na,billing");
+        model.open(shared);
+        assertThat(named("a")).isEqualTo("a (billing)");
+        model.tick(60 * Observed.SECOND);
+        assertThat(named("a")).isEqualTo("a (billing)");
+        assertThat(notices).singleElement().asString().contains("team.csv", "Line 2");
+        assertThat(model.content().warnings()).singleElement().asString().startsWith("Line 2");
+        Files.writeString(shared, "prefix,service\nkey:,shop\na,billing");
+        model.tick(120 * Observed.SECOND);
+        assertThat(named("key:1")).isEqualTo("key:1 (shop)");
+        assertThat(model.content().warnings()).isEmpty();
+    }
+
+    @Test
     void aSharedFileIsFollowedKeepsWhatOthersAddAndIsToldOnceWhenItBreaks() throws IOException {
         Path shared = Files.writeString(folder.resolve("team.csv"), "prefix,service\na,billing");
         model.open(shared);

@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -260,5 +261,33 @@ class KeysUiTest {
         }
         robot.clickOn("#help");
         Screenshots.take("help" + suffix, robot.lookup("#help-words").query());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"LIGHT, 1280, 800", "DARK, 1024, 700"})
+    @Tag("pictures")
+    void theWarningsOfAFileStandAboveTheNamesThatWereRead(Settings.Theme theme, int width, int height)
+            throws Exception {
+        open(theme, width, height);
+        fill();
+        addName();
+        try (Stream<Path> own = Files.list(folder.resolve("names"))) {
+            Files.writeString(
+                    own.findFirst().orElseThrow(),
+                    """
+                    - service: checkout
+                      prefix: order:,cart:
+                      contact: #desk or Ida
+                      floor: 3
+                    - service: stock
+                      prefix: stock,shelf
+                      addresses: 10.0.3
+                    - team: Night shift
+                    """);
+        }
+        awaitShown(".names-table", "cart:", "#desk or Ida");
+        assertThat(onFx(() -> robot.lookup("#names-warnings").queryLabeled().getText()))
+                .contains("Line 4", "Line 6", "Line 7", "Line 8");
+        Screenshots.take("names-warnings-" + theme.name().toLowerCase(Locale.ROOT), console.window);
     }
 }

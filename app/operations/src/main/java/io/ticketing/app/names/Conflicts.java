@@ -1,0 +1,41 @@
+package io.ticketing.app.names;
+
+import io.ticketing.app.words.AppProblem;
+import io.ticketing.problem.Problem;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Finds prefixes and address ranges that a table gives to two services. */
+final class Conflicts {
+    private final Map<String, Service> byPrefix = new HashMap<>();
+    private final Map<AddressRange, Service> byRange = new HashMap<>();
+
+    static List<Problem> among(List<NameRow> rows) {
+        Conflicts conflicts = new Conflicts();
+        List<Problem> found = new ArrayList<>();
+        rows.forEach(row -> found.addAll(conflicts.add(row)));
+        return found;
+    }
+
+    /** Returns the conflicts of this row with the rows that were added before. */
+    List<Problem> add(NameRow row) {
+        List<Problem> found = new ArrayList<>();
+        if (!row.prefix().isEmpty()) {
+            claim(byPrefix, row.prefix(), row.prefix(), row.service()).ifPresent(found::add);
+        }
+        AddressRange.parse(row.addresses())
+                .flatMap(range -> claim(byRange, range, row.addresses(), row.service()))
+                .ifPresent(found::add);
+        return found;
+    }
+
+    private static <T> Optional<Problem> claim(Map<T, Service> owners, T claimed, String written, Service service) {
+        Service first = owners.computeIfAbsent(claimed, _ -> service);
+        return first.equals(service)
+                ? Optional.empty()
+                : Optional.of(AppProblem.of("names.conflict", written, first.summary(), service.summary()));
+    }
+}

@@ -1,0 +1,173 @@
+package io.ticketing.app.names;
+
+import io.ticketing.app.words.AppProblem;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** Reads the records under one row of headings: entries, comments, section titles, and rows whose cells were merged. */
+final class CsvTable {
+    private static final Pattern COMMENT = Pattern.compile("(?s)#( .*|[^,;\t|]*)");
+    private static final Pattern RULE = Pattern.compile("(?=.*(---|===))[-=_:,+ ]*+");
+    private static final Pattern SIGN_OF_VALUE = Pattern.compile("[\\d#@.*]|[-_/]$");
+    private static final List<NameField> OF_SERVICE =
+            List.of(NameField.SERVICE, NameField.TEAM, NameField.CONTACT, NameField.RUNBOOK);
+
+    /** So many values are unlikely in a title, and so many known headings are unlikely in an entry. */
+    private static final int TELLING_CELLS = 3;
+
+    private final int headingsLine;
+    private final Headings headings;
+    private final CsvRecord.Separator separator;
+    private final NamesReading reading;
+
+    /** The fields of the entry directly above, or none if something else stands there. */
+    private Map<NameField, String> above = Map.of();
+
+    private CsvTable(int headingsLine, CsvRecord headings, NamesReading reading) {
+        this.headingsLine = headingsLine;
+        this.headings = new Headings(headings.cells());
+        this.separator = headings.separator();
+        this.reading = reading;
+    }
+
+    static CsvTable begin(int line, CsvRecord headings, NamesReading reading) {
+        CsvTable table = new CsvTable(line, headings, reading);
+        if (!table.headings.areSufficient()) {
+            reading.leaveOut(line, AppProblem.of("names.header.later"));
+        }
+        return table;
+    }
+
+    /** Tells headings in the middle of a file from an entry that happens to use their words, such as "key1,service1". */
+    boolean isLaterHeadings(CsvRecord record) {
+        List<String> filled = record.filled();
+        Headings next = new Headings(filled.stream()
+                .filter(cell ->
+                        !SIGN_OF_VALUE.matcher(cell).find() || headings.texts().contains(cell))
+                .toList());
+        int known = next.fields().size();
+        if (known < 2 || filled.stream().anyMatch(NameEntry::isRange)) {
+            return false;
+        }
+        long colons = filled.stream().filter(cell -> cell.endsWith(":")).count();
+        long cellsFromFirstValue =
+                record.cells().stream().dropWhile(String::isBlank).count();
+        return (colons == 0 || colons == filled.size())
+                && (known >= TELLING_CELLS || cellsFromFirstValue == filled.size())
+                && (next.areSufficient() || 2 * known > filled.size());
+    }
+
+    CsvRecord.Separator separator() {
+        return separator;
+    }
+
+    /** Takes a record that stands above the headings. */
+    void addTitle(int line, CsvRecord record) {
+        if (record.cells().isEmpty()) {
+            return;
+        }
+        reading.forbidRewriting();
+        Map<NameField, String> fields = headings.read(record.cells());
+        if (fields.containsKey(NameField.SERVICE) && hasKeysOrAddresses(fields) && !isComment(record)) {
+            reading.leaveOut(line, AppProblem.of("names.above"));
+        }
+    }
+
+    void add(int line, CsvRecord record) {
+        Map<NameField, String> previous = above;
+        above = Map.of();
+        if (record.cells().isEmpty() || !headings.areSufficient()) {
+            return;
+        }
+        if (isComment(record)) {
+            reading.forbidRewriting();
+        } else if (record.hasOpenQuote()) {
+            reading.leaveOutEntry(line, AppProblem.of("names.quote"));
+        } else if (record.cells().size() > headings.texts().size()) {
+            reading.leaveOutEntry(line, AppProblem.of("names.cells"));
+        } else {
+            addEntry(line, record, previous);
+        }
+    }
+
+    private static boolean isComment(CsvRecord record) {
+        String joined = String.join(",", record.cells());
+        return COMMENT.matcher(joined).matches() || RULE.matcher(joined).matches();
+    }
+
+    private void addEntry(int line, CsvRecord record, Map<NameField, String> previous) {
+        Map<NameField, String> fields = headings.read(record.cells());
+        if (isSectionTitle(record, fields)) {
+            reading.leaveOut(
+                    line, AppProblem.of("names.section", record.filled().getFirst()));
+            return;
+        }
+        skipUnusedColumns(line, record.cells());
+        boolean isMerged = continues(previous, fields);
+        Map<NameField, String> whole = isMerged ? withServiceOf(previous, fields) : fields;
+        if (!reading.add(line, whole, _ -> line)) {
+            return;
+        }
+        above = whole;
+        String service = text(whole, NameField.SERVICE);
+        if (isMerged) {
+            reading.forbidRewriting();
+            reading.warn(line, AppProblem.of("names.merged", service));
+        } else if (service.endsWith(":") || NameEntry.isRange(service)) {
+            reading.warn(line, AppProblem.of("names.shifted", service));
+        }
+    }
+
+    /** Some programs repeat the text of a merged cell in each column that it spans. */
+    private static boolean isSectionTitle(CsvRecord record, Map<NameField, String> fields) {
+        List<String> filled = record.filled();
+        boolean isOneText = filled.size() == 1
+                || (filled.size() >= TELLING_CELLS
+                        && fields.containsKey(NameField.ADDRESSES)
+                        && filled.stream().distinct().count() == 1);
+        return isOneText && !hasKeysOrAddresses(fields);
+    }
+
+    /** Whether the fields hold something that clearly is a prefix or an address, and not just a word. */
+    private static boolean hasKeysOrAddresses(Map<NameField, String> fields) {
+        return PrefixText.split(fields.getOrDefault(NameField.PREFIX, "")).stream()
+                        .anyMatch(part -> PrefixText.isWholePrefix(part) || part.matches("\\S+:\\S+"))
+                || NameEntry.isRange(text(fields, NameField.ADDRESSES).split("[,; ]", 2)[0]);
+    }
+
+    private void skipUnusedColumns(int line, List<String> cells) {
+        for (int column = 0; column < cells.size(); column++) {
+            String heading = headings.texts().get(column);
+            if (headings.isUsed(column) || cells.get(column).isBlank()) {
+                continue;
+            }
+            if (heading.isBlank()) {
+                reading.leaveOut(line, AppProblem.of("names.heading.none", column + 1));
+            } else {
+                reading.skipHeading(headingsLine, heading);
+            }
+        }
+    }
+
+    /** A spreadsheet saves a cell that spans several rows in the first of them, and leaves it empty in the others. */
+    private static boolean continues(Map<NameField, String> previous, Map<NameField, String> fields) {
+        return !previous.isEmpty()
+                && !fields.containsKey(NameField.SERVICE)
+                && (!fields.containsKey(NameField.TEAM)
+                        || text(fields, NameField.TEAM).equals(text(previous, NameField.TEAM)));
+    }
+
+    private static Map<NameField, String> withServiceOf(
+            Map<NameField, String> previous, Map<NameField, String> fields) {
+        Map<NameField, String> whole = new EnumMap<>(NameField.class);
+        OF_SERVICE.forEach(field -> whole.put(field, previous.getOrDefault(field, "")));
+        whole.putAll(fields);
+        return whole;
+    }
+
+    private static String text(Map<NameField, String> fields, NameField field) {
+        return CellText.clean(fields.getOrDefault(field, ""));
+    }
+}
