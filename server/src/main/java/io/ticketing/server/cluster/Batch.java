@@ -11,7 +11,7 @@ import java.util.Optional;
 /** What the leader decided and has not published: its decisions go into one log entry, its effects wait for that. */
 final class Batch {
     /** Ratis refuses entries above 4 MB, and the leader that proposed one steps down. So many of the longest keys take 1.3 MB. */
-    private static final int FULL_KEYS = 8_192;
+    static final int FULL_KEYS = 8_192;
 
     private final List<Happened> effects = new ArrayList<>();
     private final List<Decision> decisions = new ArrayList<>();

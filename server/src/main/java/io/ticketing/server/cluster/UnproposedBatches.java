@@ -11,12 +11,17 @@ final class UnproposedBatches {
     private int ofWaiters;
 
     void add(Effect effect, long atNanos) {
-        if (batches.getLast().isFull()) {
+        if (batches.getLast().isFull() && !completesAReclaim(effect)) {
             batches.add(new Batch());
         }
         batches.getLast().add(effect, atNanos);
         size++;
         ofWaiters += Batch.isOfWaiter(effect) ? 1 : 0;
+    }
+
+    /** Both halves of a reclaim go into one entry: if the log kept only the end of the old grant, the key would be free too early. */
+    private static boolean completesAReclaim(Effect effect) {
+        return effect instanceof Effect.Granted granted && granted.isReclaim();
     }
 
     boolean isEmpty() {

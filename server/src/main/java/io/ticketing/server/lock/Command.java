@@ -19,8 +19,15 @@ public sealed interface Command {
      * @param owner unsigned
      * @param waitNanos 0 or more, far less than 2^63; 0 never queues
      * @param leaseNanos more than 0, far less than 2^63; counted from the grant
+     * @param mayReclaim whether the request replaces an inherited grant that has its owner and key
      */
-    record Acquire(Requester requester, KeySet keys, long owner, long waitNanos, long leaseNanos) implements Request {}
+    record Acquire(Requester requester, KeySet keys, long owner, long waitNanos, long leaseNanos, boolean mayReclaim)
+            implements Request {
+        /** A request that follows the specification. */
+        public Acquire(Requester requester, KeySet keys, long owner, long waitNanos, long leaseNanos) {
+            this(requester, keys, owner, waitNanos, leaseNanos, false);
+        }
+    }
 
     /** Rows R1 to R4. The token is unsigned. */
     record Release(Requester requester, KeySet keys, long fencingToken) implements Request {}
@@ -28,8 +35,22 @@ public sealed interface Command {
     /** The connection closed: its waiters are dropped. What it holds stays until released or expired. */
     record Disconnect(long connection) implements Command {}
 
-    /** A grant could not be delivered: it is released if still current. */
-    record ReturnGrant(KeySet keys, long fencingToken) implements Command {}
+    /**
+     * A grant could not be delivered: it is released if still current.
+     *
+     * @param reclaimed whether it replaced an inherited grant; such a grant is not released, and can be reclaimed again
+     */
+    record ReturnGrant(KeySet keys, long fencingToken, boolean reclaimed) implements Command {
+        /** For a grant that replaced no other. */
+        public ReturnGrant(KeySet keys, long fencingToken) {
+            this(keys, fencingToken, false);
+        }
+
+        /** The command for a reply that did not reach its client. */
+        public static ReturnGrant of(Effect.Granted undelivered) {
+            return new ReturnGrant(undelivered.keys(), undelivered.fencingToken(), undelivered.isReclaim());
+        }
+    }
 
     /**
      * Does what is due: waits that ended are answered, keys whose lease ended are handed over to their waiters. When very many

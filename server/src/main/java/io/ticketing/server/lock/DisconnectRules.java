@@ -37,10 +37,15 @@ final class DisconnectRules {
                 request.requester(), request.keys(), request.owner(), waiter.waitedNanos(nowNanos)));
     }
 
-    /** Releases a grant that could not be delivered, if it is still current. */
+    /**
+     * Releases a grant that could not be delivered, if it is still current. A reclaimed grant stays, because the client may be
+     * working under the grant that it replaced; see {@link ReclaimRules}.
+     */
     void giveBack(Command.ReturnGrant undelivered, long nowNanos) {
         Grant grant = registry.findGrant(undelivered.keys(), undelivered.fencingToken());
-        if (grant != null) {
+        if (undelivered.reclaimed() && grant instanceof InheritedGrant unheard) {
+            unheard.setHolderSeen(false);
+        } else if (grant != null) {
             registry.end(grant, MatrixRow.DISCONNECT, nowNanos);
             sink.accept(new Effect.GrantReturned(grant.keys(), grant.owner(), grant.token()));
             handOver.offer(grant.entries(), MatrixRow.DISCONNECT, nowNanos);

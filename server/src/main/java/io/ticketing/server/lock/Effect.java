@@ -34,7 +34,7 @@ public sealed interface Effect {
      * A1, A2, or A4 with the cause that freed the keys.
      *
      * @param cause of a grant from the queue, what let it through: R1, EXPIRY, DISCONNECT, or A4 when the wait of a set
-     *     ahead of it ended; null at once
+     *     ahead of it ended; null at once, except for a {@linkplain #isReclaim reclaim}
      * @param previousToken the token that this one follows on the keys (of a set: the highest), 0 for none
      * @param waitedNanos 0 at once
      */
@@ -48,7 +48,12 @@ public sealed interface Effect {
             long previousToken,
             long leaseNanos,
             long waitedNanos)
-            implements Reply {}
+            implements Reply {
+        /** Whether this grant replaces an inherited one, which the {@link GrantReturned} just before it has ended. */
+        public boolean isReclaim() {
+            return row == MatrixRow.A2 && cause == MatrixRow.DISCONNECT;
+        }
+    }
 
     /** A3 at once, A4 when the wait ended. */
     record TimedOut(Requester requester, MatrixRow row, KeySet keys, long owner, long waitedNanos) implements Reply {}
@@ -105,7 +110,7 @@ public sealed interface Effect {
         }
     }
 
-    /** A grant that could not be delivered was released. */
+    /** A grant that did not reach its client has ended: it could not be delivered, or the client has reclaimed it. */
     record GrantReturned(KeySet keys, long owner, long fencingToken) implements Effect {
         @Override
         public MatrixRow row() {

@@ -4,7 +4,7 @@ import io.ticketing.protocol.MatrixRow;
 import java.util.List;
 
 /** A holder: one fencing token over one key or a whole set of keys. It ends once, for all its keys. */
-final class Grant extends AcceptedAcquire {
+sealed class Grant extends AcceptedAcquire permits InheritedGrant {
     private final long token;
     private long grantedNanos;
 

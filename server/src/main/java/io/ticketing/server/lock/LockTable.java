@@ -23,6 +23,9 @@ import java.util.function.Consumer;
  *
  * <p><b>Tokens</b> rise strictly over all keys and grants, unsigned, and are never 0.
  *
+ * <p><b>Owners</b> get no special treatment, except that an acquire that {@linkplain Command.Acquire#mayReclaim may reclaim} replaces
+ * an inherited grant of the same owner and key.
+ *
  * <p><b>Key sets.</b> A request for several keys is granted whole, under one token, or not at all.
  *
  * <ul>
@@ -43,6 +46,7 @@ import java.util.function.Consumer;
 public final class LockTable implements LockState {
     private final Registry registry;
     private final AcquireRules acquireRules;
+    private final ReclaimRules reclaimRules;
     private final ReleaseRules releaseRules;
     private final ExpiryRules expiryRules;
     private final DisconnectRules disconnectRules;
@@ -74,6 +78,7 @@ public final class LockTable implements LockState {
         this.registry = registry;
         HandOver handOver = new HandOver(registry, sink);
         acquireRules = new AcquireRules(limits, registry, handOver, sink);
+        reclaimRules = new ReclaimRules(registry, sink);
         releaseRules = new ReleaseRules(registry, handOver, sink);
         expiryRules = new ExpiryRules(registry, handOver, sink);
         disconnectRules = new DisconnectRules(registry, handOver, sink);
@@ -87,7 +92,11 @@ public final class LockTable implements LockState {
     public void apply(Command command, long nowNanos) {
         expiryRules.endWaits(nowNanos);
         switch (command) {
-            case Command.Acquire acquire -> acquireRules.apply(acquire, nowNanos);
+            case Command.Acquire acquire -> {
+                if (!reclaimRules.reclaim(acquire, nowNanos)) {
+                    acquireRules.apply(acquire, nowNanos);
+                }
+            }
             case Command.Release release -> releaseRules.apply(release, nowNanos);
             case Command.Disconnect closed -> disconnectRules.dropWaiters(closed.connection(), nowNanos);
             case Command.ReturnGrant undelivered -> disconnectRules.giveBack(undelivered, nowNanos);

@@ -107,10 +107,21 @@ final class Registry {
             @Nullable MatrixRow cause,
             long waitedNanos,
             long nowNanos) {
-        Grant grant = new Grant(request, free, nextToken(), nowNanos);
+        return begin(new Grant(request, free, nextToken(), nowNanos), request, row, cause, waitedNanos);
+    }
+
+    /** Gives the key of an inherited grant that has just been ended to the retry that reclaims it, under the next token. */
+    Effect.Granted grantAgain(Command.Acquire retry, List<KeyEntry> free, long nowNanos) {
+        InheritedGrant grant = new InheritedGrant(retry, free, nextToken(), nowNanos);
+        grant.setHolderSeen(true);
+        return begin(grant, retry, MatrixRow.A2, MatrixRow.DISCONNECT, 0);
+    }
+
+    private Effect.Granted begin(
+            Grant grant, Command.Acquire request, MatrixRow row, @Nullable MatrixRow cause, long waitedNanos) {
         long previousToken = grant.begin(row);
         if (leasesBeginAtOnce) {
-            beginLease(grant, nowNanos);
+            beginLease(grant, grant.grantedNanos());
         }
         count(grant, 1);
         return new Effect.Granted(
@@ -143,7 +154,7 @@ final class Registry {
         if (keys.stream().anyMatch(KeyEntry::isHeld)) {
             throw new IllegalArgumentException("Two holders of one key among " + held.keys() + ".");
         }
-        Grant grant = new Grant(held.asRequest(), keys, held.fencingToken(), held.grantedNanos());
+        Grant grant = new InheritedGrant(held.asRequest(), keys, held.fencingToken(), held.grantedNanos());
         grant.begin(MatrixRow.A1);
         beginLease(grant, held.grantedNanos());
         count(grant, 1);

@@ -71,6 +71,9 @@ final class ReleaseRules {
     }
 
     private void r3OtherKeySet(Command.Release request, Grant named) {
+        if (named instanceof InheritedGrant inherited) {
+            inherited.setHolderSeen(true);
+        }
         sink.accept(new Effect.OtherKeySet(request.requester(), request.keys(), named.token(), named.keys()));
     }
 

@@ -192,7 +192,7 @@ public abstract class LockService implements Executor {
         watchers.onEffect(effect, atNanos);
         if (effect instanceof Effect.Reply reply && !replies.reply(reply)) {
             switch (reply) {
-                case Effect.Granted unheard -> apply(new Command.ReturnGrant(unheard.keys(), unheard.fencingToken()));
+                case Effect.Granted unheard -> apply(Command.ReturnGrant.of(unheard));
                 case Effect.TimedOut _,
                         Effect.Busy _,
                         Effect.Released _,

@@ -26,7 +26,7 @@ public sealed interface Decision {
     enum Cause {
         RELEASED,
         EXPIRED,
-        /** The grant could not be delivered. */
+        /** The grant could not be delivered, or a retry has reclaimed it. */
         RETURNED
     }
 }

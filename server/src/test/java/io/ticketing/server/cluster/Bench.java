@@ -53,10 +53,23 @@ final class Bench implements ReplySink {
     /** A node that leads; nothing is on the way. */
     static Bench leading() {
         Bench bench = new Bench();
-        bench.loop.leaderReady();
-        bench.takeOver();
-        bench.told.clear();
+        bench.lead();
         return bench;
+    }
+
+    /** A follower whose leader has granted "a" to this client's owner, with token 1 and for 5 seconds. */
+    static Bench followingAGrant() {
+        Bench bench = new Bench();
+        bench.commit(new LogEntry.Takeover(0));
+        bench.commit(new LogEntry.Decisions(1, 1, List.of(new Decision.Granted(key("a"), 1, 7, 5 * SECOND))));
+        return bench;
+    }
+
+    /** This node is elected and begins to lead; nothing is on the way. */
+    void lead() {
+        loop.leaderReady();
+        takeOver();
+        told.clear();
     }
 
     static KeySet key(String name) {
@@ -129,6 +142,11 @@ final class Bench implements ReplySink {
     Command.Acquire acquire(ConnectionInfo by, String key, long waitSeconds, long leaseSeconds) {
         return new Command.Acquire(
                 new Requester(by.number(), ++requests), key(key), 7, waitSeconds * SECOND, leaseSeconds * SECOND);
+    }
+
+    /** An acquire for 5 seconds through a port with {@code retry=reclaim}; the loop is not flushed. */
+    void retry(ConnectionInfo by, String key) {
+        loop.apply(new Command.Acquire(new Requester(by.number(), ++requests), key(key), 7, SECOND, 5 * SECOND, true));
     }
 
     void release(String key, long token) {

@@ -6,6 +6,7 @@ import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.lock.Command;
 import io.ticketing.server.lock.Effect.Limit;
+import io.ticketing.server.lock.InitialHolder;
 import io.ticketing.server.loop.ConnectionInfo;
 import io.ticketing.server.replica.Decision;
 import io.ticketing.server.replica.Decision.Cause;
@@ -501,6 +502,127 @@ class ClusterLoopTest {
 
         assertThat(node.loop.isLeading()).isTrue();
         assertThat(node.thread.timerCount()).as("in doubt, lease").isEqualTo(2);
+    }
+
+    // ---- reclaiming an inherited grant
+
+    @Test
+    void aReclaimIsOneEntryOfOrdinaryDecisionsAndIsAnsweredWhenThatIsCommitted() {
+        Bench node = Bench.followingAGrant();
+        node.lead();
+        node.retry(node.client, "a");
+        node.loop.flush();
+
+        assertThat(node.deciding())
+                .containsExactly(
+                        new Decision.Ended(Bench.key("a"), 1, Cause.RETURNED),
+                        new Decision.Granted(Bench.key("a"), 2, 7, 5 * Bench.SECOND));
+        assertThat(node.told).isEmpty();
+        node.commit();
+        assertThat(node.told).containsExactly("1 Granted 2");
+        assertThat(tokensInTheLog(node)).containsExactly(2L);
+    }
+
+    @Test
+    void aRetryThatArrivesBeforeTheNewLeaderServesReclaimsOnceItDoes() {
+        Bench node = Bench.followingAGrant();
+        node.loop.elected();
+        node.retry(node.client, "a");
+        node.loop.leaderReady();
+        node.commitAll();
+
+        assertThat(node.told).containsExactly("leader 1", "1 Granted 2");
+    }
+
+    @Test
+    void aReclaimedGrantCanBeReclaimedAfterTheNextFailover() {
+        Bench node = Bench.followingAGrant();
+        node.lead();
+        node.retry(node.client, "a");
+        node.loop.flush();
+        node.commit();
+        node.loop.notLeader();
+        node.lead();
+
+        node.retry(node.client, "a");
+        node.loop.flush();
+        node.commit();
+
+        assertThat(node.told).containsExactly("2 Granted 3");
+    }
+
+    @Test
+    void aReclaimThatTheLogLosesLeavesTheOldGrantForTheNextRetry() {
+        Bench node = Bench.followingAGrant();
+        node.lead();
+        node.retry(node.client, "a");
+        node.loop.flush();
+        node.proposed.clear();
+        node.loop.notLeader();
+        node.lead();
+        assertThat(tokensInTheLog(node)).containsExactly(1L);
+
+        node.retry(node.client, "a");
+        node.loop.flush();
+        node.commit();
+
+        assertThat(node.told).containsExactly("2 Granted 2");
+    }
+
+    @Test
+    void anAbandonedAttemptThatArrivesLateDoesNotFreeTheKeyUnderItsHolder() {
+        Bench node = Bench.followingAGrant();
+        node.lead();
+        node.acquire("a", 60, 5);
+        ConnectionInfo abandoned = node.loop.connect(new HostPort("127.0.0.1", 2), WireVersion.V0_3, node);
+        node.retry(abandoned, "a");
+        node.loop.disconnect(abandoned);
+        node.loop.flush();
+        node.told.clear();
+        node.commitAll();
+
+        node.thread.advanceSeconds(4);
+        node.commitAll();
+        assertThat(node.told).isEmpty();
+
+        node.thread.advanceSeconds(1);
+        node.commitAll();
+        assertThat(node.told).containsExactly("1 Granted 3");
+    }
+
+    @Test
+    void norDoesItWhenItsNodeLearnsOnlyInItsNextTermThatTheReplyWasNotDelivered() {
+        Bench node = Bench.followingAGrant();
+        node.lead();
+        ConnectionInfo abandoned = node.loop.connect(new HostPort("127.0.0.1", 2), WireVersion.V0_3, node);
+        node.retry(abandoned, "a");
+        node.loop.disconnect(abandoned);
+        node.loop.flush();
+
+        node.loop.notLeader();
+        node.loop.leaderReady();
+        node.commitAll();
+
+        assertThat(node.loop.isLeading()).isTrue();
+        assertThat(tokensInTheLog(node)).containsExactly(2L);
+    }
+
+    @Test
+    void aReclaimIsNotSplitBetweenTwoEntries() {
+        Bench node = Bench.followingAGrant();
+        node.lead();
+        IntStream.range(1, Batch.FULL_KEYS).forEach(i -> node.loop.apply(node.acquire(node.client, "k" + i, 0, 5)));
+        node.retry(node.client, "a");
+        node.loop.flush();
+
+        assertThat(node.deciding().getLast())
+                .isEqualTo(new Decision.Granted(Bench.key("a"), Batch.FULL_KEYS + 1, 7, 5 * Bench.SECOND));
+    }
+
+    private static List<Long> tokensInTheLog(Bench node) {
+        return node.replica.copy().holders().stream()
+                .map(InitialHolder::fencingToken)
+                .toList();
     }
 
     // ---- the end

@@ -53,6 +53,7 @@ public final class ReferenceTable {
     private final List<Waiting> waiting = new ArrayList<>();
     private final List<Held> lapsed = new ArrayList<>();
     private final Map<Key, Long> lastToken = new HashMap<>();
+    private final Set<Long> reclaimable = new HashSet<>();
     private List<Effect> effects = new ArrayList<>();
     private long highestToken;
 
@@ -80,6 +81,7 @@ public final class ReferenceTable {
                     holder.fencingToken(),
                     holder.grantedNanos(),
                     true));
+            reclaimable.add(holder.fencingToken());
             holder.keys().keys().forEach(each -> lastToken.put(each, holder.fencingToken()));
         }
     }
@@ -114,7 +116,10 @@ public final class ReferenceTable {
     private void acquire(Command.Acquire request, long now) {
         boolean taken = request.keys().keys().stream().anyMatch(key -> isTaken(key, now));
         boolean anyExpired = request.keys().keys().stream().anyMatch(key -> holderOf(key) != null);
-        if (taken && request.waitNanos() == 0) {
+        Held holder = holderOf(request.keys().first());
+        if (holder != null && taken && isRetryOf(holder, request)) {
+            reclaim(request, holder, now);
+        } else if (taken && request.waitNanos() == 0) {
             effects.add(new Effect.TimedOut(request.requester(), MatrixRow.A3, request.keys(), request.owner(), 0));
         } else if (limitFor(request, taken).isPresent()) {
             effects.add(new Effect.Busy(
@@ -133,6 +138,23 @@ public final class ReferenceTable {
         } else {
             grant(request, MatrixRow.A1, null, 0, now);
         }
+    }
+
+    private boolean isRetryOf(Held holder, Command.Acquire request) {
+        return request.mayReclaim()
+                && reclaimable.contains(holder.token())
+                && request.keys().isSingle()
+                && request.keys().equals(holder.request().keys())
+                && request.owner() == holder.request().owner();
+    }
+
+    private void reclaim(Command.Acquire request, Held old, long now) {
+        end(old);
+        effects.add(new Effect.GrantReturned(request.keys(), request.owner(), old.token()));
+        long lease = Math.max(
+                request.leaseNanos(), old.grantedNanos() + old.request().leaseNanos() - now);
+        Command.Acquire retry = new Command.Acquire(request.requester(), request.keys(), request.owner(), 0, lease);
+        grant(retry, MatrixRow.A2, MatrixRow.DISCONNECT, 0, now);
     }
 
     /** Validly held, or not held but waited for. */
@@ -185,6 +207,7 @@ public final class ReferenceTable {
             effects.add(new Effect.NotCurrent(
                     request.requester(), row, request.keys(), request.fencingToken(), token, owner));
         } else if (!named.get().request().keys().equals(request.keys())) {
+            reclaimable.remove(request.fencingToken());
             effects.add(new Effect.OtherKeySet(
                     request.requester(),
                     request.keys(),
@@ -209,6 +232,10 @@ public final class ReferenceTable {
     }
 
     private void giveBack(Command.ReturnGrant undelivered, long now) {
+        if (undelivered.reclaimed()) {
+            reclaimable.add(undelivered.fencingToken());
+            return;
+        }
         withToken(holdersOf(undelivered.keys()), undelivered.fencingToken()).ifPresent(old -> {
             end(old);
             effects.add(

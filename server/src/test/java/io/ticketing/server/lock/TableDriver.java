@@ -12,11 +12,12 @@ import java.util.List;
 final class TableDriver {
     static final LockLimits ROOMY = new LockLimits(100, 100, 100, 100, 100);
     static final long SECOND = 1_000_000_000L;
+    static final long START_NANOS = 1_000 * SECOND;
 
     final LockTable table;
 
     private final List<Effect> effects = new ArrayList<>();
-    private long nowNanos = 1_000 * SECOND;
+    private long nowNanos = START_NANOS;
     private long requests;
 
     TableDriver() {
@@ -25,6 +26,11 @@ final class TableDriver {
 
     TableDriver(LockLimits limits) {
         table = new LockTable(limits, 0, effects::add);
+    }
+
+    /** A new leader's table. Its holders were granted at {@link #START_NANOS}, and its first token is 101. */
+    TableDriver(LockLimits limits, InitialHolder... inherited) {
+        table = new LockTable(limits, 100, List.of(inherited), effects::add);
     }
 
     static KeySet keys(String... names) {
@@ -50,6 +56,17 @@ final class TableDriver {
     List<Effect> acquire(long owner, long waitSeconds, long leaseSeconds, String... names) {
         return apply(new Command.Acquire(
                 new Requester(owner, ++requests), keys(names), owner, waitSeconds * SECOND, leaseSeconds * SECOND));
+    }
+
+    /** The same through a port with {@code retry=reclaim}. */
+    List<Effect> retry(long owner, long waitSeconds, long leaseSeconds, String... names) {
+        return apply(new Command.Acquire(
+                new Requester(owner, ++requests),
+                keys(names),
+                owner,
+                waitSeconds * SECOND,
+                leaseSeconds * SECOND,
+                true));
     }
 
     /** Acquires free keys; returns the token. */

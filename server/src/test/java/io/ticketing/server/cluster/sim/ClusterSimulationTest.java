@@ -33,6 +33,35 @@ class ClusterSimulationTest {
     }
 
     @Test
+    void noRunWhoseRetriesReclaimBreaksAPromise() {
+        Seeds.each(Seeds.first(100).parallel(), seed -> new Simulation(seed, Retries.RECLAIMING).run());
+    }
+
+    @Test
+    @Tag("slow")
+    void noneOfThousandsWhoseRetriesReclaimBreaksAPromise() {
+        Seeds.each(Seeds.first(3_000).parallel(), seed -> new Simulation(seed, Retries.RECLAIMING).run());
+    }
+
+    @Test
+    void runsWithRetriesDoReclaim() {
+        assertThat(LongStream.range(0, 200)
+                        .mapToObj(seed -> new Simulation(seed, Retries.RECLAIMING))
+                        .peek(Simulation::run)
+                        .anyMatch(run -> run.reclaimCount() > 0))
+                .isTrue();
+    }
+
+    @Test
+    void clientsThatShareOwnersAndReclaimHoldAKeyTogetherAsTheManualWarns() {
+        assertThat(LongStream.range(0, 1_000)
+                        .mapToObj(seed -> new Simulation(seed, Retries.RECLAIMING_WITH_SHARED_OWNERS))
+                        .flatMap(run -> brokenRules(run.verdictOfClients()))
+                        .anyMatch(Rule.TWO_HOLDERS::equals))
+                .isTrue();
+    }
+
+    @Test
     void aSeedAlwaysGivesTheSameRun() {
         assertThat(operations(7)).isEqualTo(operations(7)).hasSizeGreaterThan(20);
         assertThat(operations(7)).isNotEqualTo(operations(8));

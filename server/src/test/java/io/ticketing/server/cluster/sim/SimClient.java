@@ -21,7 +21,8 @@ final class SimClient {
     private static final List<Key> KEYS = List.of(Key.of("a"), Key.of("b"), Key.of("c"), Key.of("d"), Key.of("e"));
 
     private final String name;
-    private final long owner;
+    private final int number;
+    private final Retries retries;
     private final SimCluster cluster;
     private final Agenda agenda;
     private final HistoryRecorder recorder;
@@ -29,13 +30,16 @@ final class SimClient {
     private @Nullable Open open;
     private int target;
     private int roundsLeft;
+    /** Whether an attempt of the current acquire may still be on its way to a node. */
+    private boolean hasAbandonedAttempt;
 
     /** The request that waits for its answer. */
     private record Open(SimConnection by, long number, Request request, HistoryRecorder.Call call, int triesLeft) {}
 
-    SimClient(int number, int rounds, SimCluster cluster, Agenda agenda, HistoryRecorder recorder) {
+    SimClient(int number, int rounds, Retries retries, SimCluster cluster, Agenda agenda, HistoryRecorder recorder) {
         this.name = "c" + number;
-        this.owner = number;
+        this.number = number;
+        this.retries = retries;
         this.cluster = cluster;
         this.agenda = agenda;
         this.recorder = recorder;
@@ -51,8 +55,17 @@ final class SimClient {
 
     private void begin() {
         if (roundsLeft-- > 0) {
-            ask(new Request.Acquire(someKeys(), owner, someWait(), someLease()), 1);
+            hasAbandonedAttempt = false;
+            ask(new Request.Acquire(someKeys(), owner(), someWait(), someLease()), retries == Retries.NONE ? 1 : 8);
         }
+    }
+
+    private long owner() {
+        return switch (retries) {
+            case NONE -> number;
+            case RECLAIMING -> 1_000L * number + roundsLeft;
+            case RECLAIMING_WITH_SHARED_OWNERS -> roundsLeft;
+        };
     }
 
     private KeySet someKeys() {
@@ -85,12 +98,13 @@ final class SimClient {
             return;
         }
         HistoryRecorder.Call call = recorder.called(name, request);
-        long number = by.send(requester -> switch (request) {
+        long sent = by.send(requester -> switch (request) {
             case Request.Acquire it ->
-                new Command.Acquire(requester, it.keys(), it.owner(), it.waitNanos(), it.leaseNanos());
+                new Command.Acquire(
+                        requester, it.keys(), it.owner(), it.waitNanos(), it.leaseNanos(), retries != Retries.NONE);
             case Request.Release it -> new Command.Release(requester, it.keys(), it.fencingToken());
         });
-        Open asked = new Open(by, number, request, call, triesLeft);
+        Open asked = new Open(by, sent, request, call, triesLeft);
         open = asked;
         if (agenda.chance(0.06)) {
             agenda.in(agenda.between(0, 2 * Agenda.SECOND), () -> losePatience(asked));
@@ -126,6 +140,7 @@ final class SimClient {
 
     private void unknown(Open asked) {
         open = null;
+        hasAbandonedAttempt |= retries != Retries.NONE && asked.request() instanceof Request.Acquire;
         tryAgain(asked);
     }
 
@@ -149,7 +164,10 @@ final class SimClient {
     }
 
     private void answered(Open asked, Effect.Reply reply) {
-        asked.call().returned(ClientHistory.outcomeOf(reply));
+        // An abandoned attempt that arrives late may replace the client's grant. Its release then reads
+        // "not current" within the lease, as the manual says. That nobody else got the key is still checked.
+        boolean mayBeReplaced = hasAbandonedAttempt && reply instanceof Effect.NotCurrent;
+        asked.call().returned(mayBeReplaced ? new Outcome.Unknown() : ClientHistory.outcomeOf(reply));
         if (reply instanceof Effect.Granted granted) {
             hold((Request.Acquire) asked.request(), granted.fencingToken());
         } else {
@@ -188,7 +206,7 @@ final class SimClient {
     }
 
     private void tryAgain(Open asked) {
-        if (asked.request() instanceof Request.Release && asked.triesLeft() > 1) {
+        if (asked.triesLeft() > 1) {
             long pause = agenda.between(10 * Agenda.MILLI, 200 * Agenda.MILLI);
             agenda.in(pause, () -> ask(asked.request(), asked.triesLeft() - 1));
         } else {

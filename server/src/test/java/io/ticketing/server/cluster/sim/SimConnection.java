@@ -105,6 +105,9 @@ final class SimConnection implements ReplySink {
         switch (reply) {
             case Effect.Granted granted -> {
                 truth.acknowledgedGrant(granted.fencingToken());
+                if (granted.isReclaim()) {
+                    truth.reclaimed(granted.previousToken());
+                }
                 unsentGrants.add(granted);
             }
             case Effect.Released released -> truth.acknowledgedRelease(released.fencingToken());
@@ -142,7 +145,7 @@ final class SimConnection implements ReplySink {
     private void giveUp() {
         List<Effect.Granted> undelivered = List.copyOf(unsentGrants);
         disconnect();
-        undelivered.forEach(grant -> node.loop.apply(new Command.ReturnGrant(grant.keys(), grant.fencingToken())));
+        undelivered.forEach(grant -> node.loop.apply(Command.ReturnGrant.of(grant)));
         node.loop.flush();
     }
 

@@ -29,15 +29,23 @@ final class Simulation {
         this(seed, Flaw.NONE);
     }
 
+    Simulation(long seed, Retries retries) {
+        this(seed, Flaw.NONE, retries);
+    }
+
     /** With something wrong in it that only its clients may notice. */
     Simulation(long seed, Flaw flaw) {
+        this(seed, flaw, Retries.NONE);
+    }
+
+    private Simulation(long seed, Flaw flaw, Retries retries) {
         agenda = new Agenda(seed);
         truth = new Truth(flaw != Flaw.NONE);
         cluster = new SimCluster(agenda.chance(0.3) ? 5 : 3, agenda, truth, flaw);
         HistoryRecorder recorder = new HistoryRecorder(agenda::now, history);
         int number = 2 + agenda.pick(5);
         for (int i = 1; i <= number; i++) {
-            clients.add(new SimClient(i, 20, cluster, agenda, recorder));
+            clients.add(new SimClient(i, 20, retries, cluster, agenda, recorder));
         }
     }
 
@@ -50,6 +58,11 @@ final class Simulation {
         cluster.isSettled();
         checkHistory();
         return history;
+    }
+
+    /** How many grants were reclaimed and answered. */
+    int reclaimCount() {
+        return truth.reclaimCount();
     }
 
     /** What was done to its nodes. */

@@ -24,6 +24,7 @@ final class Truth {
     private long takeoverIndex;
     private long sequence;
     private long highestToken;
+    private int reclaimCount;
 
     Truth(boolean silent) {
         this.silent = silent;
@@ -84,6 +85,16 @@ final class Truth {
     /** A node answers that this was granted. */
     void acknowledgedGrant(long token) {
         require(silent || granted.contains(token), "A grant is answered once it is committed: " + token);
+    }
+
+    /** A node answers that a retry has replaced the grant with this token. */
+    void reclaimed(long token) {
+        require(silent || ended.contains(token), "A reclaim ends the grant that it replaces: " + token);
+        reclaimCount++;
+    }
+
+    int reclaimCount() {
+        return reclaimCount;
     }
 
     /** A node answers that this was released. */

@@ -1,0 +1,24 @@
+package io.ticketing.server.lock;
+
+import java.util.List;
+
+/**
+ * A grant that an earlier leader made, or one that has replaced such a grant. It is a class of its own so that the millions of
+ * ordinary grants need no memory for its state.
+ */
+final class InheritedGrant extends Grant {
+    private boolean holderSeen;
+
+    InheritedGrant(Command.Acquire request, List<KeyEntry> entries, long token, long grantedNanos) {
+        super(request, entries, token, grantedNanos);
+    }
+
+    /** Whether this table has given the token to a client, or has been shown it by one. */
+    boolean isHolderSeen() {
+        return holderSeen;
+    }
+
+    void setHolderSeen(boolean seen) {
+        holderSeen = seen;
+    }
+}

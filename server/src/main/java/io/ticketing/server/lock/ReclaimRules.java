@@ -1,0 +1,52 @@
+package io.ticketing.server.lock;
+
+import io.ticketing.protocol.MatrixRow;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What happens when a client repeats an acquire whose reply was lost with an earlier leader. Source: {@code docs/matrix.md}, reclaiming
+ * a grant.
+ *
+ * <p>The table cannot tell a retry from an abandoned attempt that arrives late, while its client works under the grant of a later
+ * attempt. So a reclaim must never free the key before the replaced lease would have ended.
+ */
+final class ReclaimRules {
+    private final Registry registry;
+    private final Consumer<? super Effect> sink;
+
+    ReclaimRules(Registry registry, Consumer<? super Effect> sink) {
+        this.registry = registry;
+        this.sink = sink;
+    }
+
+    /** Answers the request if it reclaims a grant, and returns whether it did. The key's waiters keep their places. */
+    boolean reclaim(Command.Acquire request, long nowNanos) {
+        InheritedGrant lost = reclaimableBy(request, nowNanos);
+        if (lost == null) {
+            return false;
+        }
+        long leaseNanos = Math.max(request.leaseNanos(), lost.endNanos() - nowNanos);
+        Command.Acquire retry = new Command.Acquire(
+                request.requester(), request.keys(), request.owner(), request.waitNanos(), leaseNanos);
+        registry.end(lost, MatrixRow.DISCONNECT, nowNanos);
+        sink.accept(new Effect.GrantReturned(lost.keys(), lost.owner(), lost.token()));
+        sink.accept(registry.grantAgain(retry, lost.entries(), nowNanos));
+        return true;
+    }
+
+    private @Nullable InheritedGrant reclaimableBy(Command.Acquire request, long nowNanos) {
+        if (!request.mayReclaim() || !request.keys().isSingle()) {
+            return null;
+        }
+        KeyEntry entry = registry.find(request.keys().first());
+        return entry != null
+                        && entry.grant() instanceof InheritedGrant grant
+                        && grant.owner() == request.owner()
+                        && grant.keyCount() == 1
+                        && !grant.isHolderSeen()
+                        && grant.endNanos() > nowNanos
+                ? grant
+                : null;
+    }
+}
