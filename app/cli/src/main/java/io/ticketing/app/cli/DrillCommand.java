@@ -27,6 +27,8 @@ import io.ticketing.client.ClientOptions;
 import io.ticketing.file.WholeFile;
 import io.ticketing.history.History;
 import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.WireVersion;
+import io.ticketing.server.config.Listener;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -47,6 +49,7 @@ import picocli.CommandLine.Option;
             "  ticketing drill --fault sigkill --report drill.html",
             "  ticketing drill --fault cut-peers --nodes 5",
             "  ticketing drill --fault transfer --repeat 5 --json drill.json --junit drill.xml",
+            "  ticketing drill --wire 0.3 --reclaim",
             "  ticketing drill --attach 10.0.0.1:5225,10.0.0.2:5225,10.0.0.3:5225"
         })
 final class DrillCommand extends BaseCommand {
@@ -88,6 +91,16 @@ final class DrillCommand extends BaseCommand {
             description = "Between the fault and its end (default: ${DEFAULT-VALUE}).")
     private int seconds;
 
+    @Option(
+            names = "--retry",
+            description = "Workers repeat an unanswered acquire with the same owner, as the 0.3 clients do.")
+    private boolean retry;
+
+    @Option(
+            names = "--reclaim",
+            description = "Like --retry, and the nodes listen with retry=reclaim; needs --wire 0.3.")
+    private boolean reclaim;
+
     @Option(names = "--yes", description = "With --attach and --fault transfer: do not ask first.")
     private boolean yes;
 
@@ -124,6 +137,10 @@ final class DrillCommand extends BaseCommand {
         needPositive("--workers", workers);
         needPositive("--keys", keys);
         needPositive("--seconds", seconds);
+        if (reclaim && attach.isGiven()) {
+            throw wrong("--reclaim sets an option of the nodes that the drill starts. With --attach, use --retry, and"
+                    + " give the nodes' 0.3 listeners the option retry=reclaim.");
+        }
         try {
             List<DrillResult> results = attach.isGiven() ? onTheirs() : onALocalCluster();
             print(ReportText.ENGLISH.summary(results));
@@ -176,7 +193,18 @@ final class DrillCommand extends BaseCommand {
 
     private ClusterPlan planFor(Fault what) {
         ClusterPlan plan = CertificateOptions.applyTo(local.plan(tokens.identity()), serverFlags());
+        if (reclaim) {
+            plan = reclaiming(plan);
+        }
         return what.isCut() ? plan.withCuts() : plan;
+    }
+
+    private ClusterPlan reclaiming(ClusterPlan plan) {
+        if (plan.wire() != WireVersion.V0_3) {
+            local.cleanUp(plan);
+            throw wrong("--reclaim needs workers on wire 0.3, because only that wire has owners; add --wire 0.3.");
+        }
+        return plan.withOptions(new Listener.Options(Listener.WaitZero.SPECIFICATION, Listener.Retry.RECLAIM));
     }
 
     private FaultInjector faultsOf(LocalCluster cluster, Fault what) {
@@ -248,12 +276,13 @@ final class DrillCommand extends BaseCommand {
     private DrillResult drill(ClientOptions clients, List<HostPort> observers, FaultInjector faults, Fault what)
             throws IOException, InterruptedException {
         DrillStrip strip = new DrillStrip(err());
+        DrillPlan plan = DrillPlan.of(what, workers, keys, seconds);
         Drill drill = new Drill(
                 clients,
                 observers,
                 tokens.observerToken(),
                 faults,
-                DrillPlan.of(what, workers, keys, seconds),
+                retry || reclaim ? plan.withRetries() : plan,
                 moment -> strip.show(moment, what));
         DrillResult result = drill.run(calls -> checked = calls);
         strip.end();

@@ -13,6 +13,7 @@ import java.time.Duration;
  * @param after under load after it; longer than an election and a lease
  * @param undone under load after the fault was undone, to see a node come back
  * @param hold how long a worker keeps a key; zero for as much load as there can be
+ * @param retries whether a worker whose acquire was not answered asks again with the same owner, as the published 0.3 clients do
  */
 public record DrillPlan(
         Fault fault,
@@ -23,7 +24,8 @@ public record DrillPlan(
         Duration before,
         Duration after,
         Duration undone,
-        Duration hold) {
+        Duration hold,
+        boolean retries) {
     /** How long a drill waits after the fault, unless it is told otherwise. */
     public static final int AFTER_SECONDS = 8;
 
@@ -32,7 +34,7 @@ public record DrillPlan(
 
     private static final Duration LIGHT_HOLD = Duration.ofMillis(50);
 
-    /** With workers that never pause. */
+    /** With workers that never pause, and do not repeat an acquire. */
     public DrillPlan(
             Fault fault,
             int workers,
@@ -42,12 +44,18 @@ public record DrillPlan(
             Duration before,
             Duration after,
             Duration undone) {
-        this(fault, workers, keys, waitSeconds, leaseSeconds, before, after, undone, Duration.ZERO);
+        this(fault, workers, keys, waitSeconds, leaseSeconds, before, after, undone, Duration.ZERO, false);
     }
 
     /** The same with at most twenty grants a second for each worker, which can go on for long. */
     DrillPlan light() {
-        return new DrillPlan(fault, workers, keys, waitSeconds, leaseSeconds, before, after, undone, LIGHT_HOLD);
+        return new DrillPlan(
+                fault, workers, keys, waitSeconds, leaseSeconds, before, after, undone, LIGHT_HOLD, retries);
+    }
+
+    /** The same with workers that repeat an acquire that was not answered. */
+    public DrillPlan withRetries() {
+        return new DrillPlan(fault, workers, keys, waitSeconds, leaseSeconds, before, after, undone, hold, true);
     }
 
     /** Three seconds before the fault, and four after it was undone where it is. */

@@ -14,6 +14,8 @@ import java.util.OptionalLong;
  * @param outageMillis the longest time without any grant that began before the fault was undone
  * @param undoneOutageMillis the longest time without any grant from that moment on; 0 where it is not undone
  * @param keyOutageMillis the longest time from the fault on without a grant of each key
+ * @param lockedKeys how many keys stayed locked for a whole lease while the cluster served others; empty if the outage was too
+ *     long to tell, and in results of earlier releases
  * @param newLeaderMillis from the fault to another leader's word; empty if there was none
  * @param firstGrantMillis from the fault to the end of the outage; empty if nothing was granted after it
  * @param acquires how many ended how
@@ -32,6 +34,7 @@ public record DrillResult(
         double outageMillis,
         double undoneOutageMillis,
         Map<String, Double> keyOutageMillis,
+        OptionalInt lockedKeys,
         OptionalLong newLeaderMillis,
         OptionalLong firstGrantMillis,
         Map<String, Long> acquires,

@@ -92,21 +92,30 @@ final class Load implements AutoCloseable {
 
     private Optional<Long> acquire(int worker, KeySet keys) {
         AcquireRequest request = new AcquireRequest(keys, plan.waitSeconds(), plan.leaseSeconds(), owners.next());
+        long giveUpNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(plan.waitSeconds());
+        Outcome outcome = attempt(worker, request);
+        while (plan.retries() && !isServed(outcome) && !ending && System.nanoTime() - giveUpNanos < 0) {
+            outcome = attempt(worker, request);
+        }
+        if (outcome instanceof Outcome.Granted(long token)) {
+            grants.incrementAndGet();
+            return Optional.of(token);
+        }
+        return Optional.empty();
+    }
+
+    private Outcome attempt(int worker, AcquireRequest request) {
         HistoryRecorder.Call call = recorder.called(
                 "worker " + worker,
                 new Request.Acquire(
-                        keys,
+                        request.keys(),
                         request.owner(),
                         TimeUnit.SECONDS.toNanos(request.waitSeconds()),
                         TimeUnit.SECONDS.toNanos(request.leaseSeconds())));
         Outcome outcome = outcomeOf(client.acquire(request).join());
         call.returned(outcome);
         pauseUnlessServed(outcome);
-        if (outcome instanceof Outcome.Granted(long token)) {
-            grants.incrementAndGet();
-            return Optional.of(token);
-        }
-        return Optional.empty();
+        return outcome;
     }
 
     private static Outcome outcomeOf(AcquireOutcome outcome) {
@@ -123,7 +132,7 @@ final class Load implements AutoCloseable {
     private void giveBack(int worker, KeySet keys, long token) {
         pause(plan.hold().toMillis());
         Outcome outcome = release(worker, keys, token);
-        while (!ending && (outcome instanceof Outcome.Unknown || outcome instanceof Outcome.NothingDone)) {
+        while (!ending && !isServed(outcome)) {
             outcome = release(worker, keys, token);
         }
     }
@@ -147,8 +156,12 @@ final class Load implements AutoCloseable {
         };
     }
 
+    private static boolean isServed(Outcome outcome) {
+        return !(outcome instanceof Outcome.Unknown || outcome instanceof Outcome.NothingDone);
+    }
+
     private static void pauseUnlessServed(Outcome outcome) {
-        if (outcome instanceof Outcome.Unknown || outcome instanceof Outcome.NothingDone) {
+        if (!isServed(outcome)) {
             pause(PAUSE_MILLIS);
         }
     }

@@ -37,11 +37,13 @@ record Measurements(
     DrillResult result(QueueProbe.Order queue) {
         Verdict verdict = HistoryChecker.STRICT.check(history);
         Gap outage = sinceFault(counts.grants(), undoneNanos);
+        Map<String, Double> keyOutages = keyOutages();
         return new DrillResult(
                 injection,
                 outage.millis(),
                 undoneOutageMillis(),
-                keyOutages(),
+                keyOutages,
+                lockedKeys(keyOutages, Math.max(outage.millis(), undoneOutageMillis())),
                 newLeaderMillis(),
                 firstGrantMillis(outage),
                 counts.acquires(),
@@ -91,6 +93,21 @@ record Measurements(
                 .forEach((key, grants) ->
                         outages.put(key, sinceFault(grants, endNanos).millis()));
         return outages;
+    }
+
+    /**
+     * A lost grant keeps its key for a whole lease. Other keys are idle for almost as long, because all workers end up in the queue
+     * of the locked one, so a key counts only if somebody waited long for it. A long outage leaves too little of the lease to tell.
+     */
+    private OptionalInt lockedKeys(Map<String, Double> keyOutages, double outageMillis) {
+        double leaseMillis = counts.leaseNanos() / NANOS_PER_MILLI;
+        if (outageMillis >= leaseMillis / 2) {
+            return OptionalInt.empty();
+        }
+        return OptionalInt.of((int) keyOutages.entrySet().stream()
+                .filter(key -> key.getValue() >= leaseMillis)
+                .filter(key -> counts.longestWaitNanos(key.getKey()) >= counts.leaseNanos() / 2)
+                .count());
     }
 
     private OptionalLong newLeaderMillis() {

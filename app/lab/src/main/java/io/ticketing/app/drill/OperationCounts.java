@@ -5,6 +5,7 @@ import io.ticketing.history.Outcome;
 import io.ticketing.history.Request;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -24,9 +25,11 @@ final class OperationCounts implements Consumer<Operation> {
     private final int timesOfAKey;
     private final GrantInstants grants = new GrantInstants(KEPT_TIMES);
     private final Map<String, GrantInstants> grantsOfKeys = new TreeMap<>();
+    private final Map<String, Long> longestWaitNanosOfKeys = new HashMap<>();
     private final List<Integer> grantsPerTenth = new ArrayList<>();
     private final Map<String, Long> acquires = new TreeMap<>();
     private final Map<String, Long> releases = new TreeMap<>();
+    private long leaseNanos;
 
     /** @param keys that are contended for, above 0 */
     OperationCounts(long startNanos, int keys) {
@@ -42,7 +45,8 @@ final class OperationCounts implements Consumer<Operation> {
             Outcome outcome = operation.outcome();
             String words = outcome instanceof Outcome.NothingDone ? "not served" : HistoryJson.name(outcome);
             (isAcquire ? acquires : releases).merge(words, 1L, Long::sum);
-            if (isAcquire) {
+            if (operation.request() instanceof Request.Acquire acquire) {
+                leaseNanos = acquire.leaseNanos();
                 acquired(operation);
             }
         }
@@ -55,6 +59,9 @@ final class OperationCounts implements Consumer<Operation> {
             GrantInstants ofKey = grantsOfKeys.computeIfAbsent(key, _ -> new GrantInstants(timesOfAKey));
             if (isGranted) {
                 ofKey.add(operation.returnNanos());
+            }
+            if (isGranted || operation.outcome() instanceof Outcome.TimedOut) {
+                longestWaitNanosOfKeys.merge(key, operation.returnNanos() - operation.callNanos(), Math::max);
             }
         }
         if (isGranted) {
@@ -87,6 +94,16 @@ final class OperationCounts implements Consumer<Operation> {
     /** Of each key that is contended for. */
     Map<String, GrantInstants> grantsOfKeys() {
         return Collections.unmodifiableMap(grantsOfKeys);
+    }
+
+    /** The longest time that an acquire of this contended key waited until it was granted or timed out. */
+    long longestWaitNanos(String key) {
+        return longestWaitNanosOfKeys.getOrDefault(key, 0L);
+    }
+
+    /** The lease that the workers ask for; 0 before the first acquire has returned. */
+    long leaseNanos() {
+        return leaseNanos;
     }
 
     /** Grants in each tenth of a second from the start to this instant. */

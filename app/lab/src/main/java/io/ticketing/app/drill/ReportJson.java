@@ -22,13 +22,15 @@ public final class ReportJson {
         document.put("method", ReportText.ENGLISH.method());
         document.put("sound", Soundness.of(results) == Soundness.SOUND);
         document.put("verdict", Soundness.of(results).name().toLowerCase(Locale.ROOT));
-        document.put("medians", medians(results));
+        RunsSummary summary = RunsSummary.of(results);
+        document.put("medians", medians(summary));
+        document.put("runsWithLockedKeys", summary.runsWithLockedKeys());
+        document.put("runsJudgedForLockedKeys", summary.runsJudgedForLockedKeys());
         document.put("runs", results.stream().map(ReportJson::run).toList());
         return JSON.writerWithDefaultPrettyPrinter().writeValueAsString(document);
     }
 
-    private static Map<String, Object> medians(List<DrillResult> results) {
-        RunsSummary summary = RunsSummary.of(results);
+    private static Map<String, Object> medians(RunsSummary summary) {
         Map<String, Object> medians = new LinkedHashMap<>();
         medians.put("outageMillis", times(summary.outage()));
         medians.put("worstKeyOutageMillis", times(summary.worstKeyOutage()));
@@ -57,6 +59,7 @@ public final class ReportJson {
         run.put("outageMillis", result.outageMillis());
         run.put("undoneOutageMillis", result.undoneOutageMillis());
         run.put("keyOutageMillis", result.keyOutageMillis());
+        run.put("lockedKeys", result.lockedKeys());
         run.put("newLeaderMillis", result.newLeaderMillis());
         run.put("firstGrantMillis", result.firstGrantMillis());
         run.put("acquires", result.acquires());

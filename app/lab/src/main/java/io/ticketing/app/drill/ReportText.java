@@ -50,6 +50,7 @@ public final class ReportText {
         lines.add(line("fault", fault(result.injection())));
         lines.add(line("outage", millis(result.outageMillis())));
         lines.add(line("keyoutage", millis(result.worstKeyOutageMillis())));
+        result.lockedKeys().ifPresent(count -> lines.add(line("locked", Integer.toString(count))));
         lines.add(line("leader", millis(result.newLeaderMillis())));
         lines.add(line("grant", millis(result.firstGrantMillis())));
         if (result.undoneTenth().isPresent()) {
@@ -85,6 +86,9 @@ public final class ReportText {
                 line("runs", Integer.toString(summary.runs())),
                 line("medianoutage", words(summary.outage())),
                 line("mediankeyoutage", words(summary.worstKeyOutage())),
+                line(
+                        "runslocked",
+                        texts.text("share", summary.runsWithLockedKeys(), summary.runsJudgedForLockedKeys())),
                 line("medianleader", words(summary.newLeader())),
                 line("mediangrant", words(summary.firstGrant())),
                 line("violations", Long.toString(summary.violations())));

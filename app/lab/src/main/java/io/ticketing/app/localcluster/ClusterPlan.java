@@ -5,6 +5,7 @@ import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.IdentityFingerprint;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.config.ClusterNode;
+import io.ticketing.server.config.Listener;
 import io.ticketing.tls.ClientTls;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
  * @param tls how this process speaks to the nodes' ports
  * @param nodeFlags what every node is told besides
  * @param cuttable whether its network is one that can be cut
+ * @param options of the nodes' listeners for wire 0.3
  */
 public record ClusterPlan(
         int size,
@@ -35,7 +37,8 @@ public record ClusterPlan(
         IdentityFingerprint fingerprint,
         ClientTls tls,
         List<String> nodeFlags,
-        boolean cuttable) {
+        boolean cuttable,
+        Listener.Options options) {
     /** How far the highest port of the longest plan lies above the first one. */
     public static final int HIGHEST_OFFSET = 314;
 
@@ -59,17 +62,32 @@ public record ClusterPlan(
     /** In plain text. */
     public ClusterPlan(
             int size, List<WireVersion> wires, int firstPort, Path directory, IdentityFingerprint fingerprint) {
-        this(size, wires, firstPort, directory, fingerprint, new ClientTls.Off(), List.of(), false);
+        this(
+                size,
+                wires,
+                firstPort,
+                directory,
+                fingerprint,
+                new ClientTls.Off(),
+                List.of(),
+                false,
+                Listener.Options.SPECIFICATION);
     }
 
     /** The same, with these flags for every node, which make it speak TLS to this process in this way. */
     public ClusterPlan withTls(ClientTls choice, List<String> flags) {
-        return new ClusterPlan(size, wires, firstPort, directory, fingerprint, choice, flags, cuttable);
+        return new ClusterPlan(size, wires, firstPort, directory, fingerprint, choice, flags, cuttable, options);
     }
 
     /** The same with a network that can be cut. */
     public ClusterPlan withCuts() {
-        return new ClusterPlan(size, wires, firstPort, directory, fingerprint, tls, nodeFlags, true);
+        return new ClusterPlan(size, wires, firstPort, directory, fingerprint, tls, nodeFlags, true, options);
+    }
+
+    /** The same with these options on every listener for wire 0.3. */
+    public ClusterPlan withOptions(Listener.Options listenerOptions) {
+        return new ClusterPlan(
+                size, wires, firstPort, directory, fingerprint, tls, nodeFlags, cuttable, listenerOptions);
     }
 
     /** The first wire. */
@@ -171,9 +189,11 @@ public record ClusterPlan(
         arguments.addAll(List.of("--data-dir", directory.resolve("node-" + slot).toString(), "--stop-with-stdin"));
         // People read these tokens aloud, and nobody restores such a cluster from a backup.
         arguments.add("--consecutive-tokens");
-        if (cuttable) {
-            wires.forEach(
-                    spoken -> arguments.addAll(List.of("--listen", spoken.label() + "=" + listener(spoken, slot))));
+        if (cuttable || !options.equals(Listener.Options.SPECIFICATION)) {
+            for (WireVersion spoken : wires) {
+                Listener.Options own = spoken == WireVersion.V0_3 ? options : Listener.Options.SPECIFICATION;
+                arguments.addAll(List.of("--listen", new Listener(spoken, listener(spoken, slot), own).toString()));
+            }
         }
         arguments.addAll(nodeFlags);
         return arguments;

@@ -43,6 +43,21 @@ final class DrillResultsTest {
     }
 
     @Test
+    void aResultOfAReleaseThatDidNotCountLockedKeysStillOpens() throws IOException {
+        String stored = DrillRecordJson.text(DrillStories.kept(1, 0, 900)).replace("\"lockedKeys\":1,", "");
+        assertThat(stored).doesNotContain("lockedKeys");
+        Files.writeString(folder.resolve("drill-0000000000001.json"), stored);
+
+        DrillResult result = opened().all().getFirst().result();
+
+        assertThat(result.lockedKeys()).isEmpty();
+        assertThat(ReportText.ENGLISH.lines(result))
+                .extracting(ReportText.Line::id)
+                .contains("keyoutage")
+                .doesNotContain("locked");
+    }
+
+    @Test
     void theOldestGoes() throws IOException {
         for (int at = 1; at <= DrillResults.KEPT; at++) {
             Files.writeString(

@@ -275,6 +275,52 @@ final class MeasurementsTest {
         assertThat(result.undoneOutageMillis()).isEqualTo(100);
     }
 
+    @Test
+    void aKeyCountsAsLockedIfItHadNoGrantForALeaseWhileSomebodyWaited() {
+        DrillResult result = runInWhichAKeyIsGrantedAgainAt(3_950);
+
+        assertThat(result.keyOutageMillis().get("idle")).isGreaterThan(3_000);
+        assertThat(result.lockedKeys()).hasValue(1);
+        assertThat(ReportText.ENGLISH.lines(result))
+                .contains(new ReportText.Line("locked", "keys locked for a whole lease", "1"));
+        assertThat(runInWhichAKeyIsGrantedAgainAt(3_800).lockedKeys()).hasValue(0);
+    }
+
+    @Test
+    void aRunWithALongOutageIsLeftOutOfTheShareThatLeftAKeyLocked() {
+        List<DrillResult> runs =
+                new ArrayList<>(List.of(runInWhichAKeyIsGrantedAgainAt(3_950), runInWhichAKeyIsGrantedAgainAt(1_300)));
+        operations.clear();
+        held("a", 900);
+        held("a", 4_000);
+        runs.add(resultOfAFaultAt(1_000));
+
+        assertThat(runs.getLast().lockedKeys()).isEmpty();
+        assertThat(ReportText.ENGLISH.summary(runs))
+                .contains(new ReportText.Line("runslocked", "runs that left a key locked", "1 of 2"));
+        assertThat(ReportJson.of(runs))
+                .contains("\"runsWithLockedKeys\" : 1", "\"runsJudgedForLockedKeys\" : 2", "\"lockedKeys\" : null");
+    }
+
+    /** The cluster serves again at 1,200 ms. From then on a worker waits for "a", and for a long time nobody asks for "idle". */
+    private DrillResult runInWhichAKeyIsGrantedAgainAt(long millis) {
+        operations.clear();
+        held("a", 900);
+        held("idle", 910);
+        for (int at = 1_200; at <= 4_000; at += 100) {
+            held("drill-fresh-1-" + at, at);
+        }
+        operations.add(new Operation(
+                operations.size() + 1,
+                "w",
+                new Request.Acquire(KeySet.of(Key.of("a")), 1, 10_000 * MILLI, LEASE_NANOS),
+                1_200 * MILLI,
+                millis * MILLI,
+                new Outcome.Granted(++token)));
+        held("idle", 4_100);
+        return resultOfAFaultAt(1_000);
+    }
+
     private DrillResult runWithAnOutageOf(int millis) {
         operations.clear();
         held("a", 1_000);

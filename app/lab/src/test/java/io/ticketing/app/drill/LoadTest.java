@@ -1,0 +1,89 @@
+package io.ticketing.app.drill;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.client.AcquireOutcome;
+import io.ticketing.client.AcquireRequest;
+import io.ticketing.client.ConnectionState;
+import io.ticketing.client.ReleaseOutcome;
+import io.ticketing.client.ReleaseRequest;
+import io.ticketing.client.TicketingClient;
+import io.ticketing.client.WireTap;
+import io.ticketing.history.Operation;
+import io.ticketing.history.Request;
+import io.ticketing.problem.Problem;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+class LoadTest {
+    private static final DrillPlan ONE_WORKER = DrillPlan.of(Fault.SIGKILL, 1, 8, 1);
+
+    /** Loses the reply to the first acquire of a contended key, and refuses all others. Fresh keys wait for the test's end. */
+    private static final class LosesAReply implements TicketingClient {
+        private final AtomicInteger attempts = new AtomicInteger();
+        private final CountDownLatch threeAttempts = new CountDownLatch(3);
+        private final CompletableFuture<AcquireOutcome> atTheEnd = new CompletableFuture<>();
+
+        @Override
+        public CompletableFuture<AcquireOutcome> acquire(AcquireRequest request, WireTap tap) {
+            if (request.keys().first().toString().startsWith(Load.FRESH_KEYS) || attempts.incrementAndGet() > 3) {
+                return atTheEnd;
+            }
+            threeAttempts.countDown();
+            return CompletableFuture.completedFuture(
+                    attempts.get() == 1
+                            ? new AcquireOutcome.Unknown(Problem.verbatim("The connection was lost."))
+                            : new AcquireOutcome.TimedOut());
+        }
+
+        @Override
+        public CompletableFuture<ReleaseOutcome> release(ReleaseRequest request, WireTap tap) {
+            throw new AssertionError("Nothing was granted.");
+        }
+
+        @Override
+        public ConnectionState connection() {
+            return new ConnectionState.Closed();
+        }
+
+        @Override
+        public void close() {
+            atTheEnd.complete(new AcquireOutcome.TimedOut());
+        }
+    }
+
+    private static List<Request> firstAttempts(DrillPlan plan) throws InterruptedException {
+        LosesAReply cluster = new LosesAReply();
+        Load load = new Load(plan, cluster, new Random(1));
+        try (load;
+                cluster) {
+            load.start();
+            cluster.threeAttempts.await();
+        }
+        return load.history().operations().stream()
+                .filter(operation -> operation.client().equals("worker 0"))
+                .map(Operation::request)
+                .limit(3)
+                .toList();
+    }
+
+    @Test
+    void aWorkerThatRetriesRepeatsOwnerAndKeyUntilItIsAnsweredAndRecordsEachAttempt() throws InterruptedException {
+        List<Request> attempts = firstAttempts(ONE_WORKER.withRetries());
+
+        assertThat(attempts.get(1)).isEqualTo(attempts.get(0));
+        assertThat(attempts.get(2)).isNotEqualTo(attempts.get(0));
+    }
+
+    @Test
+    void otherwiseItGoesOnToItsNextKey() throws InterruptedException {
+        assertThat(firstAttempts(ONE_WORKER))
+                .extracting(Request::keys)
+                .hasSize(3)
+                .doesNotHaveDuplicates();
+    }
+}
