@@ -85,9 +85,15 @@ final class Participation implements PeerRules {
         enter(term);
     }
 
-    /** Ratis renames the file of the vote, and does not flush its directory: a power cut could bring the one before back. */
+    /**
+     * An election of this node writes its term without Ratis' monitor, and can overwrite a later vote. Ratis also renames the file of
+     * the vote and does not flush its directory, so a power cut could bring the earlier vote back.
+     */
     @Override
-    public void afterVoting() throws IOException {
+    public void afterVoting(long term) throws IOException {
+        if (status().storedTerm() < term) {
+            throw new IOException("This node does not have its vote on its disk.");
+        }
         WholeFile.flushDirectory(files.log());
     }
 

@@ -75,7 +75,8 @@ final class RaftSettings {
         RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SEGMENT);
         RaftServerConfigKeys.Log.setPreallocatedSize(properties, ALLOCATED_AHEAD);
         RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
-        // It puts entries in order that overtook each other; here each peer sends one request after the other.
+        // With this on, Ratis appends on another thread, outside the monitor that FollowerWrites holds around the
+        // append.
         RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
         RaftServerConfigKeys.Log.Appender.setWaitTimeMin(properties, millis(0));
         RaftServerConfigKeys.Log.Appender.setInstallSnapshotEnabled(properties, true);

@@ -21,6 +21,7 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.exceptions.GroupMismatchException;
 import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
@@ -49,10 +50,16 @@ final class FakeRatis {
     final RaftServer.Division division = fake(
             RaftServer.Division.class,
             Map.of(
-                    "getId", _ -> ID,
-                    "getInfo", _ -> fake(DivisionInfo.class, Map.of("getCurrentTerm", _ -> TERM)),
-                    "getRaftLog", _ -> log(),
-                    "getRaftStorage", _ -> storage()));
+                    "getId",
+                    _ -> ID,
+                    "getInfo",
+                    _ -> fake(DivisionInfo.class, Map.of("getCurrentTerm", _ -> TERM, "isFollower", _ -> true)),
+                    "getRaftLog",
+                    _ -> log(),
+                    "getRaftConf",
+                    _ -> fake(RaftConfiguration.class, Map.of("getLogEntryIndex", _ -> 0L)),
+                    "getRaftStorage",
+                    _ -> storage()));
 
     final RaftServer server = fake(
             RaftServer.class,
@@ -109,9 +116,14 @@ final class FakeRatis {
         return fake(
                 RaftLog.class,
                 Map.of(
-                        "getNextIndex", _ -> LAST_INDEX + 1,
-                        "getFlushIndex", _ -> LAST_INDEX,
-                        "getLastCommittedIndex", _ -> LAST_INDEX));
+                        "contains",
+                        _ -> false,
+                        "getNextIndex",
+                        _ -> LAST_INDEX + 1,
+                        "getFlushIndex",
+                        _ -> LAST_INDEX,
+                        "getLastCommittedIndex",
+                        _ -> LAST_INDEX));
     }
 
     private static RaftStorage storage() {

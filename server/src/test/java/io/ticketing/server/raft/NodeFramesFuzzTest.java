@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.GroupInfoReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
@@ -70,7 +71,7 @@ class NodeFramesFuzzTest extends FuzzTarget {
                 .setLeaderTerm(FakeRatis.TERM)
                 .setLeaderCommit(9)
                 .addEntries(entry);
-        var vote = RequestVoteRequestProto.newBuilder().setServerRequest(to).setCandidateTerm(FakeRatis.TERM + 1);
+        var vote = RequestVoteRequestProto.newBuilder().setServerRequest(to).setCandidateTerm(FakeRatis.TERM);
         var snapshot =
                 InstallSnapshotRequestProto.newBuilder().setServerRequest(to).setLeaderTerm(FakeRatis.TERM);
         var election = StartLeaderElectionRequestProto.newBuilder().setServerRequest(to);
@@ -125,7 +126,7 @@ class NodeFramesFuzzTest extends FuzzTarget {
         for (Object message : ratis.heard) {
             assertSafe(message, files);
         }
-        if (reply.hasAppendEntriesReply()) {
+        if (reply.hasAppendEntriesReply() && reply.getAppendEntriesReply().getResult() == AppendResult.SUCCESS) {
             assertOnDisk(request.getAppendEntriesRequest());
         }
         return !reply.hasExceptionReply();

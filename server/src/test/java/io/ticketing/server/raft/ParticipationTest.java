@@ -22,10 +22,23 @@ class ParticipationTest {
         assertThat(isGranted(false, files)).isTrue();
     }
 
+    @Test
+    void aVoteIsNotGivenWhileTheDiskHasAnEarlierTerm(@TempDir Path folder) throws IOException {
+        NodeFiles files = new NodeFiles(folder);
+        Files.createDirectory(files.log());
+
+        assertThat(isGranted(false, FakeRatis.TERM + 1, files)).isFalse();
+    }
+
     private static boolean isGranted(boolean isPreVote, NodeFiles files) throws IOException {
+        return isGranted(isPreVote, FakeRatis.TERM, files);
+    }
+
+    private static boolean isGranted(boolean isPreVote, long term, NodeFiles files) throws IOException {
         FakeRatis ratis = new FakeRatis();
         var vote = RequestVoteRequestProto.newBuilder()
                 .setServerRequest(FakeRatis.TO_IT)
+                .setCandidateTerm(term)
                 .setPreVote(isPreVote);
         var request = RaftNettyServerRequestProto.newBuilder()
                 .setRequestVoteRequest(vote)

@@ -3,7 +3,7 @@ package io.ticketing.server.raft.rpc;
 import io.ticketing.protocol.HostPort;
 import java.io.Closeable;
 import java.io.IOException;
-import java.net.SocketTimeoutException;
+import java.io.InterruptedIOException;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.Set;
@@ -33,15 +33,15 @@ final class Peer implements Closeable {
      * Asks, and waits for the reply. A connection that was kept may have ended meanwhile, as with a node that was started
      * again; then the request goes out once more on a new one. Every request between nodes may come twice.
      *
-     * @throws IOException if there is no reply in time, or the peer says that it could not do it
+     * @throws IOException if there is no reply in time, the thread is interrupted, or the peer says that it could not do it
      */
     RaftNettyServerReplyProto ask(RaftNettyServerRequestProto request, int timeoutMillis) throws IOException {
         PeerSocket kept = takeFree();
         if (kept != null) {
             try {
                 return askOn(kept, request, timeoutMillis);
-            } catch (SocketTimeoutException | Refused answered) {
-                throw answered;
+            } catch (InterruptedIOException | Refused notToRepeat) {
+                throw notToRepeat;
             } catch (IOException ended) {
                 dropFree();
             }

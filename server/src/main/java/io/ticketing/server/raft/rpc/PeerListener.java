@@ -6,6 +6,7 @@ import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -104,7 +105,7 @@ final class PeerListener implements Closeable {
         try (plain) {
             plain.setTcpNoDelay(true);
             plain.setSoTimeout(longestSilenceMillis);
-            answerAll(security.accepted(plain));
+            answerAll(plain, security.accepted(plain));
         } catch (SocketException | SocketTimeoutException ended) {
             // This node stops, or the peer did, or has nothing to say: a connection that is kept for later ends so.
         } catch (IOException why) {
@@ -116,14 +117,15 @@ final class PeerListener implements Closeable {
         }
     }
 
-    private void answerAll(Socket socket) throws IOException {
-        InputStream in = new BufferedInputStream(socket.getInputStream());
+    private void answerAll(Socket plain, Socket secured) throws IOException {
+        InputStream in = new BufferedInputStream(secured.getInputStream());
+        OutputStream out = StallGuard.of(plain, SocketRpc.TIMEOUT_MILLIS).guard(secured.getOutputStream());
         boolean isOfLeader = false;
         try {
             while (true) {
                 RaftNettyServerRequestProto request = RaftNettyServerRequestProto.parseFrom(Envelopes.read(in));
                 isOfLeader |= request.hasAppendEntriesRequest();
-                var _ = answers.to(request).thenAccept(reply -> send(reply, socket));
+                var _ = answers.to(request).thenAccept(reply -> send(reply, out, plain));
             }
         } finally {
             if (isOfLeader && !port.isClosed()) {
@@ -133,12 +135,14 @@ final class PeerListener implements Closeable {
     }
 
     /** On whatever thread the answer is ready; the peer asks nothing else on this connection before it has it. */
-    private static void send(RaftNettyServerReplyProto reply, Socket socket) {
+    private static void send(RaftNettyServerReplyProto reply, OutputStream out, Socket plain) {
         try {
-            Envelopes.write(reply, socket.getOutputStream());
+            synchronized (out) {
+                Envelopes.write(reply, out);
+            }
         } catch (IOException gone) {
             try {
-                socket.close();
+                plain.close();
             } catch (IOException alreadyClosed) {
                 // It is what was wanted.
             }

@@ -102,7 +102,7 @@ public final class PeerMap implements Closeable {
         try {
             return connectionTo(address).ask(request, timeoutMillis);
         } catch (IOException failure) {
-            if (!(failure instanceof Peer.Refused)) {
+            if (!(failure instanceof Peer.Refused) && !Thread.currentThread().isInterrupted()) {
                 tryOtherThan(id, address);
             }
             // Wrapped, since Ratis takes a time-out for an interruption, and ends the thread that met it.

@@ -15,8 +15,8 @@ public interface PeerRules {
     /** This node is asked for its vote, or to stand for election itself. */
     void beforeVoting(long term) throws IOException;
 
-    /** This node has written its vote, for itself or another, and is about to act on it. */
-    void afterVoting() throws IOException;
+    /** This node has written its vote in this term, for itself or another, and is about to act on it. */
+    void afterVoting(long term) throws IOException;
 
     /** Entries, a heartbeat or a snapshot have come from the leader of this term. */
     void beforeFollowing(long term) throws IOException;

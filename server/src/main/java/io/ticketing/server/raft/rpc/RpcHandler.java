@@ -6,7 +6,6 @@ import org.apache.ratis.client.impl.ClientProtoUtils;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
@@ -20,15 +19,18 @@ import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /** What this node answers to its peers, and to who looks after the cluster. Thread-safe. */
 final class RpcHandler {
     private final RaftServer server;
     private final PeerRules rules;
+    private final IncomingEntries entries;
+    private final IncomingSnapshots snapshots;
 
-    RpcHandler(RaftServer server, PeerRules rules) {
+    RpcHandler(RaftServer server, PeerRules rules, FollowerWrites writes) {
+        this.entries = new IncomingEntries(server, writes);
+        this.snapshots = new IncomingSnapshots(server, writes, rules);
         this.rules = rules;
         this.server = server;
     }
@@ -47,30 +49,12 @@ final class RpcHandler {
         rules.leaderDisconnected();
     }
 
-    /**
-     * A request that names no entry before its own says nothing of any others. Ratis takes one more for committed: the first of a
-     * node that was elected as well, and lost to another, would stay for ever, and nothing could follow it.
-     */
-    static AppendEntriesRequestProto vouchedFor(AppendEntriesRequestProto request) {
-        if (request.hasPreviousLog()) {
-            return request;
-        }
-        int count = request.getEntriesCount();
-        long last = count == 0
-                ? RaftLog.INVALID_LOG_INDEX
-                : request.getEntries(count - 1).getIndex();
-        return request.toBuilder()
-                .setLeaderCommit(Math.min(request.getLeaderCommit(), last))
-                .build();
-    }
-
     private CompletableFuture<RaftNettyServerReplyProto> replyTo(RaftNettyServerRequestProto request)
             throws IOException {
         return switch (request.getRaftNettyServerRequestCase()) {
             case APPENDENTRIESREQUEST -> append(request.getAppendEntriesRequest());
             case REQUESTVOTEREQUEST -> done(reply().setRequestVoteReply(vote(request.getRequestVoteRequest())));
-            case INSTALLSNAPSHOTREQUEST ->
-                done(reply().setInstallSnapshotReply(install(request.getInstallSnapshotRequest())));
+            case INSTALLSNAPSHOTREQUEST -> install(request.getInstallSnapshotRequest());
             case STARTLEADERELECTIONREQUEST ->
                 done(reply().setStartLeaderElectionReply(standForElection(request.getStartLeaderElectionRequest())));
             case GROUPINFOREQUEST ->
@@ -92,7 +76,8 @@ final class RpcHandler {
     private CompletableFuture<RaftNettyServerReplyProto> append(AppendEntriesRequestProto request) throws IOException {
         checkAddressee(request.getServerRequest());
         rules.beforeFollowing(request.getLeaderTerm());
-        return server.appendEntriesAsync(vouchedFor(request)).thenApply(reply -> acknowledged(request, reply));
+        return entries.append(divisionOf(request.getServerRequest()), request)
+                .thenApply(reply -> acknowledged(request, reply));
     }
 
     private RaftNettyServerReplyProto acknowledged(AppendEntriesRequestProto request, AppendEntriesReplyProto reply) {
@@ -111,28 +96,18 @@ final class RpcHandler {
         rules.beforeVoting(request.getCandidateTerm());
         RequestVoteReplyProto reply = server.requestVote(request);
         if (reply.getServerReply().getSuccess() && !request.getPreVote()) {
-            rules.afterVoting();
+            rules.afterVoting(request.getCandidateTerm());
         }
         return reply;
     }
 
-    private InstallSnapshotReplyProto install(InstallSnapshotRequestProto request) throws IOException {
+    private CompletableFuture<RaftNettyServerReplyProto> install(InstallSnapshotRequestProto request)
+            throws IOException {
         checkAddressee(request.getServerRequest());
         rules.beforeFollowing(request.getLeaderTerm());
-        if (request.getSnapshotChunk().getRequestIndex() == 0) {
-            beginReceiving(request);
-        }
-        return server.installSnapshot(request);
-    }
-
-    /** Under the monitor that Ratis receives under, and not for a deposed leader: the parts of its successor may be there. */
-    private void beginReceiving(InstallSnapshotRequestProto first) throws IOException {
-        RaftServer.Division division = divisionOf(first.getServerRequest());
-        synchronized (division) {
-            if (first.getLeaderTerm() >= division.getInfo().getCurrentTerm()) {
-                rules.beforeReceivingSnapshot();
-            }
-        }
+        return snapshots
+                .install(divisionOf(request.getServerRequest()), request)
+                .thenApply(reply -> reply().setInstallSnapshotReply(reply).build());
     }
 
     /** Throws for a node of another cluster, whose terms mean nothing here. */

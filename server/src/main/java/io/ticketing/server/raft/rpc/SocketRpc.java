@@ -36,7 +36,7 @@ final class SocketRpc implements RaftServerRpc {
     static final int PART_BYTES = 512 << 10;
 
     /** A peer whose disk is slow answers late, and is not lost. */
-    private static final int TIMEOUT_MILLIS = 3_000;
+    static final int TIMEOUT_MILLIS = 3_000;
     /** The last part of a snapshot is answered when all of it is in place. */
     private static final int SNAPSHOT_TIMEOUT_MILLIS = (int) TimeUnit.MINUTES.toMillis(1);
 
@@ -57,17 +57,19 @@ final class SocketRpc implements RaftServerRpc {
     private final InetSocketAddress address;
     private final PeerListener listener;
     private final PeerRules rules;
+    private final FollowerWrites writes;
     private final Map<ByteString, FollowerInfo> followers = new ConcurrentHashMap<>();
 
     SocketRpc(RaftServer server, SocketSettings settings) throws IOException {
         this.server = server;
         this.peers = settings.peers();
         this.rules = settings.rules();
+        this.writes = new FollowerWrites(server);
         this.address = settings.address();
         this.listener = new PeerListener(
                 address,
                 settings.security(),
-                new RpcHandler(server, rules),
+                new RpcHandler(server, rules, writes),
                 settings.refusals(),
                 LONGEST_SILENCE_MILLIS,
                 Thread.ofPlatform().daemon().factory());
@@ -163,12 +165,23 @@ final class SocketRpc implements RaftServerRpc {
         followers.put(follower.getId().toByteString(), follower);
     }
 
+    /**
+     * Ratis interrupts these calls at the end of each round. The request goes on all the same: if it were cut off, a peer to which
+     * connecting takes longer than a round could never be asked.
+     */
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto vote) throws IOException {
         rules.beforeAskingForVote(vote.getCandidateTerm());
         if (!vote.getPreVote()) {
-            rules.afterVoting();
+            // Until a truncation is on the disk, Ratis' flush index is too high, and a leader would count entries that
+            // it has not written.
+            writes.awaitDisk();
+            rules.afterVoting(vote.getCandidateTerm());
         }
+        return Detached.call("ticketing-raft-vote", () -> askForVote(vote));
+    }
+
+    private RequestVoteReplyProto askForVote(RequestVoteRequestProto vote) throws IOException {
         RequestVoteReplyProto reply = ask(
                         vote.getServerRequest().getReplyId(), request().setRequestVoteRequest(vote), TIMEOUT_MILLIS)
                 .getRequestVoteReply();

@@ -3,6 +3,7 @@ package io.ticketing.server.raft.rpc;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerReplyProto;
 import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerRequestProto;
 import org.apache.ratis.server.RaftServer;
@@ -22,13 +23,20 @@ public final class NodeFrames {
         return out.toByteArray();
     }
 
+    /** The bytes of the next message on a connection. */
+    public static byte[] next(InputStream in) throws IOException {
+        return Envelopes.read(in);
+    }
+
     public static RaftNettyServerRequestProto readRequest(byte[] bytes) throws IOException {
         return RaftNettyServerRequestProto.parseFrom(Envelopes.read(new ByteArrayInputStream(bytes)));
     }
 
     public static RaftNettyServerReplyProto answer(
             RaftNettyServerRequestProto request, RaftServer server, PeerRules rules) {
-        return new RpcHandler(server, rules).to(request).join();
+        return new RpcHandler(server, rules, new FollowerWrites(server))
+                .to(request)
+                .join();
     }
 
     public static NodeInfo read(byte[] bytes) throws IOException {

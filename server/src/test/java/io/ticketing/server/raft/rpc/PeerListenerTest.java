@@ -37,7 +37,10 @@ class PeerListenerTest {
         listener = new PeerListener(
                 address,
                 new PeerSecurity.None(),
-                new RpcHandler(unused(RaftServer.class), unused(PeerRules.class)),
+                new RpcHandler(
+                        unused(RaftServer.class),
+                        unused(PeerRules.class),
+                        new FollowerWrites(unused(RaftServer.class))),
                 (_, why) -> refusals.add(why),
                 longestSilenceMillis,
                 this::newThread);

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.ticketing.protocol.HostPort;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -105,6 +106,58 @@ class PeerTest {
         assertThatThrownBy(() -> peer.ask(REQUEST, 50)).isInstanceOf(SocketTimeoutException.class);
         silence.join();
         assertThat(heard).hasValue(1);
+    }
+
+    @Test
+    void aRequestThatThePeerNeverReadsTimesOut() {
+        assertThatThrownBy(() -> peer.ask(largerThanTheBuffers(), 50)).isInstanceOf(SocketTimeoutException.class);
+    }
+
+    @Test
+    void anInterruptionEndsTheWaitForAReply() throws Exception {
+        CompletableFuture<IOException> failure = new CompletableFuture<>();
+        Thread asking = askOnAPlatformThread(REQUEST, failure);
+        CompletableFuture<Void> silence = silent();
+        await().until(() -> heard.get() == 1);
+
+        asking.interrupt();
+
+        assertThat(failure.join()).isExactlyInstanceOf(InterruptedIOException.class);
+        silence.join();
+        assertThat(heard).hasValue(1);
+    }
+
+    @Test
+    void anInterruptionEndsAWriteThatHasStalled() throws Exception {
+        CompletableFuture<IOException> failure = new CompletableFuture<>();
+        Thread asking = askOnAPlatformThread(largerThanTheBuffers(), failure);
+        try (Socket deaf = port.accept()) {
+            assertThat(deaf.getInputStream().read()).isNotNegative();
+
+            asking.interrupt();
+
+            assertThat(failure.join()).isExactlyInstanceOf(InterruptedIOException.class);
+        }
+    }
+
+    /** Ratis' appenders are platform threads; a virtual thread can be interrupted on any socket. */
+    private Thread askOnAPlatformThread(RaftNettyServerRequestProto request, CompletableFuture<IOException> failure) {
+        return Thread.ofPlatform().start(() -> {
+            try {
+                failure.completeExceptionally(new AssertionError(peer.ask(request, LONG_MILLIS)));
+            } catch (IOException expected) {
+                failure.complete(expected);
+            }
+        });
+    }
+
+    private static RaftNettyServerRequestProto largerThanTheBuffers() {
+        var request = RaftNettyServerRequestProto.newBuilder();
+        request.getInstallSnapshotRequestBuilder()
+                .getSnapshotChunkBuilder()
+                .addFileChunksBuilder()
+                .setData(ByteString.copyFrom(new byte[16 << 20]));
+        return request.build();
     }
 
     @Test

@@ -7,13 +7,13 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import org.junit.jupiter.api.Test;
 
-final class RpcHandlerTest {
+final class IncomingEntriesTest {
     private static final AppendEntriesRequestProto.Builder LEADER_AT_7 =
             AppendEntriesRequestProto.newBuilder().setLeaderCommit(7);
 
     @Test
     void aHeartbeatThatNamesNoEntryCommitsNone() {
-        assertThat(RpcHandler.vouchedFor(LEADER_AT_7.clone().build()).getLeaderCommit())
+        assertThat(IncomingEntries.vouchedFor(LEADER_AT_7.clone().build()).getLeaderCommit())
                 .isEqualTo(-1);
     }
 
@@ -25,7 +25,7 @@ final class RpcHandlerTest {
                 .addEntries(LogEntryProto.newBuilder().setIndex(1))
                 .build();
 
-        assertThat(RpcHandler.vouchedFor(two).getLeaderCommit()).isEqualTo(1);
+        assertThat(IncomingEntries.vouchedFor(two).getLeaderCommit()).isEqualTo(1);
     }
 
     @Test
@@ -33,6 +33,6 @@ final class RpcHandlerTest {
         AppendEntriesRequestProto next =
                 LEADER_AT_7.clone().setPreviousLog(TermIndexProto.newBuilder()).build();
 
-        assertThat(RpcHandler.vouchedFor(next)).isSameAs(next);
+        assertThat(IncomingEntries.vouchedFor(next)).isSameAs(next);
     }
 }
