@@ -19,26 +19,32 @@ public final class ClusterConfigs {
 
     /** The same, waiting to be taken in. */
     public static ClusterConfig joining(ClusterConfig node) {
-        return copy(node, node.peerTls(), node.logsVia(), true);
+        return copy(node, node.timing(), node.peerTls(), node.logsVia(), true);
     }
 
     /** The same with this between the nodes' logs. */
     public static ClusterConfig withPeerTls(ClusterConfig node, Optional<PeerTls> tls) {
-        return copy(node, tls, node.logsVia(), node.joins());
+        return copy(node, node.timing(), tls, node.logsVia(), node.joins());
     }
 
     /** The same, reaching the others' logs at these addresses. */
     public static ClusterConfig withLogsVia(ClusterConfig node, List<HostPort> via) {
-        return copy(node, node.peerTls(), via, node.joins());
+        return copy(node, node.timing(), node.peerTls(), via, node.joins());
     }
 
-    private static ClusterConfig copy(ClusterConfig node, Optional<PeerTls> tls, List<HostPort> via, boolean joins) {
+    /** The same with these election time-outs. */
+    public static ClusterConfig withTiming(ClusterConfig node, ClusterTiming timing) {
+        return copy(node, timing, node.peerTls(), node.logsVia(), node.joins());
+    }
+
+    private static ClusterConfig copy(
+            ClusterConfig node, ClusterTiming timing, Optional<PeerTls> tls, List<HostPort> via, boolean joins) {
         return new ClusterConfig(
                 node.slot(),
                 node.nodes(),
                 node.dataDirectory(),
                 node.fingerprint(),
-                node.timing(),
+                timing,
                 tls,
                 via,
                 joins,

@@ -1,0 +1,160 @@
+package io.ticketing.server.raft;
+
+import io.ticketing.protocol.HostPort;
+import io.ticketing.server.config.ClusterConfig;
+import io.ticketing.server.replica.EntryCodec;
+import io.ticketing.server.replica.LogEntry;
+import io.ticketing.server.replica.Replica;
+import io.ticketing.server.replica.SnapshotCodec;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.ratis.client.impl.ClientProtoUtils;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerRequestProto;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.TransferLeadershipRequest;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.util.MD5FileUtil;
+
+/** Writes the well-formed messages that the other members of a cluster send to one node. */
+final class PeerMessages {
+    private static final int SNAPSHOT_PARTS = 3;
+    private static final ClientId PROPOSER = ClientId.randomId();
+
+    private final RaftGroup group;
+    private final int slot;
+
+    PeerMessages(ClusterConfig node) {
+        this.group = Peers.groupOf(node);
+        this.slot = node.slot();
+    }
+
+    /** The state machine gets {@link #contentOf} for this entry. */
+    static LogEntryProto entry(long term, long index) {
+        var entry = LogEntryProto.newBuilder().setTerm(term).setIndex(index);
+        entry.getStateMachineLogEntryBuilder()
+                .setClientId(PROPOSER.toByteString())
+                .setCallId(term << 32 | index)
+                .setLogData(ByteString.copyFrom(EntryCodec.encode(contentOf(term, index))));
+        return entry.build();
+    }
+
+    static LogEntry contentOf(long term, long index) {
+        return new LogEntry.Decisions(term, index, List.of());
+    }
+
+    /** A change of members. Each has its own label, in an address that nodes never use, so that a test can tell which one counts. */
+    LogEntryProto members(long term, long index) {
+        var members = RaftConfigurationProto.newBuilder();
+        for (RaftPeer peer : group.getPeers()) {
+            HostPort label = new HostPort("term-" + term + "-index-" + index + ".invalid", 1);
+            members.addPeers(peer.getRaftPeerProto().toBuilder().setAdminAddress(label.toString()));
+        }
+        return LogEntryProto.newBuilder()
+                .setTerm(term)
+                .setIndex(index)
+                .setConfigurationEntry(members)
+                .build();
+    }
+
+    static String labelOf(RaftConfigurationProto members) {
+        return members.getPeers(0).getAdminAddress();
+    }
+
+    /** @param previous with index -1 if the entries are the first of the log */
+    RaftNettyServerRequestProto append(
+            int leader, long term, TermIndex previous, long commitIndex, List<LogEntryProto> entries) {
+        var request = RaftNettyServerRequestProto.newBuilder();
+        var append = request.getAppendEntriesRequestBuilder()
+                .setServerRequest(from(leader))
+                .setLeaderTerm(term)
+                .setLeaderCommit(commitIndex)
+                .addAllEntries(entries);
+        if (previous.getIndex() >= 0) {
+            append.setPreviousLog(previous.toProto());
+        }
+        return request.build();
+    }
+
+    RaftNettyServerRequestProto vote(int candidate, long term, TermIndex lastEntry) {
+        var request = RaftNettyServerRequestProto.newBuilder();
+        request.getRequestVoteRequestBuilder()
+                .setServerRequest(from(candidate))
+                .setCandidateTerm(term)
+                .setCandidateLastEntry(lastEntry.toProto());
+        return request.build();
+    }
+
+    /** Makes the node stand for election, as {@link EarlyElection} also does. */
+    RaftNettyServerRequestProto handOver(int leader, TermIndex lastEntry) {
+        var request = RaftNettyServerRequestProto.newBuilder();
+        request.getStartLeaderElectionRequestBuilder()
+                .setServerRequest(from(leader))
+                .setLeaderLastEntry(lastEntry.toProto());
+        return request.build();
+    }
+
+    /** Asks the node, as the leader, to hand over, and to keep trying for longer than a test takes. */
+    RaftNettyServerRequestProto transferTo(int successor) {
+        var transfer = new TransferLeadershipRequest(
+                PROPOSER, Peers.idOf(slot), group.getGroupId(), 0, Peers.idOf(successor), 600_000);
+        return RaftNettyServerRequestProto.newBuilder()
+                .setTransferLeadershipRequest(ClientProtoUtils.toTransferLeadershipRequestProto(transfer))
+                .build();
+    }
+
+    RaftNettyServerRequestProto info() {
+        var request = RaftNettyServerRequestProto.newBuilder();
+        request.getGroupInfoRequestBuilder().setRpcRequest(from(slot).setRequestorId(PROPOSER.toByteString()));
+        return request.build();
+    }
+
+    /** The three parts of one transfer of a snapshot in which nobody holds a lock. */
+    List<RaftNettyServerRequestProto> snapshot(
+            int leader, long term, String transfer, TermIndex at, LogEntryProto members) throws IOException {
+        ByteArrayOutputStream file = new ByteArrayOutputStream();
+        SnapshotCodec.write(Replica.Copy.of(at.getIndex(), 0, List.of()), file);
+        ByteString bytes = ByteString.copyFrom(file.toByteArray());
+        List<RaftNettyServerRequestProto> parts = new ArrayList<>();
+        for (int index = 0; index < SNAPSHOT_PARTS; index++) {
+            int offset = index * bytes.size() / SNAPSHOT_PARTS;
+            int end = (index + 1) * bytes.size() / SNAPSHOT_PARTS;
+            var part = InstallSnapshotRequestProto.newBuilder()
+                    .setServerRequest(from(leader))
+                    .setLeaderTerm(term)
+                    .setLastRaftConfigurationLogEntryProto(members);
+            part.getSnapshotChunkBuilder()
+                    .setRequestId(transfer)
+                    .setRequestIndex(index)
+                    .setTermIndex(at.toProto())
+                    .setDone(end == bytes.size())
+                    .addFileChunksBuilder()
+                    .setFilename("sm/snapshot." + at.getTerm() + "_" + at.getIndex())
+                    .setFileDigest(ByteString.copyFrom(MD5FileUtil.newMD5().digest(file.toByteArray())))
+                    .setChunkIndex(index)
+                    .setOffset(offset)
+                    .setData(bytes.substring(offset, end))
+                    .setDone(end == bytes.size());
+            parts.add(RaftNettyServerRequestProto.newBuilder()
+                    .setInstallSnapshotRequest(part)
+                    .build());
+        }
+        return parts;
+    }
+
+    private RaftRpcRequestProto.Builder from(int sender) {
+        var header = RaftRpcRequestProto.newBuilder()
+                .setRequestorId(Peers.idOf(sender).toByteString())
+                .setReplyId(Peers.idOf(slot).toByteString());
+        header.getRaftGroupIdBuilder().setId(group.getGroupId().toByteString());
+        return header;
+    }
+}

@@ -1,0 +1,179 @@
+package io.ticketing.server.raft;
+
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.IdentityFingerprint;
+import io.ticketing.protocol.WireVersion;
+import io.ticketing.server.cluster.DecisionLog;
+import io.ticketing.server.config.ClusterConfig;
+import io.ticketing.server.config.ClusterConfigs;
+import io.ticketing.server.config.ClusterNode;
+import io.ticketing.server.config.ClusterTiming;
+import io.ticketing.server.raft.rpc.NodeFrames;
+import io.ticketing.server.replica.LogEntry;
+import io.ticketing.server.replica.Replica;
+import io.ticketing.testing.TestPorts;
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.apache.ratis.proto.RaftProtos.GroupInfoReplyProto;
+import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerReplyProto;
+import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerRequestProto;
+import org.apache.ratis.server.protocol.TermIndex;
+
+/**
+ * A node with Ratis, its disk and its port, in a cluster of five whose other members a test plays. Its election time-out is longer
+ * than any test, so it stands for election only when it is told to. Used by one thread.
+ */
+final class RealNode implements Closeable {
+    static final int MEMBERS = 5;
+
+    private static final ClusterTiming NEVER_TIMES_OUT = new ClusterTiming(1_000, 3_600_000, 3_600_001);
+
+    /** Less than the minute that a leader waits for the reply to a part of a snapshot. */
+    private static final int REPLY_MILLIS = 40_000;
+
+    record Applied(long index, LogEntry entry) {}
+
+    final PlayedPeers peers = new PlayedPeers();
+    final PeerMessages messages;
+    final Queue<Applied> applied = new ConcurrentLinkedQueue<>();
+    final Queue<String> failures = new ConcurrentLinkedQueue<>();
+    final ClusterConfig config;
+
+    private final List<Socket> open = new ArrayList<>();
+    private final Deque<Socket> idle = new ArrayDeque<>();
+    private RaftNode node;
+
+    RealNode(Path directory) throws IOException {
+        List<ClusterNode> nodes = new ArrayList<>();
+        for (int slot = 0; slot < MEMBERS; slot++) {
+            HostPort address = slot == 0 ? TestPorts.next() : peers.address();
+            nodes.add(new ClusterNode(Map.of(WireVersion.V0_4, address), address, address));
+        }
+        config = ClusterConfigs.withTiming(
+                ClusterConfigs.plain(0, nodes, directory, IdentityFingerprint.parse("ab".repeat(32))), NEVER_TIMES_OUT);
+        messages = new PeerMessages(config);
+        // A node that finds the file of its vote takes part at once.
+        new Metadata(Files.createDirectories(NodeFiles.of(config).log())).writeTerm(0);
+        Files.createDirectory(NodeFiles.of(config).snapshots());
+        node = start();
+    }
+
+    private RaftNode start() throws IOException {
+        return RaftStart.of(config, new Replica(), new Events(), System::nanoTime);
+    }
+
+    void restart() throws IOException {
+        stop();
+        node = start();
+    }
+
+    /** A request that is on its way, on a connection that no other request uses meanwhile. */
+    interface Sent {
+        RaftNettyServerReplyProto reply() throws IOException;
+    }
+
+    Sent send(RaftNettyServerRequestProto request) throws IOException {
+        Socket socket = idle.isEmpty() ? connect() : idle.remove();
+        socket.getOutputStream().write(NodeFrames.write(request));
+        return () -> {
+            var reply = RaftNettyServerReplyProto.parseFrom(NodeFrames.next(socket.getInputStream()));
+            idle.add(socket);
+            return reply;
+        };
+    }
+
+    RaftNettyServerReplyProto ask(RaftNettyServerRequestProto request) throws IOException {
+        return send(request).reply();
+    }
+
+    private Socket connect() throws IOException {
+        Socket socket = new Socket("127.0.0.1", config.self().raft().port());
+        open.add(socket);
+        socket.setTcpNoDelay(true);
+        socket.setSoTimeout(REPLY_MILLIS);
+        return socket;
+    }
+
+    DecisionLog log() {
+        return node;
+    }
+
+    RaftStatus status() {
+        return node.status();
+    }
+
+    GroupInfoReplyProto info() throws IOException {
+        RaftNettyServerReplyProto reply = ask(messages.info());
+        if (!reply.hasGroupInfoReply()) {
+            throw new IOException("The node does not tell how it stands: " + reply);
+        }
+        return reply.getGroupInfoReply();
+    }
+
+    TermIndex lastEntry() throws IOException {
+        var log = info().getLogInfo();
+        return log.hasLastEntry() ? TermIndex.valueOf(log.getLastEntry()) : TermIndex.INITIAL_VALUE;
+    }
+
+    /** See {@link PeerMessages#members}. */
+    String membersLabel() throws IOException {
+        return PeerMessages.labelOf(info().getConf());
+    }
+
+    /** Ratis' election timer does nothing while this count is above 0. */
+    int unfinishedRequests() throws IOException {
+        return info().getRole().getFollowerInfo().getOutstandingOp();
+    }
+
+    private void stop() throws IOException {
+        node.close();
+        for (Socket socket : open) {
+            socket.close();
+        }
+        open.clear();
+        idle.clear();
+    }
+
+    @Override
+    public void close() throws IOException {
+        stop();
+        peers.close();
+    }
+
+    private final class Events implements RaftEvents {
+        @Override
+        public void elected() {}
+
+        @Override
+        public void leaderReady() {}
+
+        @Override
+        public void notLeader() {}
+
+        @Override
+        public void leaderIs(int slot) {}
+
+        @Override
+        public void applied(LogEntry entry, long index, boolean counted) {
+            applied.add(new Applied(index, entry));
+        }
+
+        @Override
+        public void replaced() {}
+
+        @Override
+        public void broken(String sentence) {
+            failures.add(sentence);
+        }
+    }
+}
