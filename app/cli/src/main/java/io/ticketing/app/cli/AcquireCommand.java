@@ -1,14 +1,11 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.intent.RequestStatuses;
-import io.ticketing.app.state.RequestStatus;
-import io.ticketing.app.words.AppProblem;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.client.OwnerSource;
 import io.ticketing.client.ReleaseOutcome;
-import io.ticketing.problem.Problem;
+import io.ticketing.lock.LeaseEstimate;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import java.security.SecureRandom;
@@ -80,25 +77,24 @@ final class AcquireCommand extends BaseCommand {
         // From before the request on, so that no signal falls between the grant and the command.
         try (NettyTicketingClient client = server.openClient();
                 DeferredShutdown _ = DeferredShutdown.withoutLimit(() -> toldToEnd.complete(true))) {
-            audit.acquires(key, waitSeconds, leaseSeconds, asked);
-            CompletableFuture<AcquireOutcome> reply =
-                    client.acquire(new AcquireRequest(KeySet.of(key), waitSeconds, leaseSeconds, asked));
-            CompletableFuture.anyOf(reply, toldToEnd).join();
-            if (!reply.isDone()) {
-                Problem told = AppProblem.of("audit.interrupted");
-                audit.ended(new RequestStatus.Unknown(told));
-                return fail(ExitCode.UNKNOWN, told.toString());
-            }
-            AcquireOutcome outcome = reply.join();
-            audit.ended(RequestStatuses.acquire(outcome));
-            if (outcome instanceof AcquireOutcome.Granted granted && !command.isEmpty()) {
-                return new GuardedProgram(command, errors(), toldToEnd)
-                        .run(
-                                granted.fencingToken(),
-                                leaseSeconds,
-                                () -> release(client, audit, granted.fencingToken()));
-            }
-            return outcomes(json).tell(key, asked, outcome);
+            AcquireRequest request = new AcquireRequest(KeySet.of(key), waitSeconds, leaseSeconds, asked);
+            return switch (new LockWait(client, audit, errors(), toldToEnd).await(request)) {
+                case LockWait.Held held when command.isEmpty() -> outcomes(json).tell(key, asked, held.grant());
+                case LockWait.Held(AcquireOutcome.Granted grant, LeaseEstimate lease) ->
+                    new GuardedProgram(command, errors(), toldToEnd, lease, leaseSeconds)
+                            .run(grant.fencingToken(), () -> release(client, audit, grant.fencingToken()));
+                case LockWait.NotGranted(AcquireOutcome outcome) ->
+                    outcomes(json).tell(key, asked, outcome);
+                case LockWait.TooLate _ ->
+                    outcomes(json)
+                            .failed(
+                                    ExitCode.TIMED_OUT,
+                                    key,
+                                    "timed out",
+                                    "The grants of " + key + " arrived too late for a lease of " + leaseSeconds
+                                            + " s. Ask for a longer lease.");
+                case LockWait.ToldToEnd(String message) -> fail(ExitCode.UNKNOWN, message);
+            };
         }
     }
 

@@ -1,6 +1,7 @@
 package io.ticketing.app.cli;
 
 import io.ticketing.app.process.ProcessTree;
+import io.ticketing.lock.LeaseEstimate;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -19,17 +20,23 @@ final class GuardedProgram {
     private final List<String> command;
     private final Printer err;
     private final CompletableFuture<?> toldToEnd;
+    private final LeaseEstimate lease;
+    private final int leaseSeconds;
+    private boolean hasWarned;
 
     /** @param toldToEnd done when this process is told to end */
-    GuardedProgram(List<String> command, Printer err, CompletableFuture<?> toldToEnd) {
+    GuardedProgram(
+            List<String> command, Printer err, CompletableFuture<?> toldToEnd, LeaseEstimate lease, int leaseSeconds) {
         this.command = List.copyOf(command);
         this.err = err;
         this.toldToEnd = toldToEnd;
+        this.lease = lease;
+        this.leaseSeconds = leaseSeconds;
     }
 
     /** Runs it to its end, then releases. */
-    ExitCode run(long token, int leaseSeconds, Supplier<ExitCode> release) throws InterruptedException {
-        ExitCode ran = toldToEnd.isDone() ? ExitCode.OK : runToItsEnd(token, leaseSeconds);
+    ExitCode run(long token, Supplier<ExitCode> release) throws InterruptedException {
+        ExitCode ran = toldToEnd.isDone() ? ExitCode.OK : runToItsEnd(token);
         ExitCode after = release.get();
         if (toldToEnd.isDone() && after == ExitCode.OK) {
             err.line("ticketing: Told to end. Nothing of " + command.getFirst() + " runs, and the lock is released.");
@@ -41,10 +48,9 @@ final class GuardedProgram {
     }
 
     /** The program sees the token in its environment, to hand it to what it writes to. */
-    private ExitCode runToItsEnd(long token, int leaseSeconds) throws InterruptedException {
+    private ExitCode runToItsEnd(long token) throws InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
         builder.environment().put("TICKETING_FENCING_TOKEN", Long.toUnsignedString(token));
-        CompletableFuture<Void> warning = warnAfter(leaseSeconds);
         try (ProcessTree tree = ProcessTree.start(builder)) {
             awaitProgramOrSignal(tree);
             awaitAll(tree);
@@ -52,22 +58,23 @@ final class GuardedProgram {
         } catch (IOException unknown) {
             err.line("ticketing: Cannot run " + command.getFirst() + ": " + unknown.getMessage());
             return ExitCode.USAGE;
-        } finally {
-            warning.cancel(false);
         }
     }
 
-    private CompletableFuture<Void> warnAfter(int leaseSeconds) {
-        return CompletableFuture.runAsync(
-                () -> err.line("ticketing: The lease of " + leaseSeconds + " s has ended while " + command.getFirst()
-                        + " still runs; somebody else may hold the lock now."),
-                CompletableFuture.delayedExecutor(leaseSeconds, TimeUnit.SECONDS, Thread::startVirtualThread));
+    /** The lease is polled because a timer would stop while the machine is suspended. */
+    private void warnIfLeaseHasEnded() {
+        if (!hasWarned && lease.remaining().isZero()) {
+            hasWarned = true;
+            err.line("ticketing: The lease of " + leaseSeconds + " s has ended while " + command.getFirst()
+                    + " still runs; somebody else may hold the lock now.");
+        }
     }
 
     private void awaitProgramOrSignal(ProcessTree tree) throws InterruptedException {
         for (long tick = 1;
                 !toldToEnd.isDone() && !tree.program().waitFor(TICK_MILLIS, TimeUnit.MILLISECONDS);
                 tick++) {
+            warnIfLeaseHasEnded();
             // No more often, since it goes through all processes of the machine.
             if (tick % TICKS_PER_SECOND == 0) {
                 var _ = tree.running();
@@ -78,6 +85,7 @@ final class GuardedProgram {
     private void awaitAll(ProcessTree tree) throws InterruptedException {
         long ticks = 0;
         for (List<ProcessHandle> left = left(tree); !left.isEmpty(); left = left(tree)) {
+            warnIfLeaseHasEnded();
             if (ticks++ == TICKS_PER_SECOND) {
                 err.line("ticketing: The lock is kept until all that " + command.getFirst()
                         + " started has ended; waiting for process "

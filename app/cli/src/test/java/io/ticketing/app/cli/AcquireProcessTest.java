@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.sandbox.Servers;
+import io.ticketing.lock.HeldLock;
+import io.ticketing.lock.Locks;
 import io.ticketing.server.TicketingServer;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -13,6 +15,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -20,6 +24,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code acquire KEY -- COMMAND} in a process of its own. Its steps go on until the test removes the file "busy". */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "only Linux tells of every process that a command started")
@@ -111,6 +117,69 @@ class AcquireProcessTest {
         assertThat(folder.resolve("ticketing/audit.jsonl")).content().contains("Told to end");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    @Tag("clusters")
+    void aGrantThatExpiredWhileTheProcessWasStoppedIsNotUsed(boolean hasCommand) throws Exception {
+        try (Locks other = Locks.connect(address)) {
+            HeldLock first = other.acquire("@k", PATIENCE, PATIENCE);
+            ProcessBuilder builder = guarding("echo token $TICKETING_FENCING_TOKEN");
+            List<String> words = builder.command();
+            words.set(words.indexOf("--lease") + 1, "2");
+            if (!hasCommand) {
+                words.subList(words.indexOf("--"), words.size()).clear();
+            }
+            Process ticketing = builder.start();
+            try {
+                awaitWaiter();
+                signal("STOP", ticketing);
+                await().until(() -> Files.readString(Path.of("/proc/" + ticketing.pid() + "/status"))
+                        .contains("T (stopped)"));
+                first.close();
+                HeldLock next = other.acquire("@k", PATIENCE, PATIENCE);
+
+                signal("CONT", ticketing);
+                awaitSaid("It is released unused.");
+                awaitWaiter();
+                assertThat(said()).endsWith("It is released unused.\n");
+                next.close();
+
+                assertThat(exitOf(ticketing)).isZero();
+                long token =
+                        Long.parseUnsignedLong(said().lines().toList().getLast().replace("token ", ""));
+                assertThat(token).isGreaterThan(next.fencingToken());
+            } finally {
+                ticketing.destroyForcibly();
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    @Tag("clusters")
+    void aGrantThatIsOnItsWayAtTheSignalIsReleased(boolean hasCommand) throws Exception {
+        try (Locks other = Locks.connect(address)) {
+            HeldLock first = other.acquire("@k", PATIENCE, PATIENCE);
+            ProcessBuilder builder = guarding("echo begun");
+            List<String> words = builder.command();
+            if (!hasCommand) {
+                words.subList(words.indexOf("--"), words.size()).clear();
+            }
+            Process ticketing = builder.start();
+            awaitWaiter();
+
+            ticketing.destroy();
+            await().pollInterval(Duration.ofMillis(5))
+                    .ignoreExceptionsInstanceOf(IOException.class)
+                    .until(() -> isEnding(ticketing));
+            first.close();
+
+            assertThat(exitOf(ticketing)).isEqualTo(143);
+            assertThat(said()).doesNotContain("begun").contains("The grant that still arrived is released.");
+            assertThat(acquire()).isZero();
+        }
+    }
+
     @Test
     void theCommandGetsItsArgumentsAsTypedAndNothingOfThePackagesLauncher() throws Exception {
         Files.writeString(folder.resolve("k"), "other words");
@@ -130,6 +199,29 @@ class AcquireProcessTest {
 
         assertThat(said()).contains("begun", "no home folder. Set HOME.");
         assertThat(folder.toFile().list()).containsExactlyInAnyOrder("busy", "said");
+    }
+
+    private void awaitWaiter() {
+        await().atMost(PATIENCE).until(() -> CompletableFuture.supplyAsync(
+                        () -> server.loop().state().waiterCount() == 1, server.loop())
+                .join());
+    }
+
+    private static void signal(String name, Process process) throws IOException, InterruptedException {
+        assertThat(exitOf(new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid()).start()))
+                .isZero();
+    }
+
+    /** Whether the shutdown hook runs. */
+    private static boolean isEnding(Process process) throws IOException {
+        try (Stream<Path> threads = Files.list(Path.of("/proc/" + process.pid() + "/task"))) {
+            for (Path thread : threads.toList()) {
+                if (Files.readString(thread.resolve("comm")).startsWith("ticketing-end")) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     private static Process withoutHome(ProcessBuilder builder) throws IOException {

@@ -1,0 +1,127 @@
+package io.ticketing.app.cli;
+
+import io.ticketing.app.intent.RequestStatuses;
+import io.ticketing.app.state.RequestStatus;
+import io.ticketing.app.words.AppProblem;
+import io.ticketing.client.AcquireOutcome;
+import io.ticketing.client.AcquireRequest;
+import io.ticketing.client.ConnectionState;
+import io.ticketing.client.ReleaseOutcome;
+import io.ticketing.client.TicketingClient;
+import io.ticketing.lock.LeaseEstimate;
+import io.ticketing.problem.Problem;
+import io.ticketing.protocol.Key;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The wait of {@code ticketing acquire} for a grant that it can use. It releases a grant that may have grown old while the process was
+ * paused, and one that arrives when the process has been told to end.
+ */
+final class LockWait {
+    /** How long a process that is told to end listens for a grant that may be on its way. */
+    private static final long GRACE_MILLIS = 1_000;
+
+    /** How the wait ended. */
+    sealed interface Result {}
+
+    record Held(AcquireOutcome.Granted grant, LeaseEstimate lease) implements Result {}
+
+    record NotGranted(AcquireOutcome outcome) implements Result {}
+
+    /** Even the grant that was asked for after the wait had ended was not usable. */
+    record TooLate() implements Result {}
+
+    record ToldToEnd(String message) implements Result {}
+
+    private final TicketingClient client;
+    private final Audit audit;
+    private final Printer err;
+    private final CompletableFuture<?> toldToEnd;
+
+    LockWait(TicketingClient client, Audit audit, Printer err, CompletableFuture<?> toldToEnd) {
+        this.client = client;
+        this.audit = audit;
+        this.err = err;
+        this.toldToEnd = toldToEnd;
+    }
+
+    /** After a stale grant it asks again for the rest of the wait, and once more if the wait is over. */
+    Result await(AcquireRequest first) {
+        long startNanos = System.nanoTime();
+        Optional<Result> result = ask(first);
+        while (result.isEmpty()) {
+            long waitedSeconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos);
+            int leftSeconds = (int) Math.max(0, first.waitSeconds() - waitedSeconds);
+            result = ask(new AcquireRequest(first.keys(), leftSeconds, first.leaseSeconds(), first.owner()));
+            if (result.isEmpty() && leftSeconds == 0) {
+                return new TooLate();
+            }
+        }
+        return result.get();
+    }
+
+    /** Returns nothing if the grant was stale. */
+    private Optional<Result> ask(AcquireRequest request) {
+        Key key = request.keys().first();
+        audit.acquires(key, request.waitSeconds(), request.leaseSeconds(), request.owner());
+        LeaseEstimate lease = LeaseEstimate.start(request);
+        CompletableFuture<AcquireOutcome> reply = client.acquire(request, lease).whenComplete((_, _) -> lease.stop());
+        awaitReplyOrSignal(reply);
+        if (!reply.isDone()) {
+            audit.ended(new RequestStatus.Unknown(interrupted()));
+            return Optional.of(new ToldToEnd(interrupted().toString()));
+        }
+        AcquireOutcome outcome = reply.join();
+        audit.ended(RequestStatuses.acquire(outcome));
+        if (!(outcome instanceof AcquireOutcome.Granted grant)) {
+            return Optional.of(new NotGranted(outcome));
+        }
+        if (toldToEnd.isDone()) {
+            return Optional.of(releaseAtSignal(key, grant));
+        }
+        if (!lease.isUsable()) {
+            err.line("ticketing: The grant of " + key
+                    + " may have used up most of its lease before it arrived, because this"
+                    + " process was paused or the reply was slow. It is released unused.");
+            var _ = audit.release(client, key, grant.fencingToken());
+            return Optional.empty();
+        }
+        warnIfShortened(lease.remaining(), Duration.ofSeconds(request.leaseSeconds()));
+        return Optional.of(new Held(grant, lease));
+    }
+
+    private void awaitReplyOrSignal(CompletableFuture<AcquireOutcome> reply) {
+        CompletableFuture.anyOf(reply, toldToEnd).join();
+        if (!reply.isDone() && client.connection() instanceof ConnectionState.Connected) {
+            reply.thenApply(_ -> true)
+                    .completeOnTimeout(false, GRACE_MILLIS, TimeUnit.MILLISECONDS)
+                    .join();
+        }
+    }
+
+    /** The exit code will be that of the signal, so no script would go on to release the lock. */
+    private ToldToEnd releaseAtSignal(Key key, AcquireOutcome.Granted grant) {
+        boolean isReleased = audit.release(client, key, grant.fencingToken()) instanceof ReleaseOutcome.Released;
+        return new ToldToEnd(
+                interrupted()
+                        + (isReleased
+                                ? " The grant that still arrived is released."
+                                : " A grant still arrived, and its release is not confirmed. The key is free when the lease ends."));
+    }
+
+    /** A loss of up to a second, or of up to a tenth of the lease, is within what a busy machine causes anyway. */
+    private void warnIfShortened(Duration remaining, Duration whole) {
+        Duration lost = whole.minus(remaining);
+        if (lost.compareTo(Duration.ofSeconds(1)) > 0 && lost.compareTo(whole.dividedBy(10)) > 0) {
+            err.line("ticketing: This process was paused or the reply was slow, so only " + remaining.toSeconds()
+                    + " s of the lease of " + whole.toSeconds() + " s may be left.");
+        }
+    }
+
+    private static Problem interrupted() {
+        return AppProblem.of("audit.interrupted");
+    }
+}
