@@ -1,5 +1,6 @@
 package io.ticketing.app.names;
 
+import io.ticketing.app.export.Formulas;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -13,7 +14,6 @@ import java.util.regex.Pattern;
  * @param hasOpenQuote whether a cell begins with a quote that is not closed, so that the cells may be cut at the wrong places
  */
 record CsvRecord(Separator separator, List<String> cells, int end, boolean hasOpenQuote) {
-    private static final Pattern FORMULA_GUARD = Pattern.compile("^'(?=[=+@-])");
     private static final Pattern OPEN_QUOTE = Pattern.compile("\"[^\"“”]*+");
 
     enum Separator {
@@ -44,7 +44,7 @@ record CsvRecord(Separator separator, List<String> cells, int end, boolean hasOp
             String bare = cell.group("bare");
             hasOpenQuote |= bare != null && OPEN_QUOTE.matcher(bare).matches();
             String value = bare != null ? bare : cell.group("quoted").replace("\"\"", "\"");
-            cells.add(FORMULA_GUARD.matcher(value).replaceFirst(""));
+            cells.add(Formulas.unescaped(value));
             end = cell.end();
             isLast = cell.group("end").isEmpty() || cell.group("end").equals("\n");
         }
