@@ -23,6 +23,9 @@ record YamlLines(List<String> lines, int firstLine) {
     private static final Pattern HEADING = Pattern.compile("(?s) *+" + KEY + " *+(#.*)?");
     private static final Pattern FIRST_FIELD = Pattern.compile("(?s) *+- ++\\{? *+" + KEY + " ++\\S.*");
 
+    /** A line at the left margin that is no field, such as a title, a document marker or the end of a Markdown block. */
+    private static final Pattern STRAY_TEXT = Pattern.compile("(?s)(?!- |.*: )[^ \\]}].*");
+
     /** A # after a blank, outside of quotes. */
     private static final Pattern COMMENT = Pattern.compile("^(?:'[^']*'|\"[^\"]*\"|[^#]|(?<=\\S)#)*+#");
 
@@ -154,7 +157,7 @@ record YamlLines(List<String> lines, int firstLine) {
         Matcher heading = HEADING.matcher(line);
         boolean isHeading =
                 heading.matches() && NameField.headed(heading.group("key")).isEmpty();
-        return indent(line) <= previousIndent && (isItem(line) || isHeading || line.startsWith("---"));
+        return STRAY_TEXT.matcher(line).matches() || (indent(line) <= previousIndent && (isItem(line) || isHeading));
     }
 
     boolean hasComments() {

@@ -152,6 +152,7 @@ class HandWrittenNamesTest {
             yml ¦ - {service: one, key: a}~- service: two~ key: b~- service: three~  key: c: ¦ a=one + c:=three ¦ Line 3: This is no YAML
             yml ¦ names:~  - service: one~    key: "a~    team: T~  - service: two~    key: "b" ¦ b=two ¦ Line 3: This is no YAML
             yml ¦ - service: one~  key: a~  service: two~- {service: three, key: c} ¦ c=three ¦ Line 3: "service" is given twice
+            yml ¦ - service: one~  key: a~Last changed in May ¦ a=one ¦ Line 3: This is no YAML
             yml ¦ "Locks" of the shop~- {service: one, key: a} ¦ a=one ¦ Line 1: This is no YAML
             """)
     void aDoubtfulLineGetsAWarningAndCostsNoOtherRow(String ending, String lines, String rows, String warning)
