@@ -19,19 +19,10 @@
   </properties>
 
   <dependencies>
+    <!-- The library also runs on Netty 4.1, so it may name only artifacts that 4.1 has. integrations/netty41 tests that. -->
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-handler</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-codec-protobuf</artifactId>
-      <exclusions>
-        <exclusion>
-          <groupId>com.google.protobuf.nano</groupId>
-          <artifactId>protobuf-javanano</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>com.google.protobuf</groupId>

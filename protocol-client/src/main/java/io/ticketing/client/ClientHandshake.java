@@ -124,7 +124,11 @@ final class ClientHandshake extends ChannelInboundHandlerAdapter {
         String answer =
                 io.ticketing.wire.v03.Handshake.answer(options.clientToken().bytes(), nonce.get()) + "\n";
         send(context, answer.getBytes(StandardCharsets.US_ASCII));
-        handOver(context, HandshakeLineDecoder.class, new ReplyDecoder(), new Session03(context.channel(), events));
+        handOver(
+                context,
+                HandshakeLineDecoder.class,
+                new ReplyDecoder(),
+                new Session03(context.channel(), options, events));
     }
 
     private void answer04(ChannelHandlerContext context, ServerHello hello) {

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
  * @param wire the only one it speaks; empty for the one that the server speaks
  * @param retry whether a request whose connection was lost is sent again inside its time
  * @param connectPatience how long a request waits for a usable connection at least, whatever its own wait
- * @param releasePatience how long a release is tried
+ * @param releasePatience how long a release is tried; the time starts anew when its reply is lost for the first time
  * @param replyGrace how long after its wait an acquire without a reply becomes unknown; for a release, from sending
  * @param handshakeTimeout for connecting and for the handshake, each
  * @param maxInFlight acquires of this client without an outcome; one more is refused, but never a release

@@ -72,7 +72,7 @@ final class Dispatcher implements SessionEvents {
 
     private void park(Pending pending) {
         parked.add(pending);
-        after(pending.deadlineNanos - runtime.now(), pending, () -> giveUpOn(pending));
+        after(pending.deadlineNanos() - runtime.now(), pending, () -> giveUpOn(pending));
     }
 
     private void giveUpOn(Pending pending) {
@@ -107,23 +107,39 @@ final class Dispatcher implements SessionEvents {
         pending.sendOn(session, now).ifPresentOrElse(pending::decline, () -> expectReply(session, pending, now));
     }
 
+    /** A release gets a second grace period, because its connection may have been dropped just after something else came on it. */
     private void expectReply(Session session, Pending pending, long now) {
-        long nanos = pending.replyWaitNanos(now) + options.replyGrace().toNanos();
-        long reads = reconnector.reads();
-        after(nanos, pending, () -> noReply(session, pending, nanos, reads));
-    }
-
-    /** A server that has said nothing at all since the request was sent may be out of reach, which TCP tells only much later. */
-    private void noReply(Session session, Pending pending, long waitedNanos, long readsBefore) {
-        if (reconnector.session() != session || parked.contains(pending)) {
-            return;
-        }
-        if (reconnector.reads() == readsBefore) {
-            reconnector.leaveSilent(waitedNanos);
-        } else {
+        Runnable giveUp = () -> {
             pending.loseTrack(Problem.of("lost.late"));
             session.forget(pending);
+        };
+        long waitNanos = pending.replyWaitNanos(now);
+        if (waitNanos > 0) {
+            after(waitNanos, pending, () -> allowGrace(session, pending, giveUp));
+        } else if (pending instanceof PendingRelease && options.retry()) {
+            allowGrace(session, pending, () -> allowGrace(session, pending, giveUp));
+        } else {
+            allowGrace(session, pending, giveUp);
         }
+    }
+
+    /**
+     * Gives a reply that is due the grace period to come. A server that has said nothing at all meanwhile may be out of reach,
+     * which TCP tells only much later, so its connection is left.
+     */
+    private void allowGrace(Session session, Pending pending, Runnable ifServerSpoke) {
+        long nanos = options.replyGrace().toNanos();
+        long readsBefore = reconnector.reads();
+        after(nanos, pending, () -> {
+            if (reconnector.session() != session || parked.contains(pending)) {
+                return;
+            }
+            if (reconnector.reads() == readsBefore) {
+                reconnector.leaveSilent(nanos);
+            } else {
+                ifServerSpoke.run();
+            }
+        });
     }
 
     private void after(long nanos, Pending pending, Runnable next) {
@@ -140,7 +156,7 @@ final class Dispatcher implements SessionEvents {
     /** It is certain to have done nothing, so it is tried for as long as a connection would be waited for. */
     @Override
     public void notServed(Pending pending, Refusal refusal) {
-        if (options.retry() && !reconnector.isClosed() && pending.deadlineNanos - runtime.now() > 0) {
+        if (options.retry() && !reconnector.isClosed() && pending.deadlineNanos() - runtime.now() > 0) {
             pausing.add(pending);
             after(TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS), pending, () -> resume(pending));
         } else {
@@ -184,7 +200,7 @@ final class Dispatcher implements SessionEvents {
 
     private void unanswered(Pending pending, SessionEnd end) {
         if (end.mayHaveActed()) {
-            pending.loseReply();
+            pending.loseReply(runtime.now());
         }
         Runnable next =
                 switch (end.type()) {

@@ -11,10 +11,12 @@ final class FrameWriter {
     private static final int FRAME_BYTES = 160;
 
     private final Channel channel;
+    private final Runnable onWrite;
     private boolean flushPending;
 
-    FrameWriter(Channel channel) {
+    FrameWriter(Channel channel, Runnable onWrite) {
         this.channel = channel;
+        this.onWrite = onWrite;
     }
 
     void write(WireTap tap, Consumer<ByteBuf> encoder) {
@@ -24,6 +26,7 @@ final class FrameWriter {
             tap.sent(ByteBufUtil.getBytes(frame));
         }
         var unused = channel.write(frame, channel.voidPromise());
+        onWrite.run();
         if (!flushPending) {
             flushPending = true;
             channel.eventLoop().execute(this::flush);

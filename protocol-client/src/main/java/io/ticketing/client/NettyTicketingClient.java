@@ -1,9 +1,8 @@
 package io.ticketing.client;
 
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.util.concurrent.DefaultThreadFactory;
+import io.ticketing.net.EventLoops;
+import io.ticketing.net.TcpDialer;
 import io.ticketing.problem.Problem;
 import java.time.Duration;
 import java.util.Optional;
@@ -33,7 +32,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  * <tr><td>release</td><td>N</td><td>not current*: an earlier try may have released it</td></tr>
  * <tr><td>acquire</td><td>connection lost, wait left, retry on</td><td>may have acted; sent again with the same owner and
  *     what is left of the wait</td></tr>
- * <tr><td>release</td><td>connection lost, time left, retry on</td><td>may have acted; sent again</td></tr>
+ * <tr><td>release</td><td>connection lost, time left, retry on</td><td>may have acted; sent again. Its time starts
+ *     anew at the first such loss, so there is always time left then</td></tr>
  * <tr><td>any</td><td>connection lost, otherwise</td><td>unknown</td></tr>
  * <tr><td>any</td><td>0.3: E not_active or no_leader</td><td>as with a lost connection, but has not acted if the node answered
  *     nothing on this connection before; without another try refused* with that reason</td></tr>
@@ -42,10 +42,11 @@ import java.util.concurrent.atomic.AtomicInteger;
  * <tr><td>any</td><td>0.3: M, otherwise</td><td>moved*</td></tr>
  * <tr><td>any</td><td>E auth_failed, a refused certificate, or no Ticketing server</td><td>has not acted; with retry on it is
  *     sent to the next node. When that is so at most addresses: refused*, and so are all later ones</td></tr>
- * <tr><td>any</td><td>no reply within wait and grace, though something came meanwhile</td><td>unknown; a grant that still comes
- *     is given back</td></tr>
- * <tr><td>any</td><td>no reply within wait and grace, and nothing else came since it was sent</td><td>the connection counts as
+ * <tr><td>any</td><td>no reply within wait and grace, though something came in the grace period</td><td>unknown; a grant that still comes
+ *     is given back. With retry on, a release first waits a second grace period, in case the connection fell silent later</td></tr>
+ * <tr><td>any</td><td>no reply within wait and grace, and nothing else came in the grace period</td><td>the connection counts as
  *     lost</td></tr>
+ * <tr><td>acquire</td><td>the server says nothing for 50 s, although it was sent a probe</td><td>the connection counts as lost</td></tr>
  * <tr><td>any</td><td>0.4: I</td><td>unknown</td></tr>
  * <tr><td>any</td><td>0.4: M to an address of the list</td><td>has not acted; sent again there. The connection ends when
  *     the others on it have their answers, or 200 ms later</td></tr>
@@ -78,9 +79,8 @@ public final class NettyTicketingClient implements TicketingClient {
 
     /** Opens a client, which connects by itself from now on until closed. */
     public static NettyTicketingClient open(ClientOptions options) {
-        EventLoopGroup group = new MultiThreadIoEventLoopGroup(
-                1, new DefaultThreadFactory("ticketing-client", true), NioIoHandler.newFactory());
-        ClientRuntime runtime = new ClientRuntime(group.next(), Dialer.tcp(), System::nanoTime);
+        EventLoopGroup group = EventLoops.single("ticketing-client");
+        ClientRuntime runtime = new ClientRuntime(group.next(), new TcpDialer()::dial, System::nanoTime);
         NettyTicketingClient client = open(options, runtime, () -> shutDown(group, runtime));
         client.openStandbyConnections();
         return client;
@@ -136,8 +136,7 @@ public final class NettyTicketingClient implements TicketingClient {
     /** Whatever else is in flight: those requests may be waiting for just this key. */
     @Override
     public CompletableFuture<ReleaseOutcome> release(ReleaseRequest request, WireTap tap) {
-        PendingRelease release = new PendingRelease(
-                request, tap, runtime.now() + options.releasePatience().toNanos());
+        PendingRelease release = new PendingRelease(request, tap, runtime.now(), options.releasePatience());
         submit(release);
         return release.future.copy();
     }

@@ -13,15 +13,12 @@ import org.jspecify.annotations.Nullable;
 /** A request without an outcome yet. Touched on the client's loop only. The first ending counts, later ones do nothing. */
 abstract sealed class Pending permits PendingAcquire, PendingRelease {
     final WireTap tap;
-    /** Until when a connection is worth waiting for. */
-    final long deadlineNanos;
 
     private boolean replyLost;
     private @Nullable Future<?> timer;
 
-    Pending(WireTap tap, long deadlineNanos) {
+    Pending(WireTap tap) {
         this.tap = GuardedTap.of(tap);
-        this.deadlineNanos = deadlineNanos;
     }
 
     /** In place of the one before: a request may be tried thousands of times. The last goes with the request. */
@@ -37,7 +34,7 @@ abstract sealed class Pending permits PendingAcquire, PendingRelease {
     }
 
     /** A try ended without its reply and may have been carried out: from now on only a success is certain. */
-    void loseReply() {
+    void loseReply(long nowNanos) {
         replyLost = true;
     }
 
@@ -62,6 +59,9 @@ abstract sealed class Pending permits PendingAcquire, PendingRelease {
             move(leader);
         }
     }
+
+    /** Until when a connection is worth waiting for. */
+    abstract long deadlineNanos();
 
     abstract KeySet keys();
 

@@ -13,11 +13,18 @@ final class PendingAcquire extends Pending {
     final AcquireRequest request;
     final CompletableFuture<AcquireOutcome> future = new CompletableFuture<>();
     private final long waitEndNanos;
+    private final long deadlineNanos;
 
     PendingAcquire(AcquireRequest request, WireTap tap, long waitEndNanos, long deadlineNanos) {
-        super(tap, deadlineNanos);
+        super(tap);
         this.request = request;
         this.waitEndNanos = waitEndNanos;
+        this.deadlineNanos = deadlineNanos;
+    }
+
+    @Override
+    long deadlineNanos() {
+        return deadlineNanos;
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.ticketing.client;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.KeySet;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -10,10 +11,28 @@ import java.util.concurrent.CompletableFuture;
 final class PendingRelease extends Pending {
     final ReleaseRequest request;
     final CompletableFuture<ReleaseOutcome> future = new CompletableFuture<>();
+    private final Duration patience;
+    private long deadlineNanos;
 
-    PendingRelease(ReleaseRequest request, WireTap tap, long deadlineNanos) {
-        super(tap, deadlineNanos);
+    PendingRelease(ReleaseRequest request, WireTap tap, long nowNanos, Duration patience) {
+        super(tap);
         this.request = request;
+        this.patience = patience;
+        this.deadlineNanos = nowNanos + patience.toNanos();
+    }
+
+    @Override
+    long deadlineNanos() {
+        return deadlineNanos;
+    }
+
+    /** Finding out that a connection is dead can take all of the patience, so the first loss renews it. */
+    @Override
+    void loseReply(long nowNanos) {
+        if (!hasLostReply()) {
+            deadlineNanos = nowNanos + patience.toNanos();
+        }
+        super.loseReply(nowNanos);
     }
 
     @Override

@@ -1,11 +1,9 @@
 package io.ticketing.client;
 
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.ScheduledFuture;
 import io.ticketing.net.ConnectFailure;
@@ -41,6 +39,7 @@ final class Reconnector implements SessionEvents {
     private long reads;
     private volatile ConnectionState state;
     private @Nullable Session session;
+    private @Nullable Future<?> dialling;
     private @Nullable Channel channel;
     private @Nullable ScheduledFuture<?> nextTry;
 
@@ -96,9 +95,11 @@ final class Reconnector implements SessionEvents {
     private void dial() {
         Duration timeout = ConnectTimeout.of(attempt, targets.size(), options.handshakeTimeout());
         long startNanos = runtime.now();
-        ChannelFuture dialled = runtime.dialer().dial(runtime.loop(), target, timeout, new Initializer(timeout));
-        channel = dialled.channel();
-        dialled.addListener(result -> dialled(result, startNanos));
+        int failedRounds = (attempt - 1) / targets.size();
+        Future<?> dialled =
+                runtime.dialer().dial(runtime.loop(), target, failedRounds, timeout, new Initializer(timeout));
+        dialling = dialled;
+        var unused = dialled.addListener(result -> dialled(result, startNanos));
     }
 
     /**
@@ -116,7 +117,7 @@ final class Reconnector implements SessionEvents {
         }
     }
 
-    private void dialled(Future<? super Void> result, long startNanos) {
+    private void dialled(Future<?> result, long startNanos) {
         Throwable cause = result.cause();
         if (cause != null) {
             ended(new SessionEnd.Lost(reason(cause, runtime.now() - startNanos)), List.of());
@@ -226,6 +227,8 @@ final class Reconnector implements SessionEvents {
             session.endWith(new SessionEnd.Lost(Problem.of("closed.client")));
         } else if (channel != null) {
             var unused = channel.close();
+        } else if (dialling != null) {
+            dialling.cancel(false);
         }
     }
 
@@ -239,15 +242,10 @@ final class Reconnector implements SessionEvents {
         return reads;
     }
 
-    /**
-     * Ends a connection on which nothing came for so long, and connects again. It ends by a reset: to a server that was only slow
-     * its late grants are then undeliverable, and it gives them back.
-     */
+    /** Ends a connection on which nothing came for so long, and connects again. */
     void leaveSilent(long silentNanos) {
-        if (session != null && channel != null) {
-            channel.config().setOption(ChannelOption.SO_LINGER, 0);
-            session.endWith(new SessionEnd.Lost(
-                    Problem.of("silent.again", target, TimeUnit.NANOSECONDS.toSeconds(silentNanos))));
+        if (session != null) {
+            session.leaveSilent(target.toString(), TimeUnit.NANOSECONDS.toSeconds(silentNanos));
         }
     }
 
@@ -270,13 +268,14 @@ final class Reconnector implements SessionEvents {
         }
 
         @Override
-        protected void initChannel(Channel channel) {
+        protected void initChannel(Channel opened) {
+            channel = opened;
+            opened.pipeline().addLast(new FirstBytes(), new ClientHandshake(options, timeout, Reconnector.this));
+            // TLS comes after these because it starts its handshake at once, and they must hear if that fails.
             if (tls instanceof TlsSetup.Ready ready) {
-                ready.secure(channel, target);
+                ready.secure(opened, target);
             }
-            channel.pipeline()
-                    .addFirst(new ReadCounter())
-                    .addLast(new FirstBytes(), new ClientHandshake(options, timeout, Reconnector.this));
+            opened.pipeline().addFirst(new ReadCounter());
         }
     }
 

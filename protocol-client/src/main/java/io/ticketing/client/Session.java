@@ -6,6 +6,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.WireVersion;
 import java.util.List;
@@ -20,13 +21,15 @@ abstract sealed class Session extends ChannelInboundHandlerAdapter permits Sessi
     final FrameWriter writer;
     final NodeSwitch nodeSwitch;
     private final WireVersion wire;
+    private final KeepAliveTimer keepAlive;
     private @Nullable SessionEnd end;
 
-    Session(WireVersion wire, Channel channel, SessionEvents events) {
+    Session(WireVersion wire, int keepAliveSeconds, Channel channel, ClientOptions options, SessionEvents events) {
         this.wire = wire;
         this.channel = channel;
         this.events = events;
-        this.writer = new FrameWriter(channel);
+        this.keepAlive = new KeepAliveTimer(this, keepAliveSeconds, options.replyGrace());
+        this.writer = new FrameWriter(channel, keepAlive::wrote);
         this.nodeSwitch = new NodeSwitch(channel.eventLoop(), this::endWith);
     }
 
@@ -35,6 +38,18 @@ abstract sealed class Session extends ChannelInboundHandlerAdapter permits Sessi
 
     /** Sends a release, or tells why this wire cannot carry it. */
     abstract Optional<Refusal> send(PendingRelease release);
+
+    /** Handles a message from the server. */
+    abstract void receive(Object message);
+
+    /** Sends something that changes nothing, if this wire needs it now to keep the connection from looking idle. */
+    abstract void sendKeepAlive();
+
+    /** Sends {@link KeepAliveTimer#PROBE}, which a server that is still there answers. */
+    abstract void sendProbe();
+
+    /** Whether a long silence of the server is a reason to probe it. */
+    abstract boolean expectsSignsOfLife();
 
     /** Stops waiting for the reply; a grant that still comes is given back. */
     abstract void forget(Pending pending);
@@ -73,6 +88,15 @@ abstract sealed class Session extends ChannelInboundHandlerAdapter permits Sessi
         var unused = channel.close();
     }
 
+    /**
+     * Ends a connection on which nothing came for so long. It ends by a reset, so that a server that was only slow cannot deliver its
+     * late grants and takes them back.
+     */
+    void leaveSilent(String server, long silentSeconds) {
+        channel.config().setOption(ChannelOption.SO_LINGER, 0);
+        endWith(new SessionEnd.Lost(Problem.of("silent.again", server, silentSeconds)));
+    }
+
     /** A frame that decoded is the frame that its message encodes to, so the bytes need not be kept on the way. */
     static void showReply(Pending pending, Consumer<ByteBuf> encoder) {
         if (!pending.tap.equals(WireTap.NONE)) {
@@ -84,7 +108,14 @@ abstract sealed class Session extends ChannelInboundHandlerAdapter permits Sessi
 
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
+        keepAlive.runUntilClosed(channel);
         events.ready(this, wire);
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        keepAlive.heard();
+        receive(message);
     }
 
     @Override

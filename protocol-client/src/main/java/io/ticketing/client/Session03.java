@@ -1,7 +1,6 @@
 package io.ticketing.client;
 
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelHandlerContext;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
@@ -30,12 +29,16 @@ import org.slf4j.LoggerFactory;
 final class Session03 extends Session {
     private static final Logger LOG = LoggerFactory.getLogger(Session03.class);
 
+    /** Well below the idle time-outs of proxies, and above the default grace, so that an answer does not hide an overdue reply. */
+    private static final int KEEP_ALIVE_SECONDS = 6;
+
     private final InFlight03 inFlight = new InFlight03();
     private boolean hasServed;
     private boolean hasSkipped;
+    private boolean serverSendsKeepAlives;
 
-    Session03(Channel channel, SessionEvents events) {
-        super(WireVersion.V0_3, channel, events);
+    Session03(Channel channel, ClientOptions options, SessionEvents events) {
+        super(WireVersion.V0_3, KEEP_ALIVE_SECONDS, channel, options, events);
     }
 
     @Override
@@ -78,7 +81,24 @@ final class Session03 extends Session {
     }
 
     @Override
-    public void channelRead(ChannelHandlerContext context, Object message) {
+    void sendKeepAlive() {
+        writer.write(WireTap.NONE, RequestEncoder::encodeKeepAlive);
+    }
+
+    @Override
+    void sendProbe() {
+        releaseUnwatched(
+                KeepAliveTimer.PROBE.fencingToken(), KeepAliveTimer.PROBE.keys().first());
+    }
+
+    /** A server that does not answer keep-alives is rightly silent on an idle connection, and probes would only fill its events. */
+    @Override
+    boolean expectsSignsOfLife() {
+        return serverSendsKeepAlives || awaitsReply();
+    }
+
+    @Override
+    void receive(Object message) {
         handling((Reply) message).run();
     }
 
@@ -93,7 +113,7 @@ final class Session03 extends Session {
             case MOVED -> () -> endWith(new SessionEnd.Redirected(((Moved) reply).leader(), hasServed));
             case LEADER_CHANGED -> () -> events.leaderIs(((LeaderChanged) reply).leader());
             case ERROR -> () -> error((ErrorReply) reply);
-            case KEEP_ALIVE -> () -> {};
+            case KEEP_ALIVE -> () -> serverSendsKeepAlives = true;
         };
     }
 
@@ -111,14 +131,14 @@ final class Session03 extends Session {
     private void granted(Granted granted) {
         PendingAcquire acquire = takeAcquire(granted.owner(), granted.key(), granted);
         if (acquire == null) {
-            giveBack(granted.fencingToken(), granted.key());
+            // A grant that nobody waits for any more would be held by nobody until its lease ends.
+            releaseUnwatched(granted.fencingToken(), granted.key());
         } else {
             acquire.grant(granted.fencingToken());
         }
     }
 
-    /** A grant that nobody waits for any more would be held by nobody until its lease ends. */
-    private void giveBack(long fencingToken, Key key) {
+    private void releaseUnwatched(long fencingToken, Key key) {
         writer.write(WireTap.NONE, frame -> RequestEncoder.encode(new Release(fencingToken, key), frame));
     }
 

@@ -1,7 +1,6 @@
 package io.ticketing.client;
 
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelHandlerContext;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.wire.v04.ReplyEncoder;
@@ -11,6 +10,7 @@ import io.ticketing.wire.v04.reply.LeaderChanged;
 import io.ticketing.wire.v04.reply.Moved;
 import io.ticketing.wire.v04.request.Acquire;
 import io.ticketing.wire.v04.request.Release;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,12 +22,18 @@ import java.util.Optional;
  * does not answer its request, ends the connection. Source: {@code docs/wire.md}, wire 0.4.
  */
 final class Session04 extends Session {
+    /** Longer than on wire 0.3, because each keep-alive is a request that the server counts. Most waits are shorter and send none. */
+    private static final int KEEP_ALIVE_SECONDS = 10;
+
+    private static final long NO_PROBE = 0;
+
     private final ClientOptions options;
     private final Map<Long, Pending> inFlight = new LinkedHashMap<>();
     private long lastRequestId;
+    private long probeId = NO_PROBE;
 
     Session04(Channel channel, ClientOptions options, SessionEvents events) {
-        super(WireVersion.V0_4, channel, events);
+        super(WireVersion.V0_4, KEEP_ALIVE_SECONDS, channel, options, events);
         this.options = options;
     }
 
@@ -73,8 +79,30 @@ final class Session04 extends Session {
         }
     }
 
+    /** This wire has no keep-alive. A probe stands in for one, but only while a waiter has a place to lose. */
     @Override
-    public void channelRead(ChannelHandlerContext context, Object message) {
+    void sendKeepAlive() {
+        if (awaitsReply()) {
+            sendProbe();
+        }
+    }
+
+    @Override
+    void sendProbe() {
+        if (probeId == NO_PROBE) {
+            probeId = ++lastRequestId;
+            Release probe = new Release(probeId, KeepAliveTimer.PROBE.fencingToken(), KeepAliveTimer.PROBE.keys());
+            writer.write(WireTap.NONE, frame -> RequestEncoder.encode(probe, frame));
+        }
+    }
+
+    @Override
+    boolean expectsSignsOfLife() {
+        return awaitsReply();
+    }
+
+    @Override
+    void receive(Object message) {
         if (message instanceof Answer answer) {
             answer(answer);
         } else {
@@ -89,6 +117,11 @@ final class Session04 extends Session {
     }
 
     private void answer(Answer answer) {
+        if (answer.requestId() == probeId) {
+            // Any answer will do. Acting on the refusal of an overloaded leader would cost the waiters their places.
+            probeId = NO_PROBE;
+            return;
+        }
         Pending pending = inFlight.get(answer.requestId());
         if (pending == null || !Answers04.isFor(pending, answer)) {
             endWith(new SessionEnd.Lost(Problem.of("wire04", answer)));
@@ -135,7 +168,7 @@ final class Session04 extends Session {
     /** A grant that nobody waits for any more would be held by nobody until its lease ends. */
     private void giveBack(PendingAcquire acquire, long fencingToken) {
         ReleaseRequest request = new ReleaseRequest(acquire.request.keys(), fencingToken);
-        PendingRelease release = new PendingRelease(request, WireTap.NONE, 0);
+        PendingRelease release = new PendingRelease(request, WireTap.NONE, 0, Duration.ZERO);
         release.future.cancel(false);
         var unused = send(release);
     }

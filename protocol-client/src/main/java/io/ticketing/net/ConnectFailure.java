@@ -3,6 +3,7 @@ package io.ticketing.net;
 import io.netty.channel.ConnectTimeoutException;
 import java.net.ConnectException;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /** Tells failures to connect apart without reading their text, which is in the system's language. Any thread. */
 public final class ConnectFailure {
@@ -20,5 +21,10 @@ public final class ConnectFailure {
         return failure instanceof ConnectException
                 && !(failure instanceof ConnectTimeoutException)
                 && elapsedNanos < LONGEST_REFUSAL.toNanos();
+    }
+
+    /** Chooses which error of two addresses to report: a refusal shows that the host is there, so it wins over any other. */
+    static <T extends Throwable> T moreTelling(@Nullable T earlier, T later) {
+        return earlier == null || (isRefusal(later, 0) && !isRefusal(earlier, 0)) ? later : earlier;
     }
 }

@@ -1,18 +1,14 @@
 package io.ticketing.observer;
 
-import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioSocketChannel;
-import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.Future;
 import io.ticketing.client.Backoff;
 import io.ticketing.net.ConnectFailure;
+import io.ticketing.net.EventLoops;
+import io.ticketing.net.TcpDialer;
 import io.ticketing.observer.proto.HistoryPart;
 import io.ticketing.observer.proto.ObserverReply;
 import io.ticketing.observer.proto.ObserverRequest;
@@ -38,6 +34,7 @@ public final class ObserverClient implements ObserverSession {
     private final TlsSetup tls;
     private final EventLoopGroup group;
     private final EventLoop loop;
+    private final TcpDialer dialer = new TcpDialer();
     private final EventSequence sequence = new EventSequence();
     private final Events events = new Events();
     private ObserverSubscription subscription;
@@ -45,6 +42,7 @@ public final class ObserverClient implements ObserverSession {
     private Consumer<HistoryPart> historyParts = part -> {};
     private int attempt;
     private long welcomedNanos;
+    private @Nullable Future<?> dialling;
     private @Nullable Channel channel;
     private volatile @Nullable ObserverConversation conversation;
     private volatile boolean closed;
@@ -55,8 +53,7 @@ public final class ObserverClient implements ObserverSession {
         this.tls = TlsSetup.of(options.tls());
         this.subscription = subscription;
         this.signals = signals;
-        this.group = new MultiThreadIoEventLoopGroup(
-                1, new DefaultThreadFactory("ticketing-observer", true), NioIoHandler.newFactory());
+        this.group = EventLoops.single("ticketing-observer");
         this.loop = group.next();
     }
 
@@ -89,26 +86,24 @@ public final class ObserverClient implements ObserverSession {
         ObserverConversation next = new ObserverConversation(options, subscription, sequence, events);
         conversation = next;
         long startNanos = options.nanoTime().getAsLong();
-        ChannelFuture connecting = new Bootstrap()
-                .group(loop)
-                .channel(NioSocketChannel.class)
-                .option(ChannelOption.TCP_NODELAY, true)
-                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int)
-                        options.handshakeTimeout().toMillis())
-                .handler(new ChannelInitializer<>() {
-                    @Override
-                    protected void initChannel(Channel opened) {
-                        if (tls instanceof TlsSetup.Ready ready) {
-                            ready.secure(opened, options.address());
-                        }
-                        opened.pipeline().addLast(new PeerCheck(options.address()));
-                        ObserverFrames.addTo(
-                                opened.pipeline(), ObserverReply.getDefaultInstance(), ObserverFrames.MAX_REPLY_BYTES);
-                        opened.pipeline().addLast(next);
-                    }
-                })
-                .connect(options.address().host(), options.address().port());
-        channel = connecting.channel();
+        ChannelInitializer<Channel> initializer = new ChannelInitializer<>() {
+            @Override
+            protected void initChannel(Channel opened) {
+                channel = opened;
+                opened.pipeline().addLast(new PeerCheck(options.address()));
+                ObserverFrames.addTo(
+                        opened.pipeline(), ObserverReply.getDefaultInstance(), ObserverFrames.MAX_REPLY_BYTES);
+                opened.pipeline().addLast(next);
+                // TLS comes last because it starts its handshake at once, and the other handlers must hear if that
+                // fails.
+                if (tls instanceof TlsSetup.Ready ready) {
+                    ready.secure(opened, options.address());
+                }
+            }
+        };
+        Future<?> connecting =
+                dialer.dial(loop, options.address(), attempt - 1, options.handshakeTimeout(), initializer);
+        dialling = connecting;
         var unused = connecting.addListener(done -> {
             if (!done.isSuccess()) {
                 events.lost(reason(done.cause(), options.nanoTime().getAsLong() - startNanos), false);
@@ -172,6 +167,9 @@ public final class ObserverClient implements ObserverSession {
     }
 
     private void closeChannel() {
+        if (dialling != null) {
+            dialling.cancel(false);
+        }
         if (channel != null) {
             var unused = channel.close();
         }

@@ -163,15 +163,54 @@ class Session04Test {
     void aGrantThatComesTooLateIsGivenBackAndTheConnectionStays() {
         accept();
         var acquire = client.acquire(acquire("k", 1, 1));
-        stage.settle();
+        stage.pass(Duration.ofSeconds(2));
         reply(new LeaderChanged(255));
-        stage.pass(Duration.ofMillis(6_010));
+        stage.pass(Duration.ofMillis(4_030));
         assertThat(acquire.join()).isInstanceOf(AcquireOutcome.Unknown.class);
         reply(new Granted(1, 44));
         reply(new Released(2));
 
         assertThat(requests()).containsExactly(new Acquire(1, 1, 30, K), new Release(2, 44, K));
         assertThat(server.peer().isOpen()).isTrue();
+    }
+
+    @Test
+    void aWaiterSendsAHarmlessReleaseEveryTenSecondsAndAWaitThatEndsIsATimeOut() {
+        accept();
+        var waiting = client.acquire(acquire("k", 60, 1));
+        stage.settle();
+        for (int id = 2; id <= 7; id++) {
+            stage.pass(Duration.ofSeconds(10));
+            assertThat(requests()).hasSize(id).endsWith(new Release(id, -1, KeySet.of(Key.of("ticketing:keep-alive"))));
+            reply(new NotCurrent(id));
+        }
+        reply(new TimedOut(1));
+
+        assertThat(waiting).isCompletedWithValue(new AcquireOutcome.TimedOut());
+    }
+
+    @Test
+    void aConnectionOnWhichNobodyWaitsSendsNothing() {
+        accept();
+        var _ = client.acquire(acquire("k", 60, 1));
+        stage.pass(Duration.ofSeconds(8));
+        reply(new Granted(1, 5));
+        stage.pass(Duration.ofMinutes(3));
+
+        assertThat(requests()).containsExactly(new Acquire(1, 60, 30, K));
+        assertThat(server.peer().isOpen()).isTrue();
+    }
+
+    @Test
+    void aWaiterLeavesAServerThatAnswersNoKeepAliveWithinAMinute() {
+        accept();
+        Peer vanished = server.peer();
+        var _ = client.acquire(acquire("k", 200, 1));
+        stage.pass(Duration.ofSeconds(49));
+        assertThat(vanished.isOpen()).isTrue();
+        stage.pass(Duration.ofSeconds(2));
+
+        assertThat(vanished.isOpen()).isFalse();
     }
 
     @Test

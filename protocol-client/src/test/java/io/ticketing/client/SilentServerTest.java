@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.wire.v03.reply.Granted;
+import io.ticketing.wire.v03.reply.KeepAlive;
 import io.ticketing.wire.v03.reply.Released;
 import io.ticketing.wire.v03.request.Acquire;
 import io.ticketing.wire.v03.request.Release;
@@ -29,18 +30,61 @@ class SilentServerTest {
     private final Peer silent = server.peer();
 
     @Test
-    void itIsLeftWhenAReplyIsOverdueAndTheNextRequestGoesOverANewOne() {
-        var lost = client.release(release("k", 3));
-        stage.pass(GRACE);
+    void aReleaseIsSentAgainOnANewConnection() {
+        var release = client.release(release("k", 3));
+        stage.settle();
+        stage.pass(GRACE.plus(RECONNECT));
         assertThat(silent.isOpen()).isFalse();
-        assertThat(lost.join())
-                .isEqualTo(new ReleaseOutcome.Unknown("The reply was lost, and the request may have been carried out. "
-                        + address + " said nothing for 5 s. Connecting again."));
 
-        var next = client.release(release("k", 3));
-        stage.pass(RECONNECT);
+        assertThat(server.peer().requests()).containsExactly(new Release(3, K));
         server.peer().reply(new Released(3, K));
-        assertThat(next).isCompletedWithValue(new ReleaseOutcome.Released());
+        assertThat(release).isCompletedWithValue(new ReleaseOutcome.Released());
+    }
+
+    @Test
+    void aReleaseIsSentAgainThoughSomethingCameJustBeforeTheSilence() {
+        var release = client.release(release("k", 3));
+        stage.settle();
+        silent.reply(new KeepAlive());
+        stage.pass(GRACE.multipliedBy(2).plus(RECONNECT));
+        assertThat(silent.isOpen()).isFalse();
+
+        server.peer().reply(new Released(3, K));
+        assertThat(release).isCompletedWithValue(new ReleaseOutcome.Released());
+    }
+
+    @Test
+    void aReleaseIsSentAgainWhenItsConnectionBreaksAtTheLastMoment() {
+        var release = client.release(release("k", 3));
+        stage.pass(Duration.ofMillis(4_950));
+        silent.close();
+        stage.pass(RECONNECT);
+
+        server.peer().reply(new Released(3, K));
+        assertThat(release).isCompletedWithValue(new ReleaseOutcome.Released());
+    }
+
+    @Test
+    void aReleaseIsUnknownWhenTheNewConnectionIsSilentToo() {
+        var lost = client.release(release("k", 3));
+        stage.pass(GRACE.multipliedBy(2).plus(RECONNECT));
+
+        assertThat(lost)
+                .isCompletedWithValue(
+                        new ReleaseOutcome.Unknown("The reply was lost, and the request may have been carried out. "
+                                + address + " said nothing for 5 s. Connecting again."));
+    }
+
+    @Test
+    void aReleaseThatALiveServerNeverAnswersIsUnknownAndTheConnectionStays() {
+        var late = client.release(release("k", 3));
+        for (int i = 0; i < 3; i++) {
+            stage.pass(Duration.ofSeconds(4));
+            silent.reply(new KeepAlive());
+        }
+
+        assertThat(late).isCompletedWithValueMatching(ReleaseOutcome.Unknown.class::isInstance);
+        assertThat(silent.isOpen()).isTrue();
     }
 
     @Test
@@ -52,7 +96,9 @@ class SilentServerTest {
         var late = client.release(release("k", 4));
         stage.pass(GRACE.minusSeconds(3).plus(RECONNECT));
 
-        assertThat(server.peer().requests()).containsExactly(new Acquire(54, 30, 7, K), new Release(4, K));
+        assertThat(server.peer().requests())
+                .containsExactlyInAnyOrder(
+                        new Acquire(54, 30, 7, K), new Release(3, Key.of("other")), new Release(4, K));
         server.peer().reply(new Released(4, K), new Granted(5, 7, K));
         assertThat(late).isCompletedWithValue(new ReleaseOutcome.Released());
         assertThat(waiting).isCompletedWithValue(new AcquireOutcome.Granted(5));
@@ -60,8 +106,8 @@ class SilentServerTest {
 
     @Test
     void aServerIsRightlySilentWhileAnAcquireMayWaitAndWhileNothingIsAsked() {
-        var waiting = client.acquire(acquire("k", 60, 1));
-        stage.pass(Duration.ofSeconds(64));
+        var waiting = client.acquire(acquire("k", 40, 1));
+        stage.pass(Duration.ofSeconds(44));
         assertThat(silent.isOpen()).isTrue();
         silent.reply(new Granted(5, 1, K));
         assertThat(waiting).isCompletedWithValue(new AcquireOutcome.Granted(5));

@@ -47,7 +47,7 @@ final class Stage implements AutoCloseable {
     NettyTicketingClient open(ClientOptions options) {
         ClientRuntime runtime = new ClientRuntime(
                 loop,
-                (loop, address, _, conversation) -> new Bootstrap()
+                (loop, address, _, _, conversation) -> new Bootstrap()
                         .group(loop)
                         .channel(LocalChannel.class)
                         .handler(conversation)

@@ -18,6 +18,8 @@ public final class Channels {
             channel.writeInbound(Unpooled.copiedBuffer(piece));
         }
         List<Object> messages = received(channel);
+        // The decoder of wire 0.3 answers keep-alives.
+        channel.releaseOutbound();
         if (channel.finish()) {
             throw new AssertionError("The channel still held " + channel.inboundMessages());
         }

@@ -61,6 +61,7 @@ public abstract class WireFuzzTarget extends FuzzTarget {
                 throw new AssertionError("The decoder keeps " + bytes.readableBytes() + " bytes.");
             }
         }
+        channel.releaseOutbound();
         channel.finish();
         return Channels.received(channel);
     }

@@ -16,12 +16,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * Bytes to requests, for a server. Reads the fixed part by count, since it may contain LF, then the key up to its LF. Holds
  * at most one unfinished frame. After a {@link Malformed} that loses the framing it swallows everything.
+ *
+ * <p>Keep-alives end here and are no requests. A read that brought nothing but keep-alives is answered with one, which shows the
+ * client that the server is still there.
  */
 public final class RequestDecoder extends ByteToMessageDecoder {
     private static final byte LF = '\n';
     private static final RequestType[] TYPES = RequestType.values();
 
     private boolean lost;
+    private boolean readKeepAlive;
+    private boolean readMore;
 
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
@@ -30,6 +35,8 @@ public final class RequestDecoder extends ByteToMessageDecoder {
             return;
         }
         byte opcode = in.getByte(in.readerIndex());
+        readKeepAlive |= opcode == LF;
+        readMore |= opcode != LF;
         RequestType type = FrameType.find(TYPES, opcode);
         if (type != null) {
             decodeFrame(in, type, out);
@@ -38,6 +45,16 @@ public final class RequestDecoder extends ByteToMessageDecoder {
         } else {
             lose(Malformed.Reason.BAD_OPCODE, in, out);
         }
+    }
+
+    @Override
+    public void channelReadComplete(ChannelHandlerContext context) throws Exception {
+        if (readKeepAlive && !readMore) {
+            var unused = context.writeAndFlush(context.alloc().buffer(1).writeByte(LF));
+        }
+        readKeepAlive = false;
+        readMore = false;
+        super.channelReadComplete(context);
     }
 
     private void decodeFrame(ByteBuf in, RequestType type, List<Object> out) {

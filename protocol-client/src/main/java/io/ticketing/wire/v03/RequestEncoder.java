@@ -26,6 +26,11 @@ public final class RequestEncoder {
         writeKey(release.key(), out);
     }
 
+    /** Writes the keep-alive, which is a lone LF. */
+    public static void encodeKeepAlive(ByteBuf out) {
+        out.writeByte('\n');
+    }
+
     private static void writeKey(Key key, ByteBuf out) {
         key.writeTo(out::writeBytes);
         out.writeByte('\n');

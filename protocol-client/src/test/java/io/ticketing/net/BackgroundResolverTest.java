@@ -1,10 +1,9 @@
-package io.ticketing.client;
+package io.ticketing.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.netty.resolver.AddressResolver;
 import io.netty.util.concurrent.ImmediateEventExecutor;
-import java.net.InetSocketAddress;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -13,24 +12,22 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class BackgroundResolverTest {
     private final List<Runnable> lookups = new ArrayList<>();
-    private final AddressResolver<InetSocketAddress> resolver =
-            new BackgroundResolver(lookups::add).getResolver(ImmediateEventExecutor.INSTANCE);
+    private final BackgroundResolver resolver = new BackgroundResolver(lookups::add);
 
     @Test
     void aNameIsNotLookedUpByWhoAsks() {
-        var found = resolver.resolve(InetSocketAddress.createUnresolved("localhost", 5225));
+        var found = resolver.resolve("localhost", ImmediateEventExecutor.INSTANCE);
         assertThat(found.isDone()).isFalse();
 
         lookups.forEach(Runnable::run);
 
-        assertThat(found.getNow().getAddress().isLoopbackAddress()).isTrue();
+        assertThat(found.getNow()).isNotEmpty().allMatch(InetAddress::isLoopbackAddress);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"127.0.0.1", "::1"})
     void aNumericAddressTakesNoThread(String host) {
-        assertThat(resolver.resolve(InetSocketAddress.createUnresolved(host, 5225))
-                        .isSuccess())
+        assertThat(resolver.resolve(host, ImmediateEventExecutor.INSTANCE).isSuccess())
                 .isTrue();
         assertThat(lookups).isEmpty();
     }

@@ -1,0 +1,64 @@
+package io.ticketing.client;
+
+import io.netty.channel.Channel;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeySet;
+import java.time.Duration;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Decides when a session sends a keep-alive, so that a proxy does not close the connection as idle, and when it gives a silent server
+ * up. The second job follows from the first: the system's TCP probes pause while a keep-alive is unacknowledged, and the system then
+ * needs a quarter of an hour to notice a server that has vanished.
+ *
+ * <p>The timer counts its own ticks and does not read the clock. A program that was suspended therefore reads what has arrived before
+ * it blames the server. Used on the client's loop only. Source: {@code docs/wire.md}, idle connections.
+ */
+final class KeepAliveTimer {
+    /** A request that every server answers and that changes nothing, because no grant ever has the highest token. */
+    static final ReleaseRequest PROBE = new ReleaseRequest(KeySet.of(Key.of("ticketing:keep-alive")), -1L);
+
+    private static final int PROBE_AFTER_SECONDS = 25;
+
+    private final Session session;
+    private final int intervalSeconds;
+    private final long giveUpAfterSeconds;
+    private int secondsSinceWrite;
+    private int silentSeconds;
+
+    /**
+     * @param intervalSeconds how long the session may write nothing before a keep-alive is due
+     * @param replyGrace the least time that the server gets to answer a probe
+     */
+    KeepAliveTimer(Session session, int intervalSeconds, Duration replyGrace) {
+        this.session = session;
+        this.intervalSeconds = intervalSeconds;
+        this.giveUpAfterSeconds = PROBE_AFTER_SECONDS + Math.max(PROBE_AFTER_SECONDS, replyGrace.toSeconds());
+    }
+
+    void runUntilClosed(Channel channel) {
+        Future<?> ticks = channel.eventLoop().scheduleWithFixedDelay(this::tick, 1, 1, TimeUnit.SECONDS);
+        var unused = channel.closeFuture().addListener(closed -> ticks.cancel(false));
+    }
+
+    void wrote() {
+        secondsSinceWrite = 0;
+    }
+
+    void heard() {
+        silentSeconds = 0;
+    }
+
+    private void tick() {
+        secondsSinceWrite++;
+        silentSeconds = session.expectsSignsOfLife() ? silentSeconds + 1 : 0;
+        if (silentSeconds >= giveUpAfterSeconds) {
+            session.leaveSilent(ServerName.of(session.channel), silentSeconds);
+        } else if (silentSeconds == PROBE_AFTER_SECONDS) {
+            session.sendProbe();
+        } else if (secondsSinceWrite >= intervalSeconds) {
+            session.sendKeepAlive();
+        }
+    }
+}

@@ -1,0 +1,140 @@
+package io.ticketing.client;
+
+import static io.ticketing.client.Stage.acquire;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.Key;
+import io.ticketing.wire.v03.reply.Granted;
+import io.ticketing.wire.v03.reply.KeepAlive;
+import io.ticketing.wire.v03.reply.NotCurrent;
+import io.ticketing.wire.v03.reply.TimedOut;
+import io.ticketing.wire.v03.request.Acquire;
+import io.ticketing.wire.v03.request.Release;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/** Wire 0.3 on connections that have nothing to say. {@link Session04Test} has the same for wire 0.4. */
+class KeepAliveTest {
+    private static final Key K = Key.of("k");
+    private static final Release PROBE = new Release(-1, Key.of("ticketing:keep-alive"));
+    private static final Duration INTERVAL = Duration.ofSeconds(6);
+
+    @AutoClose
+    private final Stage stage = new Stage();
+
+    private final HostPort address = stage.address("server");
+    private final ScriptedServer server = stage.serve(address);
+    private final NettyTicketingClient client = stage.open(ClientOptions.to(address));
+    private final Peer peer = server.peer();
+
+    private void answerKeepAlives(int count) {
+        for (int i = 0; i < count; i++) {
+            int before = peer.received().length;
+            stage.pass(INTERVAL);
+            assertThat(peer.received()).hasSize(before + 1).endsWith('\n');
+            peer.reply(new KeepAlive());
+        }
+    }
+
+    @Test
+    void aWaiterSendsOneEverySixSecondsAndAWaitThatEndsIsATimeOut() {
+        var waiting = client.acquire(acquire("k", 120, 1));
+        stage.settle();
+        answerKeepAlives(20);
+        peer.reply(new TimedOut(1, K));
+
+        assertThat(waiting).isCompletedWithValue(new AcquireOutcome.TimedOut());
+        assertThat(peer.requests()).containsExactly(new Acquire(120, 30, 1, K));
+    }
+
+    @Test
+    void aHolderSendsThemToo() {
+        var _ = client.acquire(acquire("k", 0, 1));
+        stage.settle();
+        peer.reply(new Granted(5, 1, K));
+
+        answerKeepAlives(20);
+    }
+
+    @Test
+    void standbyConnectionsSendThemToo() {
+        List<HostPort> addresses =
+                Stream.of("one", "two", "three").map(stage::address).toList();
+        List<ScriptedServer> nodes = addresses.stream().map(stage::serve).toList();
+        stage.open(ClientOptions.to(addresses.getFirst()).withAddresses(addresses))
+                .openStandbyConnections();
+        stage.settle();
+        stage.pass(INTERVAL.multipliedBy(2));
+
+        assertThat(nodes).allSatisfy(node -> assertThat(node.peer().received()).endsWith('\n', '\n', '\n'));
+    }
+
+    @Test
+    void aBusyConnectionSendsNone() {
+        for (int owner = 1; owner <= 10; owner++) {
+            int before = peer.received().length;
+            stage.pass(Duration.ofSeconds(4));
+            assertThat(peer.received()).hasSize(before);
+            var _ = client.acquire(acquire("k", 0, owner));
+            stage.settle();
+            peer.reply(new TimedOut(owner, K));
+        }
+    }
+
+    @Test
+    void aServerThatStopsAnsweringThemIsLeftWithinAMinuteThoughNothingIsAsked() {
+        answerKeepAlives(1);
+        stage.pass(Duration.ofSeconds(49));
+        assertThat(peer.isOpen()).isTrue();
+        stage.pass(Duration.ofMillis(1_200));
+
+        assertThat(peer.isOpen()).isFalse();
+        assertThat(server.connections()).isEqualTo(2);
+    }
+
+    @Test
+    void aServerThatNeverAnswersThemIsNotProbedWhileNothingIsAsked() {
+        stage.pass(Duration.ofMinutes(3));
+
+        assertThat(peer.isOpen()).isTrue();
+        assertThat(peer.requests()).isEmpty();
+    }
+
+    @Test
+    void aWaiterProbesSuchAServerAndStaysWhileItAnswers() {
+        var waiting = client.acquire(acquire("k", 600, 1));
+        stage.settle();
+        for (int probes = 1; probes <= 4; probes++) {
+            stage.pass(Duration.ofSeconds(25));
+            assertThat(peer.requests()).hasSize(1 + probes).endsWith(PROBE);
+            peer.reply(new NotCurrent(PROBE.fencingToken(), PROBE.key()));
+        }
+        peer.reply(new Granted(5, 1, K));
+
+        assertThat(waiting).isCompletedWithValue(new AcquireOutcome.Granted(5));
+    }
+
+    @Test
+    void aWaiterWhoseServerHasVanishedAsksAgainWithinAMinute() {
+        var _ = client.acquire(acquire("k", 600, 1));
+        stage.settle();
+        stage.pass(Duration.ofMillis(50_200));
+
+        assertThat(peer.isOpen()).isFalse();
+        assertThat(server.peer().requests()).containsExactly(new Acquire(550, 30, 1, K));
+    }
+
+    @Test
+    void aConnectionThatWasDroppedDuringAWaitIsLeftWhenTheReplyIsOverdue() {
+        var _ = client.acquire(acquire("k", 20, 1));
+        stage.settle();
+        answerKeepAlives(1);
+        stage.pass(Duration.ofMillis(19_020));
+
+        assertThat(peer.isOpen()).isFalse();
+    }
+}
