@@ -6,7 +6,6 @@ import io.ticketing.observer.proto.Welcome;
 import io.ticketing.protocol.AddressText;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.KeyText;
-import java.net.InetSocketAddress;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -64,9 +63,7 @@ final class ObserverChecks {
 
     /** A server need not have an observer port, nor one that is open to all machines: no failure unless it was named. */
     private void turnedAway(HostPort address, boolean isNamed, String sentence) {
-        if (!isNamed
-                && PortProbe.of(new InetSocketAddress(address.host(), address.port()), request.patience())
-                        instanceof PortProbe.Closed) {
+        if (!isNamed && PortProbe.of(address, request.patience()) instanceof PortProbe.Closed) {
             diagnosis.warned(
                     OBSERVER,
                     sentence,

@@ -1,11 +1,13 @@
 package io.ticketing.app.doctor;
 
+import io.ticketing.net.BlockingDialer;
 import io.ticketing.protocol.HostPort;
 import java.io.IOException;
-import java.net.InetSocketAddress;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
+import java.util.List;
 import javax.net.SocketFactory;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
@@ -47,11 +49,18 @@ final class OtherServiceProbe {
     }
 
     private Socket dial(SocketFactory sockets) throws IOException {
-        Socket socket = sockets.createSocket();
-        socket.setSoTimeout((int) request.patience().toMillis());
-        socket.connect(new InetSocketAddress(address.host(), address.port()), (int)
-                request.patience().toMillis());
-        return socket;
+        List<InetAddress> found = List.of(InetAddress.getAllByName(address.host()));
+        return BlockingDialer.connect(found, address.port(), request.patience(), (one, timeoutMillis) -> {
+            Socket socket = sockets.createSocket();
+            try {
+                socket.setSoTimeout((int) request.patience().toMillis());
+                socket.connect(one, timeoutMillis);
+                return socket;
+            } catch (IOException failed) {
+                socket.close();
+                throw failed;
+            }
+        });
     }
 
     /** A certificate that is not trusted is a sign of TLS as good as one that is. */

@@ -1,16 +1,22 @@
 package io.ticketing.app.doctor;
 
+import io.ticketing.net.BlockingDialer;
 import io.ticketing.net.ConnectFailure;
+import io.ticketing.protocol.HostPort;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /** What came of one connection to a port, on which nothing was sent. */
 sealed interface PortProbe {
-    /** It was made, in this time. */
-    record Open(long nanos) implements PortProbe {}
+    /** The connection was made to this address, in this time. */
+    record Open(InetSocketAddress address, long nanos) implements PortProbe {}
 
     /** The host answers that nothing listens there. */
     record Closed() implements PortProbe {}
@@ -18,19 +24,37 @@ sealed interface PortProbe {
     /** The host was not reached; the sentence says how that showed. */
     record Unreachable(String sentence) implements PortProbe {}
 
-    /** Connects, and waits for that. */
-    static PortProbe of(InetSocketAddress address, Duration patience) {
+    /** Looks the host up and connects to the first of its addresses that accepts. */
+    static PortProbe of(HostPort address, Duration patience) {
+        try {
+            return of(List.of(InetAddress.getAllByName(address.host())), address.port(), patience);
+        } catch (UnknownHostException unknown) {
+            return new Unreachable(address.host() + " is not known.");
+        }
+    }
+
+    /** Connects to the first of a host's addresses that accepts, and waits for that. */
+    static PortProbe of(List<InetAddress> addresses, int port, Duration patience) {
         long start = System.nanoTime();
-        try (Socket socket = new Socket()) {
-            socket.connect(address, (int) patience.toMillis());
-            return new Open(System.nanoTime() - start);
+        try {
+            return BlockingDialer.connect(addresses, port, patience, PortProbe::open);
         } catch (SocketTimeoutException silent) {
             return new Unreachable(
-                    address.getAddress().getHostAddress() + " does not answer within " + patience.toSeconds() + " s.");
+                    addresses.stream().map(InetAddress::getHostAddress).collect(Collectors.joining(", "))
+                            + (addresses.size() == 1 ? " does" : " do") + " not answer within " + patience.toSeconds()
+                            + " s.");
         } catch (IOException failed) {
             return ConnectFailure.isRefusal(failed, System.nanoTime() - start)
                     ? new Closed()
                     : new Unreachable(failed.getMessage() + ".");
+        }
+    }
+
+    private static Open open(InetSocketAddress address, int timeoutMillis) throws IOException {
+        long start = System.nanoTime();
+        try (Socket socket = new Socket()) {
+            socket.connect(address, timeoutMillis);
+            return new Open(address, System.nanoTime() - start);
         }
     }
 }

@@ -2,7 +2,6 @@ package io.ticketing.app.doctor;
 
 import io.ticketing.protocol.HostPort;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -16,7 +15,6 @@ import java.util.stream.Collectors;
 final class ReachabilityChecks {
     private static final String NAME = "name";
     private static final String CONNECTION = "connection";
-    private static final int TRIED_ADDRESSES = 4;
     private static final double NANOS_PER_MILLI = 1e6;
 
     private final HostPort address;
@@ -29,7 +27,7 @@ final class ReachabilityChecks {
         this.diagnosis = diagnosis;
     }
 
-    /** Whether a connection comes about, to the address that clients take. */
+    /** Whether a connection comes about to any of the host's addresses. Clients try them all, too. */
     boolean isReached() throws InterruptedException {
         List<InetAddress> found = resolve();
         return !found.isEmpty() && connect(found);
@@ -56,38 +54,33 @@ final class ReachabilityChecks {
     }
 
     private boolean connect(List<InetAddress> found) {
-        PortProbe first = probe(found.getFirst());
-        switch (first) {
-            case PortProbe.Open(long nanos) ->
-                diagnosis.passed(CONNECTION, String.format(Locale.ROOT, "made in %.1f ms", nanos / NANOS_PER_MILLI));
+        PortProbe probe = PortProbe.of(found, address.port(), patience);
+        switch (probe) {
+            case PortProbe.Open open -> diagnosis.passed(CONNECTION, describe(open, found));
             case PortProbe.Closed _ ->
-                failed(
-                        found,
-                        "Nothing listens on " + new HostPort(found.getFirst().getHostAddress(), address.port()) + ".",
+                diagnosis.failed(
+                        CONNECTION,
+                        "Nothing listens on " + withPort(found) + ".",
                         "Start the server there, or check host and port: a server that is not told otherwise listens on"
                                 + " loopback only.");
             case PortProbe.Unreachable(String sentence) ->
-                failed(found, sentence, "Check the network between the machines and its firewalls.");
+                diagnosis.failed(CONNECTION, sentence, "Check the network between the machines and its firewalls.");
         }
-        return first instanceof PortProbe.Open;
+        return probe instanceof PortProbe.Open;
     }
 
-    private void failed(List<InetAddress> found, String problem, String advice) {
-        found.stream()
-                .skip(1)
-                .limit(TRIED_ADDRESSES - 1)
-                .filter(other -> probe(other) instanceof PortProbe.Open)
-                .findFirst()
-                .ifPresentOrElse(
-                        other -> diagnosis.failed(
-                                CONNECTION,
-                                problem,
-                                "Clients take the first address of a name; " + other.getHostAddress()
-                                        + " answers: name that one, or let the server listen on both."),
-                        () -> diagnosis.failed(CONNECTION, problem, advice));
+    private String describe(PortProbe.Open open, List<InetAddress> found) {
+        String made = String.format(Locale.ROOT, "made in %.1f ms", open.nanos() / NANOS_PER_MILLI);
+        InetAddress reached = open.address().getAddress();
+        List<InetAddress> failed = found.subList(0, found.indexOf(reached));
+        return failed.isEmpty()
+                ? made
+                : made + " to " + withPort(List.of(reached)) + ", after none to " + withPort(failed);
     }
 
-    private PortProbe probe(InetAddress host) {
-        return PortProbe.of(new InetSocketAddress(host, address.port()), patience);
+    private String withPort(List<InetAddress> hosts) {
+        return hosts.stream()
+                .map(host -> new HostPort(host.getHostAddress(), address.port()).toString())
+                .collect(Collectors.joining(" or "));
     }
 }

@@ -1,16 +1,14 @@
 package io.ticketing.app.doctor;
 
-import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.SslHandler;
+import io.ticketing.net.EventLoops;
+import io.ticketing.net.TcpDialer;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.KeyText;
@@ -67,20 +65,19 @@ final class TlsProbe {
     }
 
     private boolean shake(TlsSetup.Ready ready) throws InterruptedException {
-        EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+        EventLoopGroup group = EventLoops.single("ticketing-doctor");
         try {
             SslHandler handler = ready.context().newHandler(ByteBufAllocator.DEFAULT, address.host(), address.port());
             handler.setHandshakeTimeoutMillis(0);
-            var _ = new Bootstrap()
-                    .group(group)
-                    .channel(NioSocketChannel.class)
-                    .handler(new ChannelInitializer<>() {
-                        @Override
-                        protected void initChannel(Channel channel) {
-                            channel.pipeline().addLast(handler, new CloseOnFailure());
-                        }
-                    })
-                    .connect(address.host(), address.port());
+            ChannelInitializer<Channel> initializer = new ChannelInitializer<>() {
+                @Override
+                protected void initChannel(Channel channel) {
+                    channel.pipeline().addLast(handler, new CloseOnFailure());
+                }
+            };
+            new TcpDialer()
+                    .dial(group.next(), address, 0, patience, initializer)
+                    .get(patience.toMillis(), TimeUnit.MILLISECONDS);
             handler.handshakeFuture().get(patience.toMillis(), TimeUnit.MILLISECONDS);
             return note(handler.engine().getSession());
         } catch (ExecutionException refused) {
