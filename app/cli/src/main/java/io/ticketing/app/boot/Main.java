@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 
 /** The program. Not a JavaFX application itself, so that commands start without it. */
 public final class Main {
+    private static final String MACHINE_ID = "io.netty.machineId";
+
     private Main() {}
 
     /** Runs the command line and ends with its exit code. */
@@ -24,6 +26,10 @@ public final class Main {
 
     /** Runs the command line on the standard streams, and returns its exit code. */
     public static int run(String... arguments) {
+        // Netty would look for a hardware address to put into its channel ids, and warn on a machine that has only
+        // loopback.
+        // The ids never leave this process, so any address will do.
+        System.getProperties().putIfAbsent(MACHINE_ID, "02:00:00:00:00:00");
         StandardOutput output = new StandardOutput(new FileOutputStream(FileDescriptor.out));
         PrintWriter out = new PrintWriter(new EscapingWriter(output, outputCharset(arguments)), true);
         PrintWriter err = new PrintWriter(new EscapingWriter(System.err, StandardStreams.errorCharset()), true);
