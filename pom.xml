@@ -17,6 +17,7 @@
     <module>integrations/shedlock</module>
     <module>integrations/spring</module>
     <module>integrations/tests</module>
+    <module>integrations/netty41</module>
     <module>app/operations</module>
     <module>app/lab</module>
     <module>app/console</module>

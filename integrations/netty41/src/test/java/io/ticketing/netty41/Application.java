@@ -1,0 +1,58 @@
+package io.ticketing.netty41;
+
+import io.netty.channel.Channel;
+import io.ticketing.client.ClientOptions;
+import io.ticketing.lock.HeldLock;
+import io.ticketing.lock.LockException;
+import io.ticketing.lock.Locks;
+import io.ticketing.observer.ObserverClient;
+import io.ticketing.observer.ObserverOptions;
+import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.tls.ClientTls;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+/** A user's program. It takes a lock on each wire, looks at it through the observer port, and prints what happened. */
+public final class Application {
+    private static final Duration MINUTE = Duration.ofMinutes(1);
+
+    private Application() {}
+
+    /** The arguments are a CA file or "plain", the observer port's address, and the addresses of client ports. */
+    public static void main(String[] arguments) throws InterruptedException {
+        System.out.println(
+                "Netty " + Channel.class.getPackage().getImplementationVersion().substring(0, 3));
+        ClientTls tls =
+                arguments[0].equals("plain") ? new ClientTls.Off() : new ClientTls.CaFile(Path.of(arguments[0]));
+        for (int i = 2; i < arguments.length; i++) {
+            try (Locks locks = Locks.connect(
+                            ClientOptions.to(HostPort.parse(arguments[i], 0)).withTls(tls));
+                    HeldLock lock = locks.acquire("order:" + i, MINUTE, MINUTE)) {
+                System.out.println("holding " + lock.key());
+                System.out.println(observe(HostPort.parse(arguments[1], 0), tls));
+            } catch (LockException refused) {
+                System.out.println(refused.getMessage());
+                System.out.println(observe(HostPort.parse(arguments[1], 0), tls));
+            }
+        }
+    }
+
+    private static String observe(HostPort address, ClientTls tls) {
+        CompletableFuture<String> seen = new CompletableFuture<>();
+        ObserverOptions options = ObserverOptions.to(address, "test").withTls(tls);
+        try (ObserverClient _ = ObserverClient.open(options, ObserverSubscription.EVERYTHING, signal -> {
+            if (signal instanceof ObserverSignal.Snapshot snapshot) {
+                seen.complete("observed " + snapshot.keysInAll() + " key");
+            } else if (signal instanceof ObserverSignal.Refused refused) {
+                seen.complete("not observed: " + refused.sentence());
+            } else if (signal instanceof ObserverSignal.Lost lost) {
+                seen.complete("not observed: " + lost.reason());
+            }
+        })) {
+            return seen.join();
+        }
+    }
+}

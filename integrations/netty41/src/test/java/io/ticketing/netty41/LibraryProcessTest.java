@@ -1,0 +1,142 @@
+package io.ticketing.netty41;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.pkitesting.CertificateBuilder;
+import io.netty.pkitesting.X509Bundle;
+import io.ticketing.protocol.ClientToken;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.WireVersion;
+import io.ticketing.server.StartOutcome;
+import io.ticketing.server.TicketingServer;
+import io.ticketing.server.config.Listener;
+import io.ticketing.server.config.LockLimits;
+import io.ticketing.server.config.ServerConfig;
+import io.ticketing.server.config.TlsFiles;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Runs {@link Application} in a process of its own. It names the server by a host name at whose first address nothing listens. */
+class LibraryProcessTest {
+    private static final String HOST = "locks.test";
+    private static final HostPort FREE = new HostPort("127.0.0.1", 0);
+    private static final ServerConfig PLAIN = new ServerConfig(
+            List.of(new Listener(WireVersion.V0_3, FREE), new Listener(WireVersion.V0_4, FREE)),
+            Optional.of(FREE),
+            LockLimits.DEFAULT,
+            ClientToken.NONE);
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void locksAndTheObserverWorkOnNetty41() throws Exception {
+        assertWorks(NettyVersion.V4_1, PLAIN);
+    }
+
+    @Test
+    @Tag("slow")
+    void locksAndTheObserverWorkOnNetty42() throws Exception {
+        assertWorks(NettyVersion.V4_2, PLAIN);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @Tag("slow")
+    void locksAndTheObserverWorkOverTls(NettyVersion netty) throws Exception {
+        assertWorks(netty, PLAIN.withTls(certificateFor(HOST)));
+    }
+
+    /** Netty 4.1 does not check host names unless it is told to. */
+    @ParameterizedTest
+    @EnumSource
+    @Tag("slow")
+    void aCertificateForAnotherHostIsRefused(NettyVersion netty) throws Exception {
+        List<String> lines = run(netty, PLAIN.withTls(certificateFor("other.test")));
+
+        assertThat(lines.subList(1, lines.size()))
+                .hasSize(4)
+                .allMatch(line -> line.contains("it is for other.test, not for " + HOST));
+    }
+
+    private void assertWorks(NettyVersion netty, ServerConfig config) throws Exception {
+        assertThat(run(netty, config))
+                .containsExactly(
+                        "Netty " + netty.label,
+                        "holding order:2",
+                        "observed 1 key",
+                        "holding order:3",
+                        "observed 1 key");
+        // This class warns on a machine that has no hardware address.
+        assertThat(Files.readAllLines(folder.resolve("classes.log")))
+                .anyMatch(line -> line.contains("io.netty.channel.AbstractChannel "))
+                .noneMatch(line -> line.contains("MacAddressUtil"));
+    }
+
+    private TlsFiles certificateFor(String host) throws Exception {
+        X509Bundle bundle = new CertificateBuilder()
+                .ecp256()
+                .subject("CN=" + host)
+                .addSanDnsName(host)
+                .notBefore(Instant.now().minus(Duration.ofDays(1)))
+                .notAfter(Instant.now().plus(Duration.ofDays(300)))
+                .setIsCertificateAuthority(true)
+                .buildSelfSigned();
+        return new TlsFiles(
+                Files.writeString(folder.resolve("server.pem"), bundle.getCertificatePEM()),
+                Files.writeString(folder.resolve("server.key"), bundle.getPrivateKeyPEM()));
+    }
+
+    /** Returns what the application printed and logged. */
+    private List<String> run(NettyVersion netty, ServerConfig config) throws Exception {
+        try (TicketingServer server = ((StartOutcome.Started) TicketingServer.start(config)).server()) {
+            List<String> command = java(netty);
+            command.add(config.tls().map(tls -> tls.certificate().toString()).orElse("plain"));
+            command.add(HOST + ":" + server.observerAddress().orElseThrow().port());
+            server.addresses()
+                    .forEach(listener ->
+                            command.add(HOST + ":" + listener.address().port()));
+            Path output = folder.resolve("output");
+            Path errors = folder.resolve("errors");
+            Process process = new ProcessBuilder(command)
+                    .directory(folder.toFile())
+                    .redirectOutput(output.toFile())
+                    .redirectError(errors.toFile())
+                    .start();
+            try {
+                assertThat(process.waitFor(3, TimeUnit.MINUTES)).isTrue();
+                assertThat(process.exitValue()).as(Files.readString(errors)).isZero();
+                return Files.readAllLines(output);
+            } finally {
+                process.destroyForcibly();
+            }
+        }
+    }
+
+    private List<String> java(NettyVersion netty) throws Exception {
+        Files.writeString(folder.resolve("hosts"), "127.0.0.2 " + HOST + "\n127.0.0.1 " + HOST + "\n");
+        return new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-Xlog:class+load:file=classes.log",
+                "-Djdk.net.hosts.file=hosts",
+                "-Dlogback.configurationFile=" + System.getProperty("logback.configurationFile"),
+                "-cp",
+                netty.classPath().stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)),
+                Application.class.getName()));
+    }
+}

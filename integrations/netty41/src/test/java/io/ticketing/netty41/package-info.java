@@ -1,0 +1,4 @@
+@NullMarked
+package io.ticketing.netty41;
+
+import org.jspecify.annotations.NullMarked;
