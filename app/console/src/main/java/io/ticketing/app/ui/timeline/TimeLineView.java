@@ -1,6 +1,7 @@
 package io.ticketing.app.ui.timeline;
 
 import io.ticketing.app.export.Exportable;
+import io.ticketing.app.export.Formulas;
 import io.ticketing.app.export.Instants;
 import io.ticketing.app.export.Rows;
 import io.ticketing.app.fx.Frame;
@@ -266,7 +267,9 @@ public final class TimeLineView extends BorderPane implements View {
     }
 
     private void copy() {
-        Clipboards.copy(model.bars().stream().map(bar -> words.line(bar, model)).collect(Collectors.joining("\n")));
+        Clipboards.copy(model.bars().stream()
+                .map(bar -> Formulas.escaped(words.line(bar, model)))
+                .collect(Collectors.joining("\n")));
     }
 
     /** What can be exported: the part of time that is shown. */
