@@ -57,10 +57,13 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
      * @param correlation comes back with the reply
      * @param owner unsigned
      * @param waitNanos 0 never queues
+     * @param mayReclaim whether the acquire replaces an inherited grant that has its owner and key
      */
-    public void acquire(long correlation, KeySet keys, long owner, long waitNanos, int leaseSeconds) {
-        Command.Acquire command = new Command.Acquire(
-                new Requester(info.number(), correlation), keys, owner, waitNanos, leaseSeconds * NANOS_A_SECOND);
+    public void acquire(
+            long correlation, KeySet keys, long owner, long waitNanos, int leaseSeconds, boolean mayReclaim) {
+        Requester requester = new Requester(info.number(), correlation);
+        Command.Acquire command =
+                new Command.Acquire(requester, keys, owner, waitNanos, leaseSeconds * NANOS_A_SECOND, mayReclaim);
         boolean isOver = replies.waiting() >= frontEnd.limits().pipelinedPerConnection();
         replies.expectReply();
         if (isOver) {

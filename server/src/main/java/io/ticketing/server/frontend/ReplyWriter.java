@@ -150,7 +150,7 @@ final class ReplyWriter implements ReplySink {
             loop.disconnect(connection);
         }
         for (Effect.Granted granted : undelivered) {
-            loop.apply(new Command.ReturnGrant(granted.keys(), granted.fencingToken()));
+            loop.apply(Command.ReturnGrant.of(granted));
         }
         loop.flush();
     }

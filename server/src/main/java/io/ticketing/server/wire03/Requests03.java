@@ -35,7 +35,8 @@ final class Requests03 implements ServerWire.Requests {
                         KeySet.of(acquire.key()),
                         acquire.owner(),
                         TimeUnit.SECONDS.toNanos(waitSeconds(acquire)),
-                        acquire.leaseSeconds());
+                        acquire.leaseSeconds(),
+                        options.retry() == Listener.Retry.RECLAIM);
             case Release release ->
                 connection.release(release.fencingToken(), KeySet.of(release.key()), release.fencingToken());
             case Malformed malformed -> refuse(malformed.reason());

@@ -50,7 +50,8 @@ final class Requests04 implements ServerWire.Requests {
                         acquire.keys(),
                         ownerOf(acquire.requestId()),
                         Math.max(0, TimeUnit.SECONDS.toNanos(acquire.waitSeconds()) - WAIT_MARGIN_NANOS),
-                        acquire.leaseSeconds());
+                        acquire.leaseSeconds(),
+                        /* mayReclaim= */ false);
             case Release release -> connection.release(release.requestId(), release.keys(), release.fencingToken());
             case Malformed malformed -> decline(malformed);
         }
