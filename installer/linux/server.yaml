@@ -12,6 +12,16 @@
 # Serve Prometheus metrics and health here, in plain HTTP; a port alone is on loopback.
 #metrics: off
 
+# Keep the locks in this directory, so that they outlast a restart.
+#data-dir: DIR
+
+# Give a single server a data directory in the user's state directory, unless one is named; a node always has one.
+# Under systemd the locks are then kept in /var/lib/ticketing/single.
+keep-locks: on
+
+# Count fencing tokens 1, 2, 3 instead of from the time of day; they repeat when the server forgets its locks.
+#consecutive-tokens: off
+
 # A file that holds the client token, in place of TICKETING_CLIENT_TOKEN.
 #client-token-file: FILE
 
@@ -70,17 +80,14 @@
   # Where the nodes' logs listen, in slot order; unless named, at the first wire's client ports + 200.
   #raft: HOST:PORT,...
 
+  # Where this node's raft port listens, if not at the address that the other nodes use, as behind NAT.
+  #raft-listen: HOST:PORT
+
   # Nodes' logs speak TLS, and trust certificates of the authorities in this PEM file alone.
   #raft-tls-ca: FILE
-
-  # This node's data; else HOST-PORT in the variable's directory, or in ticketing in the user's state directory.
-  #data-dir: DIR
 
   # Only bounds the election time-out, to at least twice this; heartbeats come at half of that time-out.
   #heartbeat-ms: 100
 
   # After how many ms without a leader a node stands for election; unless named, at least three heartbeats.
   #election-timeout-ms: 300..600
-
-  # Count a cluster's fencing tokens 1, 2, 3 instead of from the time of day; after a restore they can repeat.
-  #consecutive-tokens: off

@@ -5,9 +5,6 @@ import io.ticketing.observer.proto.NodeAddress;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
-import io.ticketing.server.cluster.ClusterLoop;
-import io.ticketing.server.cluster.DecisionLog;
-import io.ticketing.server.cluster.TokenFloor;
 import io.ticketing.server.config.ClusterConfig;
 import io.ticketing.server.config.ClusterNode;
 import io.ticketing.server.config.Listener;
@@ -17,13 +14,7 @@ import io.ticketing.server.loop.Clocks;
 import io.ticketing.server.loop.LockService;
 import io.ticketing.server.loop.LoopThread;
 import io.ticketing.server.observer.NodeFacts;
-import io.ticketing.server.raft.DataDirectory;
-import io.ticketing.server.raft.DiskUnavailable;
-import io.ticketing.server.raft.RaftEvents;
 import io.ticketing.server.raft.RaftNode;
-import io.ticketing.server.raft.RaftStart;
-import io.ticketing.server.replica.LogEntry;
-import io.ticketing.server.replica.Replica;
 import io.ticketing.server.warmup.WarmUp;
 import io.ticketing.server.wire03.ServerWire03;
 import io.ticketing.server.wire04.Identity;
@@ -31,49 +22,28 @@ import io.ticketing.server.wire04.ServerWire04;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A node of a cluster: brings its loop and its end of the replicated log together. */
+/** A node of a cluster. */
 final class ClusterMode implements ServingMode {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterMode.class);
 
     private final ClusterConfig cluster;
-    private final Clocks clocks;
-    private final Replica replica = new Replica();
-    private final ClusterLoop loop;
+    private final LoggedLocks locks;
     private final NodeFacts facts;
-    private final CompletableFuture<String> broken = new CompletableFuture<>();
-    private volatile boolean closing;
-    private volatile @Nullable RaftNode raft;
-    private @Nullable DataDirectory directory;
 
     ClusterMode(ClusterConfig cluster, LockLimits limits, LoopThread thread, Clocks clocks) {
         this.cluster = cluster;
-        this.clocks = clocks;
-        TokenFloor floor = cluster.consecutiveTokens() ? TokenFloor.NONE : TokenFloor.byTimeOfDay(clocks);
-        this.loop = new ClusterLoop(limits, floor, cluster.slot(), replica, this::propose, thread, clocks.nanoTime());
-        this.facts = new ClusterFacts(loop, replica, () -> Optional.ofNullable(raft));
-        var _ = loop.broken().thenAccept(broken::complete);
-    }
-
-    private void propose(LogEntry entry, Consumer<DecisionLog.Failure> failed) {
-        RaftNode log = raft;
-        if (log == null) {
-            failed.accept(DecisionLog.Failure.REFUSED);
-        } else {
-            log.propose(entry, failed);
-        }
+        this.locks = new LoggedLocks(cluster, limits, thread, clocks);
+        this.facts = new ClusterFacts(locks.loop(), locks.replica(), locks::log);
     }
 
     @Override
     public LockService loop() {
-        return loop;
+        return locks.loop();
     }
 
     @Override
@@ -83,7 +53,7 @@ final class ClusterMode implements ServingMode {
 
     @Override
     public Optional<RaftNode> log() {
-        return Optional.ofNullable(raft).filter(RaftNode::isOpen);
+        return locks.log().filter(RaftNode::isOpen);
     }
 
     @Override
@@ -115,91 +85,29 @@ final class ClusterMode implements ServingMode {
     }
 
     @Override
-    public void start() throws IOException {
-        try {
-            directory = DataDirectory.open(cluster);
-            warmUp();
-            raft = RaftStart.of(cluster, replica, new Events(), clocks.nanoTime());
-        } catch (DiskUnavailable passing) {
-            // As a node that had to stop, which service managers start again; they give up on one that is set up
-            // wrongly.
-            broken.complete(String.valueOf(passing.getMessage()));
-        }
-    }
+    public void beforePortsOpen() {}
 
-    private void warmUp() {
+    /** A node joins the others last: one without client ports must not lead them. */
+    @Override
+    public void afterPortsOpen() throws IOException {
         cluster.self().clients().forEach((wire, address) -> WarmUp.on(wireOf(new Listener(wire, address))));
+        locks.open();
     }
 
     @Override
     public void handOverLeadership() {
-        RaftNode log = raft;
-        if (log != null && log.handOver().join()) {
+        if (locks.log().filter(log -> log.handOver().join()).isPresent()) {
             LOG.info("leadership was handed over");
         }
     }
 
     @Override
     public void close() {
-        closing = true;
-        RaftNode log = raft;
-        if (log != null) {
-            log.close();
-        }
-        if (directory != null) {
-            try {
-                directory.close();
-            } catch (IOException failed) {
-                LOG.warn("The data directory {} did not close: {}", cluster.dataDirectory(), failed.getMessage());
-            }
-        }
+        locks.close();
     }
 
     @Override
     public CompletionStage<String> broken() {
-        return broken;
-    }
-
-    /** Brings what the log says to the loop. */
-    private final class Events implements RaftEvents {
-        @Override
-        public void elected() {
-            loop.execute(loop::elected);
-        }
-
-        @Override
-        public void leaderReady() {
-            LOG.info("this node was elected and takes over");
-            loop.execute(loop::leaderReady);
-        }
-
-        @Override
-        public void notLeader() {
-            LOG.info("this node leads no more");
-            loop.execute(loop::notLeader);
-        }
-
-        @Override
-        public void leaderIs(int slot) {
-            LOG.info(slot < 0 ? "no leader is known" : "the node at slot {} leads", slot);
-            loop.execute(() -> loop.leaderIs(slot));
-        }
-
-        @Override
-        public void applied(LogEntry entry, long index, boolean counted) {
-            loop.execute(() -> loop.applied(entry, index, counted));
-        }
-
-        @Override
-        public void replaced() {
-            loop.execute(loop::replaced);
-        }
-
-        @Override
-        public void broken(String sentence) {
-            if (!closing) {
-                broken.complete(sentence);
-            }
-        }
+        return locks.broken();
     }
 }

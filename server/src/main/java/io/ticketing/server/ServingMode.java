@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** What differs between a single server and a node of a cluster. Called by one thread, but for what says otherwise. */
+/** What differs between the three ways to run a server. Called by one thread, but for what says otherwise. */
 interface ServingMode {
     /** The loop behind the listeners, from any thread. */
     LockService loop();
@@ -28,8 +28,11 @@ interface ServingMode {
     /** Tells an observer where this server and its like are; from any thread. */
     void introduce(Welcome.Builder welcome, List<Listener> own, Optional<String> ownObserver, boolean tls);
 
-    /** Begins to serve, when every port is open. The exception has a sentence for people. */
-    void start() throws IOException;
+    /** Does what must be done before clients and observers can connect. The exception has a sentence for people. */
+    void beforePortsOpen() throws IOException;
+
+    /** Does what must wait until they can. The exception has a sentence for people. */
+    void afterPortsOpen() throws IOException;
 
     /** Leaves to others what others can do, before the ports close. Waits for that a few seconds at most. */
     void handOverLeadership();

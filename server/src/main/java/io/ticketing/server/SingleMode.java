@@ -4,50 +4,29 @@ import io.ticketing.observer.proto.Mode;
 import io.ticketing.observer.proto.NodeAddress;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.server.config.Listener;
-import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.frontend.ServerWire;
-import io.ticketing.server.loop.Clocks;
-import io.ticketing.server.loop.LockService;
-import io.ticketing.server.loop.LoopThread;
+import io.ticketing.server.frontend.SingleServerWire;
 import io.ticketing.server.observer.NodeFacts;
-import io.ticketing.server.raft.RaftNode;
-import io.ticketing.server.single.LockLoop;
 import io.ticketing.server.wire03.ServerWire03;
 import io.ticketing.server.wire04.Identity;
 import io.ticketing.server.wire04.ServerWire04;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 
-/** A server on its own. */
-final class SingleMode implements ServingMode {
-    private final LockLoop loop;
-
-    SingleMode(LockLimits limits, LoopThread thread, Clocks clocks) {
-        this.loop = new LockLoop(limits, thread, clocks.nanoTime());
-    }
-
-    @Override
-    public LockService loop() {
-        return loop;
-    }
-
+/** A server on its own. Clients and observers see the same server, whether it keeps its locks in memory or on the disk. */
+abstract sealed class SingleMode implements ServingMode permits InMemorySingleMode, DurableSingleMode {
     @Override
     public NodeFacts facts() {
         return NodeFacts.SINGLE;
     }
 
     @Override
-    public Optional<RaftNode> log() {
-        return Optional.empty();
-    }
-
-    @Override
     public ServerWire wireOf(Listener listener) {
-        return switch (listener.wire()) {
-            case V0_3 -> new ServerWire03(listener.options());
-            case V0_4 -> new ServerWire04(Identity.single());
-        };
+        return new SingleServerWire(
+                switch (listener.wire()) {
+                    case V0_3 -> new ServerWire03(listener.options());
+                    case V0_4 -> new ServerWire04(Identity.single());
+                });
     }
 
     @Override
@@ -61,18 +40,8 @@ final class SingleMode implements ServingMode {
     }
 
     @Override
-    public void start() {
-        loop.execute(loop::start);
-    }
+    public void afterPortsOpen() {}
 
     @Override
     public void handOverLeadership() {}
-
-    @Override
-    public void close() {}
-
-    @Override
-    public CompletionStage<String> broken() {
-        return loop.broken();
-    }
 }

@@ -9,6 +9,7 @@ public sealed interface StartOutcome {
      * Nothing is bound; what had been bound before the failure is closed again.
      *
      * @param problem one sentence for people: what happened, at which address, and the next move
+     * @param isTransient whether a later start with the same settings and data may succeed, as when a name does not resolve yet
      */
-    record Failed(String problem) implements StartOutcome {}
+    record Failed(String problem, boolean isTransient) implements StartOutcome {}
 }

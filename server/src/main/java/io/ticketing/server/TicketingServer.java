@@ -6,9 +6,12 @@ import io.ticketing.observer.proto.Welcome;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.server.certificate.CertificateDates;
 import io.ticketing.server.certificate.CertificateWatch;
+import io.ticketing.server.cluster.TokenFloor;
+import io.ticketing.server.config.ClusterConfig;
 import io.ticketing.server.config.Listener;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.config.ServerConfig;
+import io.ticketing.server.config.ServerSettings;
 import io.ticketing.server.frontend.FrontEnd;
 import io.ticketing.server.frontend.FrontEndContext;
 import io.ticketing.server.loop.Clocks;
@@ -25,6 +28,7 @@ import io.ticketing.server.net.FileHandles;
 import io.ticketing.server.net.Ports;
 import io.ticketing.server.net.RateLimitedLog;
 import io.ticketing.server.net.ServerTls;
+import io.ticketing.server.net.TransientFailure;
 import io.ticketing.server.observer.FiguresSource;
 import io.ticketing.server.observer.ObserverPort;
 import io.ticketing.server.past.PastLimits;
@@ -59,14 +63,23 @@ public final class TicketingServer implements AutoCloseable {
         this.config = config;
         this.tls = tls;
         LoopThread thread = new NettyLoopThread(ports.thread());
-        mode = config.cluster()
-                .<ServingMode>map(place -> new ClusterMode(place, config.limits(), thread, clocks))
-                .orElseGet(() -> new SingleMode(config.limits(), thread, clocks));
+        mode = modeOf(config, thread, clocks);
         figures = new FiguresSource(mode.loop(), new FrontEndFigures(), new RowCounts(), mode.facts());
         observerPort = new ObserverPort(figures, clocks, HeapRoom.of(config), config.observerToken(), tls);
         metricsPort = config.metrics()
                 .map(_ -> new ServerReport(figures, observerPort::observerCount, mode::log, expiry, clocks, version()))
                 .map(report -> new MetricsPort(report, clocks));
+    }
+
+    private static ServingMode modeOf(ServerConfig config, LoopThread thread, Clocks clocks) {
+        Optional<ClusterConfig> log = config.log();
+        if (log.isEmpty()) {
+            TokenFloor floor = TokenFloor.of(config.settings().get(ServerSettings.CONSECUTIVE_TOKENS), clocks);
+            return new InMemorySingleMode(config.limits(), floor, thread, clocks);
+        }
+        return log.get().isSingleServer()
+                ? new DurableSingleMode(log.get(), config.limits(), thread, clocks)
+                : new ClusterMode(log.get(), config.limits(), thread, clocks);
     }
 
     /** Starts a server with the machine's clocks. */
@@ -94,14 +107,11 @@ public final class TicketingServer implements AutoCloseable {
             ServerConfig fitted = config.withLimits(handles.fit(config.limits()));
             return new TicketingServer(fitted, tls, expiry, clocks).open(clocks, random);
         } catch (IOException unusable) {
-            return new StartOutcome.Failed(String.valueOf(unusable.getMessage()));
+            return new StartOutcome.Failed(String.valueOf(unusable.getMessage()), unusable instanceof TransientFailure);
         }
     }
 
-    /**
-     * Metrics come first, so that a long start can be watched, and observers before clients, so that they miss nothing. A node joins the
-     * others last: one without client ports must not lead them.
-     */
+    /** Metrics come first, so that a long start can be watched, and observers before clients, so that they miss nothing. */
     private StartOutcome open(Clocks clocks, SecureRandom random) throws IOException {
         loop().execute(() -> List.of(rows(), new ConnectionLog()).forEach(loop()::watch));
         loop().keepReserve();
@@ -111,13 +121,14 @@ public final class TicketingServer implements AutoCloseable {
             if (metricsPort.isPresent()) {
                 metricsPort.get().open(config.metrics().orElseThrow());
             }
+            mode.beforePortsOpen();
             if (config.observer().isPresent()) {
                 observerPort.open(config.observer().get(), () -> welcome(serverId));
             }
             openListeners(new RateLimitedLog(LOG, clocks.nanoTime()), random);
             observerPort.keepPast(
                     PastLimits.of(config.settings()), welcome(serverId).build());
-            mode.start();
+            mode.afterPortsOpen();
         } catch (IOException failed) {
             close();
             throw failed;
@@ -159,6 +170,7 @@ public final class TicketingServer implements AutoCloseable {
         Welcome.Builder welcome = Welcome.newBuilder()
                 .setServerVersion(version())
                 .setServerId(serverId)
+                .setKeepsLocks(config.log().isPresent())
                 .setLimits(limits());
         mode.introduce(welcome, addresses(), observerPort.address().map(HostPort::toString), tls.isPresent());
         return welcome;
@@ -216,7 +228,7 @@ public final class TicketingServer implements AutoCloseable {
     }
 
     /**
-     * Completes, with a sentence for people, if this server cannot go on: one out of memory, or a node whose log cannot be written or read. The
+     * Completes, with a sentence for people, if this server cannot go on: one out of memory, or one whose log cannot be written or read. The
      * owner closes it then.
      */
     public CompletionStage<String> broken() {
@@ -237,7 +249,7 @@ public final class TicketingServer implements AutoCloseable {
             loop().execute(loop()::stop);
             mode.close();
             if (mode instanceof SingleMode) {
-                // Its table ends with it, and the loop that reads the table ends with the ports.
+                // No other node can tell them, and the loop that reads the table ends with the ports.
                 observerPort.sendFinalState();
             }
             loop().dropReserve();

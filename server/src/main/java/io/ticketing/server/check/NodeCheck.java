@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** A node's data directory, and what the other nodes say. */
+/** A server's data directory, and what the other nodes of its cluster say. */
 final class NodeCheck {
     private static final String DATA = "data directory";
     private static final String CLUSTER = "cluster";
@@ -22,7 +22,7 @@ final class NodeCheck {
     }
 
     List<StartFinding> check() {
-        return List.of(data(), membership());
+        return cluster.isSingleServer() ? List.of(data()) : List.of(data(), membership());
     }
 
     private StartFinding data() {

@@ -30,8 +30,7 @@ final class PortsCheck {
         config.metrics()
                 .ifPresent(at -> all.add(check("the metrics port", at, ServerSettings.METRICS.flag() + " HOST:PORT")));
         config.cluster()
-                .ifPresent(node -> all.add(
-                        check("the log's port", node.self().raft(), ServerSettings.RAFT.flag() + " HOST:PORT,...")));
+                .ifPresent(node -> all.add(check("the raft port", node.raftListener(), ServerSettings.RAFT_OPTIONS)));
         return all;
     }
 
@@ -44,7 +43,9 @@ final class PortsCheck {
             socket.bind(local);
             return StartFinding.fine(what, address + " is free");
         } catch (IOException taken) {
-            return StartFinding.wrong(what, BindProblem.sentence(what, address, option, taken));
+            return StartFinding.wrong(
+                    what,
+                    String.valueOf(BindProblem.of(what, address, option, taken).getMessage()));
         }
     }
 }

@@ -31,7 +31,7 @@ public final class StartCheck {
                 .shortageToHold(config.limits().keys())
                 .ifPresent(shortage -> all.add(StartFinding.warning("memory", shortage)));
         config.settings().find(ServerSettings.HISTORY).map(StartCheck::history).ifPresent(all::add);
-        config.cluster().ifPresent(cluster -> all.addAll(new NodeCheck(cluster).check()));
+        config.log().ifPresent(log -> all.addAll(new NodeCheck(log).check()));
         return all;
     }
 

@@ -38,6 +38,7 @@ public final class ClusterLoop extends LockService {
 
     private final LockLimits limits;
     private final TokenFloor floor;
+    private final ExpiryRule expiryRule;
     private final int slot;
     private final Replica replica;
     private final DecisionLog log;
@@ -69,7 +70,21 @@ public final class ClusterLoop extends LockService {
             DecisionLog log,
             LoopThread thread,
             LongSupplier nanoTime) {
+        this(limits, floor, ExpiryRule.AT_ONCE, slot, replica, log, thread, nanoTime);
+    }
+
+    /** The same with a choice of the expiry rule, since a single server with a data directory runs this loop too. */
+    public ClusterLoop(
+            LockLimits limits,
+            TokenFloor floor,
+            ExpiryRule expiryRule,
+            int slot,
+            Replica replica,
+            DecisionLog log,
+            LoopThread thread,
+            LongSupplier nanoTime) {
         super(thread, nanoTime);
+        this.expiryRule = expiryRule;
         this.limits = limits;
         this.floor = floor;
         this.slot = slot;
@@ -256,7 +271,13 @@ public final class ClusterLoop extends LockService {
         }
         long mine = ++attempt;
         LeaderTerm begun = new LeaderTerm(
-                copy, limits, floor, log, failure -> execute(() -> failed(mine, failure)), this::publishBatch);
+                copy,
+                limits,
+                floor,
+                expiryRule,
+                log,
+                failure -> execute(() -> failed(mine, failure)),
+                this::publishBatch);
         term = begun;
         watchers.onStateReplaced(begun.table(), nowNanos());
         leaderIs(slot);

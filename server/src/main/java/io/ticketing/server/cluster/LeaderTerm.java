@@ -47,6 +47,7 @@ final class LeaderTerm {
             Replica.Copy replica,
             LockLimits limits,
             TokenFloor floor,
+            ExpiryRule expiryRule,
             DecisionLog log,
             Consumer<DecisionLog.Failure> failed,
             Consumer<Batch> committed) {
@@ -54,7 +55,7 @@ final class LeaderTerm {
         this.mostOfWaiters = MOST_WAITING + 2L * limits.waiters();
         this.table = new LockTable(
                 limits, floor.above(replica.progress().highestToken()), replica.holders(), this::happened);
-        this.expiry = new LeaseExpiry(table, unproposed);
+        this.expiry = new LeaseExpiry(table, unproposed, expiryRule);
         this.log = log;
         this.failed = failed;
         this.committed = committed;

@@ -3,11 +3,12 @@ package io.ticketing.server.cluster;
 import io.ticketing.server.lock.Command;
 import io.ticketing.server.lock.LockTable;
 import io.ticketing.server.replica.Decision;
+import io.ticketing.server.single.LockLoop;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The expiry rule of a cluster: when a lease begins, when the leader looks for ended leases and waits, and what it does then. Only the
+ * Expiry behind a log: when a lease begins, when the leader looks for ended leases and waits, and what it does then. Only the
  * leader expires; the others apply its decision. Source: {@code docs/matrix.md}, expiry. Used on the loop only.
  */
 final class LeaseExpiry {
@@ -15,9 +16,13 @@ final class LeaseExpiry {
 
     private final LockTable table;
     private final UnproposedBatches unproposed;
+    private final ExpiryRule rule;
     private long sweptNanos = Long.MIN_VALUE;
+    private long lazySweepNanos;
+    private boolean isSweeping;
 
-    LeaseExpiry(LockTable table, UnproposedBatches unproposed) {
+    LeaseExpiry(LockTable table, UnproposedBatches unproposed, ExpiryRule rule) {
+        this.rule = rule;
         this.table = table;
         this.unproposed = unproposed;
     }
@@ -37,19 +42,36 @@ final class LeaseExpiry {
     long nextNanos() {
         int load = unproposed.load();
         if (load < LeaderTerm.MOST_WAITING / 2) {
-            return table.nextDeadlineNanos();
+            return dueNanos();
         }
         return load <= LeaderTerm.MOST_WAITING
-                ? Math.max(table.nextDeadlineNanos(), sweptNanos + SWEEP_UNDER_LOAD_NANOS)
+                ? Math.max(dueNanos(), sweptNanos + SWEEP_UNDER_LOAD_NANOS)
                 : Long.MAX_VALUE;
     }
 
-    /** The sweep, if it is due: a key whose lease has ended goes at once, whether or not somebody waits for it. */
+    private long dueNanos() {
+        return switch (rule) {
+            case AT_ONCE -> table.nextDeadlineNanos();
+            case LAZY -> Math.min(table.nextDeadlineNanos(), isSweepUnfinished() ? sweptNanos : lazySweepNanos);
+        };
+    }
+
+    /** A sweep clears only so many keys at a time. */
+    private boolean isSweepUnfinished() {
+        return isSweeping && table.lapsedCount() > 0;
+    }
+
+    /** The command that is due, if any. */
     Optional<Command> takeDue(long nowNanos) {
         if (nextNanos() > nowNanos) {
             return Optional.empty();
         }
         sweptNanos = nowNanos;
+        isSweeping = rule == ExpiryRule.AT_ONCE || nowNanos >= lazySweepNanos || isSweepUnfinished();
+        if (!isSweeping) {
+            return Optional.of(new Command.Advance());
+        }
+        lazySweepNanos = nowNanos + LockLoop.SWEEP_EVERY_NANOS;
         return Optional.of(new Command.Sweep());
     }
 }

@@ -4,7 +4,7 @@ import io.ticketing.server.loop.Clocks;
 
 /**
  * What a new leader's fencing tokens lie above, besides all that its log knows of. A log that was restored from a backup, or lost,
- * does not know the tokens that were handed out since.
+ * does not know the tokens that were handed out since. A single server without a log knows none of those before its start.
  */
 @FunctionalInterface
 public interface TokenFloor {
@@ -13,6 +13,11 @@ public interface TokenFloor {
 
     /** The token before the leader's first; no lower than the one given. Both are unsigned. */
     long above(long highestInLog);
+
+    /** The floor that the setting {@code --consecutive-tokens} asks for. */
+    static TokenFloor of(boolean consecutiveTokens, Clocks clocks) {
+        return consecutiveTokens ? NONE : byTimeOfDay(clocks);
+    }
 
     /**
      * The microseconds since 2026 began. No cluster grants a million times a second, so they are ahead of every earlier token, and

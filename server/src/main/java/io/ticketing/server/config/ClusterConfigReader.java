@@ -1,7 +1,6 @@
 package io.ticketing.server.config;
 
 import static io.ticketing.server.config.ServerSettings.CONSECUTIVE_TOKENS;
-import static io.ticketing.server.config.ServerSettings.DATA_DIRECTORY;
 import static io.ticketing.server.config.ServerSettings.IDENTITY;
 import static io.ticketing.server.config.ServerSettings.JOIN;
 import static io.ticketing.server.config.ServerSettings.OBSERVER;
@@ -9,13 +8,11 @@ import static io.ticketing.server.config.ServerSettings.PEERS;
 import static io.ticketing.server.config.ServerSettings.RAFT_VIA;
 import static io.ticketing.server.config.ServerSettings.SELF;
 
-import io.ticketing.file.UserFolders;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.IdentityFingerprint;
 import io.ticketing.protocol.WireVersion;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
@@ -78,11 +75,15 @@ public final class ClusterConfigReader {
         List<PeerList> lists =
                 check.all(PEERS).stream().map(SourcedValue::value).toList();
         PeerList first = lists.getFirst();
-        return slotAmongPeers.apply(lists).flatMap(slot -> dataDirectory(
+        return slotAmongPeers.apply(lists).flatMap(slot -> DataDirectoryReader.ofNode(
                         check, first.addresses().get(slot))
                 .map(data -> new ClusterConfig(
                         slot,
                         withOwnObserver(check, nodes, slot),
+                        RaftListenerReader.read(
+                                check,
+                                first.addresses().get(slot),
+                                nodes.get(slot).raft()),
                         data,
                         fingerprint(check, lists),
                         timing,
@@ -114,20 +115,6 @@ public final class ClusterConfigReader {
                 .map(named -> self.observer().withPort(named.port()))
                 .ifPresent(observer -> nodes.set(slot, new ClusterNode(self.clients(), self.raft(), observer)));
         return nodes;
-    }
-
-    private static Optional<Path> dataDirectory(ConfigCheck check, HostPort self) {
-        String name = ClusterConfig.directoryNameOf(self);
-        if (check.isNamed(DATA_DIRECTORY)) {
-            // One script may start several nodes, which then have one environment.
-            boolean isShared = check.values().origin(DATA_DIRECTORY) == SourcedValue.Origin.ENVIRONMENT;
-            return check.find(DATA_DIRECTORY, folder -> (isShared ? folder.resolve(name) : folder).toAbsolutePath());
-        }
-        Optional<Path> usual = UserFolders.of(check.environment()).nodeData();
-        if (usual.isEmpty()) {
-            check.report(DATA_DIRECTORY, "This user has no home folder to keep the node's data in; name a directory.");
-        }
-        return usual.map(folder -> folder.resolve(name));
     }
 
     /** Clients of wire 0.4 check it. Where there are none, the nodes' addresses tell their cluster from another. */

@@ -77,19 +77,22 @@ final class ConfigFile {
     }
 
     private void readSection(Node section, String prefix) {
-        List<String> names = ServerSettings.all().stream()
-                .map(Setting::key)
-                .filter(key -> !key.isEmpty() && key.startsWith(prefix))
+        Map<String, Setting<?>> settings = ServerSettings.byKey();
+        List<String> names = settings.keySet().stream()
+                .filter(key -> key.startsWith(prefix))
                 .map(key -> key.substring(prefix.length()).replaceFirst("\\..*", ""))
                 .distinct()
                 .toList();
-        eachOf(section, names, (name, value) -> ServerSettings.all().stream()
-                .filter(setting -> setting.key().equals(prefix + name))
-                .findFirst()
-                .ifPresentOrElse(
-                        setting -> texts.put(
-                                setting, textsOf(value, setting.type()).toList()),
-                        () -> readSection(value, prefix + name + ".")));
+        eachOf(section, names, (name, value) -> {
+            Setting<?> setting = settings.get(prefix + name);
+            if (setting == null) {
+                readSection(value, prefix + name + ".");
+            } else if (texts.containsKey(setting)) {
+                problem(value, "The name \"" + name + "\" stands both at the top and in a section; keep one of them.");
+            } else {
+                texts.put(setting, textsOf(value, setting.type()).toList());
+            }
+        });
     }
 
     /** As flags would have them. */

@@ -1,5 +1,6 @@
 package io.ticketing.server.config;
 
+import static io.ticketing.server.config.BindAddress.isLoopback;
 import static io.ticketing.server.config.ServerSettings.BIND;
 import static io.ticketing.server.config.ServerSettings.LISTEN;
 import static io.ticketing.server.config.ServerSettings.METRICS;
@@ -9,12 +10,10 @@ import static io.ticketing.server.config.ServerSettings.PORT;
 import static io.ticketing.server.config.ServerSettings.SELF;
 
 import io.ticketing.observer.ObserverToken;
-import io.ticketing.protocol.AddressText;
 import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.secret.SecretName;
-import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -48,9 +47,7 @@ final class PortsReader {
     private Optional<SourcedValue<Listener>> ofEnvironment() {
         HostPort own =
                 cluster.map(node -> node.self().clients().get(WireVersion.V0_3)).orElse(HostPort.DEFAULT);
-        // As a host, 0 is short for 0.0.0.0.
-        HostPort bound = check.find(BIND, host -> AddressText.read(host.equals("0") ? "0.0.0.0" : host, own))
-                .orElse(own);
+        HostPort bound = check.find(BIND, host -> BindAddress.read(host, own)).orElse(own);
         HostPort address = check.find(PORT, bound::withPort).orElse(bound);
         return Stream.of(BIND, PORT)
                 .filter(check::isNamed)
@@ -90,7 +87,7 @@ final class PortsReader {
                 check.report(listener, "The address " + address + " is named twice; give each listener its own port.");
             }
         }
-        token.filter(ClientToken::isNone).flatMap(_ -> cluster).ifPresent(node -> checkLoopback(node.self()));
+        token.filter(ClientToken::isNone).flatMap(_ -> cluster).ifPresent(this::checkLoopback);
         return listeners.stream().map(SourcedValue::value).toList();
     }
 
@@ -111,8 +108,10 @@ final class PortsReader {
     }
 
     /** Its peers are as close as its clients: the log's port knows no token. */
-    private void checkLoopback(ClusterNode self) {
-        Stream.concat(clientPorts(), Stream.concat(self.clients().values().stream(), Stream.of(self.raft())))
+    private void checkLoopback(ClusterConfig node) {
+        ClusterNode self = node.self();
+        Stream.of(clientPorts(), self.clients().values().stream(), Stream.of(self.raft(), node.raftListener()))
+                .flatMap(addresses -> addresses)
                 .filter(address -> !isLoopback(address))
                 .findFirst()
                 .ifPresent(open -> check.report(
@@ -164,14 +163,5 @@ final class PortsReader {
 
     private static String howToGive(SecretName name) {
         return "set " + name.variable() + " or " + name.fileOption() + ".";
-    }
-
-    /** No name but "localhost" is looked up or trusted. */
-    private static boolean isLoopback(HostPort address) {
-        try {
-            return InetAddress.ofLiteral(address.host()).isLoopbackAddress();
-        } catch (IllegalArgumentException notALiteral) {
-            return address.host().equalsIgnoreCase("localhost");
-        }
     }
 }

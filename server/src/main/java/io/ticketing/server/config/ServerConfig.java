@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param observer the observer port, or empty for none
  * @param clientToken what clients must know, on every listener
  * @param observerToken what observers must know
- * @param cluster its place in a cluster, or empty in single mode
+ * @param log the log that keeps its locks, which is its cluster's or its own; empty if it keeps them in memory
  * @param tls the certificate of all ports, or empty for plain text
  * @param metrics where metrics and health are served, in plain HTTP, or empty for nowhere
  * @param settings for those that need no more than their row, and are not among the above
@@ -26,7 +26,7 @@ public record ServerConfig(
         LockLimits limits,
         ClientToken clientToken,
         ObserverToken observerToken,
-        Optional<ClusterConfig> cluster,
+        Optional<ClusterConfig> log,
         Optional<TlsFiles> tls,
         Optional<HostPort> metrics,
         SettingValues settings) {
@@ -42,7 +42,10 @@ public record ServerConfig(
         }
     }
 
-    /** Without an observer token, for an observer port on loopback. */
+    /**
+     * For a server inside another program, such as the demo: it has no observer token, keeps its locks in memory, and counts its
+     * tokens from 1 so that people can read them aloud.
+     */
     public ServerConfig(
             List<Listener> listeners, Optional<HostPort> observer, LockLimits limits, ClientToken clientToken) {
         this(
@@ -54,7 +57,7 @@ public record ServerConfig(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                SettingValues.of(ServerFlags.NONE, Map.of()));
+                SettingValues.of(ServerFlags.NONE.with(ServerSettings.CONSECUTIVE_TOKENS, "on"), Map.of()));
     }
 
     /** A server for this process alone: free ports on loopback. */
@@ -64,21 +67,25 @@ public record ServerConfig(
                 List.of(new Listener(WireVersion.V0_3, free)), Optional.of(free), LockLimits.DEFAULT, ClientToken.NONE);
     }
 
+    /** Its place in a cluster, or empty for a single server. */
+    public Optional<ClusterConfig> cluster() {
+        return log.filter(place -> !place.isSingleServer());
+    }
+
     /** The same with other limits. */
     public ServerConfig withLimits(LockLimits otherLimits) {
         return new ServerConfig(
-                listeners, observer, otherLimits, clientToken, observerToken, cluster, tls, metrics, settings);
+                listeners, observer, otherLimits, clientToken, observerToken, log, tls, metrics, settings);
     }
 
     /** The same with another client token. */
     public ServerConfig withClientToken(ClientToken otherToken) {
-        return new ServerConfig(
-                listeners, observer, limits, otherToken, observerToken, cluster, tls, metrics, settings);
+        return new ServerConfig(listeners, observer, limits, otherToken, observerToken, log, tls, metrics, settings);
     }
 
     /** The same with another observer token. */
     public ServerConfig withObserverToken(ObserverToken otherToken) {
-        return new ServerConfig(listeners, observer, limits, clientToken, otherToken, cluster, tls, metrics, settings);
+        return new ServerConfig(listeners, observer, limits, clientToken, otherToken, log, tls, metrics, settings);
     }
 
     /** The same as a node of a cluster. */
@@ -90,20 +97,12 @@ public record ServerConfig(
     /** The same with this certificate. */
     public ServerConfig withTls(TlsFiles files) {
         return new ServerConfig(
-                listeners,
-                observer,
-                limits,
-                clientToken,
-                observerToken,
-                cluster,
-                Optional.of(files),
-                metrics,
-                settings);
+                listeners, observer, limits, clientToken, observerToken, log, Optional.of(files), metrics, settings);
     }
 
     /** The same with metrics and health served there. */
     public ServerConfig withMetrics(HostPort address) {
         return new ServerConfig(
-                listeners, observer, limits, clientToken, observerToken, cluster, tls, Optional.of(address), settings);
+                listeners, observer, limits, clientToken, observerToken, log, tls, Optional.of(address), settings);
     }
 }

@@ -56,6 +56,8 @@ public final class ServerConfigReader {
                     ServerSettings.HISTORY,
                     "No history is kept with --observer off or --history-memory 0; leave that out, or this directory.");
         }
+        Optional<ClusterConfig> log = check.isNamed(SELF) || check.isNamed(PEERS) ? cluster : logOfSingleServer();
+        cluster.flatMap(node -> RaftListenerReader.warning(check, node)).ifPresent(warnings::add);
         if (check.reports() > 0) {
             return new ConfigOutcome.Invalid(check.problems());
         }
@@ -65,18 +67,21 @@ public final class ServerConfigReader {
                 limits(check.values()),
                 clientToken.orElseThrow(),
                 observerToken.orElseThrow(),
-                cluster,
+                log,
                 tls,
                 metrics,
                 check.values());
         return new ConfigOutcome.Valid(config, List.copyOf(warnings));
     }
 
+    private Optional<ClusterConfig> logOfSingleServer() {
+        return DataDirectoryReader.ofSingleServer(check)
+                .map(directory ->
+                        ClusterConfig.ofSingleServer(directory, check.values().get(ServerSettings.CONSECUTIVE_TOKENS)));
+    }
+
     private void checkAlone(Setting<?> setting) {
-        // A single server takes the switches of a cluster, and they change nothing.
-        boolean needsCluster =
-                setting.key().startsWith("cluster.") && setting.type().shape() != SettingType.Shape.SWITCH;
-        if (!needsCluster || check.isNamed(SELF) || check.isNamed(PEERS)) {
+        if (!setting.key().startsWith("cluster.") || check.isNamed(SELF) || check.isNamed(PEERS)) {
             var _ = check.all(setting);
             return;
         }

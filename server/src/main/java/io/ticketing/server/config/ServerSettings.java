@@ -7,9 +7,12 @@ import io.ticketing.secret.SecretName;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 
 /**
  * The table of a server's settings: flag, variable, key in the file, type with its check, default, help. The options of {@code serve},
@@ -19,6 +22,9 @@ import java.util.OptionalInt;
 public final class ServerSettings {
     /** The option that the limits share. */
     public static final String LIMIT_OPTION = "--limit";
+
+    /** How people name another address for the raft port, for the end of a sentence. */
+    public static final String RAFT_OPTIONS = "--raft, or with --raft-listen if the node is behind NAT";
 
     private static final List<Setting<?>> ROWS = new ArrayList<>();
 
@@ -35,7 +41,7 @@ public final class ServerSettings {
             "",
             SettingType.text("HOST", host -> host),
             "",
-            "The host of one 0.3 listener, in place of the listeners of the file");
+            "The host of one 0.3 listener, in place of the listeners of the file; the raft port listens there too");
     public static final Setting<Integer> PORT =
             row("", "server_port", "", SettingType.text("PORT", AddressText::port), "", "The port of that listener");
     public static final Setting<Optional<HostPort>> OBSERVER = row(
@@ -53,6 +59,27 @@ public final class ServerSettings {
             SettingType.portOrOff(OptionalInt.empty()),
             "off",
             "Serve Prometheus metrics and health here, in plain HTTP; a port alone is on loopback");
+    public static final Setting<Path> DATA_DIRECTORY = row(
+            "--data-dir",
+            "TICKETING_DATA_DIR",
+            "data-dir",
+            SettingType.DIRECTORY,
+            "",
+            "Keep the locks in this directory, so that they outlast a restart");
+    public static final Setting<Boolean> KEEP_LOCKS = row(
+            "--keep-locks",
+            "TICKETING_KEEP_LOCKS",
+            "keep-locks",
+            SettingType.SWITCH,
+            "off",
+            "Give a single server a data directory in the user's state directory, unless one is named; a node always has one");
+    public static final Setting<Boolean> CONSECUTIVE_TOKENS = row(
+            "--consecutive-tokens",
+            "TICKETING_CONSECUTIVE_TOKENS",
+            "consecutive-tokens",
+            SettingType.SWITCH,
+            "off",
+            "Count fencing tokens 1, 2, 3 instead of from the time of day; they repeat when the server forgets its locks");
     public static final Setting<String> CLIENT_TOKEN_FILE = tokenFile(SecretName.CLIENT_TOKEN);
     public static final Setting<String> OBSERVER_TOKEN_FILE = tokenFile(SecretName.OBSERVER_TOKEN);
     public static final Setting<String> LOG_FORMAT = row(
@@ -163,6 +190,13 @@ public final class ServerSettings {
             SettingType.LOG_ADDRESSES,
             "",
             "Where the nodes' logs listen, in slot order; unless named, at the first wire's client ports + 200");
+    public static final Setting<String> RAFT_LISTEN = row(
+            "--raft-listen",
+            "TICKETING_RAFT_LISTEN",
+            "cluster.raft-listen",
+            SettingType.text("HOST[:PORT]", text -> text),
+            "",
+            "Where this node's raft port listens, if not at the address that the other nodes use, as behind NAT");
     public static final Setting<String> RAFT_VIA = row(
             "",
             "TICKETING_RAFT_VIA",
@@ -177,13 +211,6 @@ public final class ServerSettings {
             SettingType.PEM_FILE,
             "",
             "Nodes' logs speak TLS, and trust certificates of the authorities in this PEM file alone");
-    public static final Setting<Path> DATA_DIRECTORY = row(
-            "--data-dir",
-            "TICKETING_DATA_DIR",
-            "cluster.data-dir",
-            SettingType.DIRECTORY,
-            "",
-            "This node's data; else HOST-PORT in the variable's directory, or in ticketing in the user's state directory");
     public static final Setting<Integer> HEARTBEAT = row(
             "--heartbeat-ms",
             "cluster_heartbeat_ms",
@@ -205,19 +232,24 @@ public final class ServerSettings {
             SettingType.SWITCH,
             "off",
             "At its first start, wait to be taken in with \"members add\" by a cluster that runs without this node");
-    public static final Setting<Boolean> CONSECUTIVE_TOKENS = row(
-            "--consecutive-tokens",
-            "TICKETING_CONSECUTIVE_TOKENS",
-            "cluster.consecutive-tokens",
-            SettingType.SWITCH,
-            "off",
-            "Count a cluster's fencing tokens 1, 2, 3 instead of from the time of day; after a restore they can repeat");
+
+    /** The keys under which earlier releases read a setting from the file. They keep working. */
+    private static final Map<String, Setting<?>> OLDER_KEYS =
+            Map.of("cluster.data-dir", DATA_DIRECTORY, "cluster.consecutive-tokens", CONSECUTIVE_TOKENS);
 
     private ServerSettings() {}
 
     /** In the order of the manual. */
     public static List<Setting<?>> all() {
         return List.copyOf(ROWS);
+    }
+
+    /** The settings that the file may have, by every key that they are known under, in the order of the manual. */
+    static Map<String, Setting<?>> byKey() {
+        Map<String, Setting<?>> byKey = new LinkedHashMap<>();
+        ROWS.stream().filter(row -> !row.key().isEmpty()).forEach(row -> byKey.put(row.key(), row));
+        byKey.putAll(new TreeMap<>(OLDER_KEYS));
+        return byKey;
     }
 
     private static <T> Setting<T> row(

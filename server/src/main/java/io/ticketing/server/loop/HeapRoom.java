@@ -10,15 +10,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param bytes the most that Java will take
  * @param historyBytes the most that the history takes of it
- * @param isNode whether the server is one of a cluster
+ * @param hasLog whether the server keeps its locks in a log, as a node does
  */
-public record HeapRoom(long bytes, long historyBytes, boolean isNode) {
+public record HeapRoom(long bytes, long historyBytes, boolean hasLog) {
     private static final String NEXT_MOVE = "Give Java more, as with JAVA_TOOL_OPTIONS=-Xmx2g, or lower limits.keys.";
 
     /** For short keys, without observers. */
     private static final long BYTES_A_KEY = 250;
     /** A leader has its table beside its replica. */
-    private static final long BYTES_A_KEY_IN_A_CLUSTER = 400;
+    private static final long BYTES_A_KEY_WITH_A_LOG = 400;
     /** The copy of the table that all observers of keys share, with its index by holder. */
     private static final long BYTES_AN_OBSERVED_KEY = 300;
     /** To know which keys an observer has been sent. */
@@ -43,7 +43,7 @@ public record HeapRoom(long bytes, long historyBytes, boolean isNode) {
         return new HeapRoom(
                 Runtime.getRuntime().maxMemory(),
                 (long) config.settings().get(ServerSettings.HISTORY_MEMORY) << 20,
-                config.cluster().isPresent());
+                config.log().isPresent());
     }
 
     /** A sentence for people, if it cannot hold as many keys as the limit allows. */
@@ -76,6 +76,6 @@ public record HeapRoom(long bytes, long historyBytes, boolean isNode) {
     }
 
     private long bytesAKey() {
-        return isNode ? BYTES_A_KEY_IN_A_CLUSTER : BYTES_A_KEY;
+        return hasLog ? BYTES_A_KEY_WITH_A_LOG : BYTES_A_KEY;
     }
 }

@@ -7,11 +7,15 @@ import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Role;
 import io.ticketing.server.raft.DiskState;
 import io.ticketing.server.raft.NodeHealth;
+import io.ticketing.server.raft.RaftNode;
 import io.ticketing.server.raft.RaftStatus.Follower;
 import io.ticketing.server.raft.StoredLog;
 import java.util.List;
 
-/** The metrics of a node of a cluster; none in single mode. Source: {@code docs/monitoring.md}. */
+/**
+ * The metrics of a node of a cluster. A single server with a data directory has those of the log and the disk. Source:
+ * {@code docs/monitoring.md}.
+ */
 final class ClusterMetrics {
     private static final List<Role> ROLES =
             List.of(Role.ROLE_LEADER, Role.ROLE_FOLLOWER, Role.ROLE_CANDIDATE, Role.ROLE_STOPPED);
@@ -40,14 +44,24 @@ final class ClusterMetrics {
         return Families.word(role).substring("role_".length());
     }
 
-    static void ofLog(NodeHealth health, StoredLog log, long wallMillis, Families out) {
-        DiskState disk = health.disk();
+    static void ofLog(RaftNode node, long wallMillis, Families out) {
+        NodeHealth health = node.health();
+        if (!node.isOfSingleServer()) {
+            ofMembers(health, out);
+        }
+        ofDisk(health.disk(), node.onDisk(), wallMillis, out);
+    }
+
+    private static void ofMembers(NodeHealth health, Families out) {
         out.gauge("ticketing_cluster_members", "Nodes that belong to the cluster.", health.members());
         out.gauge("ticketing_cluster_voters", "Members that answer this node and vote.", health.voters());
         out.gauge(
                 "ticketing_cluster_follower_last_contact_seconds",
                 "At the leader: since a follower answered.",
                 by("slot", health.status().followers(), Follower::slot, one -> one.sinceContactMillis() / 1e3));
+    }
+
+    private static void ofDisk(DiskState disk, StoredLog log, long wallMillis, Families out) {
         out.gauge(
                 "ticketing_cluster_flush_seconds", "What a flush takes on this node's disk.", disk.flushNanos() / 1e9);
         out.gauge("ticketing_cluster_disk_free_bytes", "Room on this node's disk.", disk.freeBytes());

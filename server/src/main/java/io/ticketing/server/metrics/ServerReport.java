@@ -78,7 +78,7 @@ public final class ServerReport {
             ClusterMetrics.ofPlace(sample.place(), out);
         });
         long wallMillis = clocks.wall().millis();
-        log.get().ifPresent(node -> ClusterMetrics.ofLog(node.health(), node.onDisk(), wallMillis, out));
+        log.get().ifPresent(node -> ClusterMetrics.ofLog(node, wallMillis, out));
         jvm.scrape().forEach(out::add);
         return new MetricSnapshots(out.all());
     }

@@ -18,39 +18,48 @@ public final class BindProblem {
     private BindProblem() {}
 
     /**
-     * The sentence for people. May open a free port of the same address for a moment.
+     * Returns the exception to throw, with that sentence as its message. It is a {@link TransientFailure} if the name does not resolve or
+     * the address is not this machine's, as happens while a network comes up. May open a free port of the same address for a moment.
      *
-     * @param what which port it was, such as "listener 0.3"
+     * @param what which port it was, such as "the 0.3 listener"
      * @param option how to name another address, such as "--listen 0.3=HOST:PORT"
      */
-    public static String sentence(String what, HostPort address, String option, Throwable failure) {
-        String start = "Cannot open " + what + " on " + address + ": ";
-        return start + reason(address, option, failure);
+    public static IOException of(String what, HostPort address, String option, Throwable failure) {
+        Reason reason = reason(address, failure);
+        String sentence = "Cannot open " + what + " on " + address + ": " + reason.text() + " with " + option + ".";
+        return reason.isTransient() ? new TransientFailure(sentence, failure) : new IOException(sentence, failure);
     }
 
-    private static String reason(HostPort address, String option, Throwable failure) {
+    private record Reason(String text, boolean isTransient) {}
+
+    private static Reason reason(HostPort address, Throwable failure) {
         if (failure instanceof UnknownHostException || failure instanceof UnresolvedAddressException) {
-            return "the host name " + address.host() + " is not known here; name an address of this machine with "
-                    + option + ".";
+            return new Reason(
+                    "the host name " + address.host()
+                            + " is not known here; start again when it resolves, or name an address of this machine",
+                    true);
         }
-        Optional<String> probed = failure instanceof BindException ? probe(address, failure) : Optional.empty();
-        return probed.orElseGet(() -> failure.getMessage() + "; check the address, or take another") + " with " + option
-                + ".";
+        Optional<Reason> probed = failure instanceof BindException ? probe(address, failure) : Optional.empty();
+        return probed.orElseGet(() -> new Reason(failure.getMessage() + "; check the address, or take another", false));
     }
 
     /** Three causes share one type, and their text is in the system's language: a free port of the same address tells which. */
-    private static Optional<String> probe(HostPort address, Throwable failure) {
+    private static Optional<Reason> probe(HostPort address, Throwable failure) {
         try (ServerSocket free = new ServerSocket()) {
             free.bind(new InetSocketAddress(address.host(), 0));
             if (failsAlike(free.getLocalSocketAddress(), failure)) {
-                return Optional.of("the port is in use; stop the program that has it, or take another");
+                return Optional.of(
+                        new Reason("the port is in use; stop the program that has it, or take another", false));
             }
             return address.port() < FIRST_UNPRIVILEGED_PORT
-                    ? Optional.of("no permission for port " + address.port()
-                            + "; ports below 1024 are the administrator's, take a higher one")
+                    ? Optional.of(new Reason(
+                            "no permission for port " + address.port()
+                                    + "; ports below 1024 are the administrator's, take a higher one",
+                            false))
                     : Optional.empty();
         } catch (BindException notHere) {
-            return Optional.of("this machine has no such address; name one of its own");
+            return Optional.of(new Reason(
+                    "this machine has no such address; start again when it is assigned, or name one of its own", true));
         } catch (IOException noProbe) {
             return Optional.empty();
         }

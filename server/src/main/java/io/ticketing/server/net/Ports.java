@@ -71,7 +71,7 @@ public final class Ports implements AutoCloseable {
                 .bind(new InetSocketAddress(address.host(), address.port()))
                 .awaitUninterruptibly();
         if (!bound.isSuccess()) {
-            throw new IOException(BindProblem.sentence(what, address, option, bound.cause()), bound.cause());
+            throw BindProblem.of(what, address, option, bound.cause());
         }
         accepting.add(bound.channel());
         return address.withPort(((InetSocketAddress) bound.channel().localAddress()).getPort());

@@ -22,8 +22,13 @@ final class ConnectionNames implements LockWatcher {
     private final Set<Long> open = ConcurrentHashMap.newKeySet();
     private final ArrayDeque<Long> closed = new ArrayDeque<>();
     private final OwnerSeries series = new OwnerSeries();
-    /** A single server inherits no holders, and is spared the look at each acquire. */
+    /** A server that began with an empty table inherits no holders, and is spared the look at each acquire. */
     private boolean inheritsHolders;
+
+    /** A single server has read its locks from the disk before anybody watches. */
+    void beginWith(LockState state) {
+        inheritsHolders = state.keyCount() > 0;
+    }
 
     @Override
     public void onStateReplaced(LockState after, long nowNanos) {

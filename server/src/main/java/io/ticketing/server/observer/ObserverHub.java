@@ -87,6 +87,7 @@ final class ObserverHub {
     /** Begins to watch the lock loop; {@link #tick} is to be called every {@link #TICK_MILLIS} from now on. */
     void start() {
         lockLoop.execute(() -> {
+            names.beginWith(lockLoop.state());
             lockLoop.watch(names);
             lockLoop.watch(ring);
             lockLoop.watch(feed);

@@ -3,11 +3,14 @@ package io.ticketing.server.raft;
 import io.ticketing.file.TextFile;
 import io.ticketing.file.UnreadableText;
 import io.ticketing.file.WholeFile;
+import io.ticketing.protocol.IdentityFingerprint;
 import io.ticketing.server.config.ClusterConfig;
+import io.ticketing.server.net.TransientFailure;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -21,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class DataDirectory implements AutoCloseable {
     private static final String LOCK = "node.lock";
     private static final String OWNER = "node.txt";
+    private static final String SINGLE_SERVER = "a single server";
     private static final Pattern ADDRESS_NAME = Pattern.compile(".+-\\d{3,5}");
     private static final int MOST_OWNER_BYTES = 64 << 10;
 
@@ -33,7 +37,8 @@ public final class DataDirectory implements AutoCloseable {
     /**
      * Makes the directory if it is not there, locks it, and sees that it is this node's own.
      *
-     * @throws IOException with a sentence for people: it is in use, another node's, or not to be written
+     * @throws IOException with a sentence for people: it is in use, another node's, or not to be written. It is a
+     *     {@link TransientFailure} if the disk is full, read-only or not mounted.
      */
     public static DataDirectory open(ClusterConfig cluster) throws IOException {
         Path directory = cluster.dataDirectory();
@@ -41,17 +46,10 @@ public final class DataDirectory implements AutoCloseable {
         if (renamed.isPresent()) {
             throw new IOException(renamed.get());
         }
+        FileChannel channel = prepare(directory);
         try {
-            Files.createDirectories(directory);
-        } catch (IOException failed) {
-            throw new IOException(
-                    "Cannot make the data directory " + directory + " (" + failed
-                            + "); name one that can be written with --data-dir.",
-                    failed);
-        }
-        FileChannel channel =
-                FileChannel.open(directory.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-        try {
+            // The owner first: a node that is given a running server's directory must not be told to stop that server.
+            checkOwner(directory, ownerOf(cluster));
             lock(channel, directory);
             claim(directory, ownerOf(cluster));
             return new DataDirectory(channel);
@@ -59,6 +57,37 @@ public final class DataDirectory implements AutoCloseable {
             channel.close();
             throw refused;
         }
+    }
+
+    /** Makes the directory and opens its lock file. */
+    private static FileChannel prepare(Path directory) throws IOException {
+        Optional<String> forbidden = whyNotWritable(directory);
+        if (forbidden.isPresent()) {
+            throw Files.isRegularFile(directory)
+                    ? new IOException(forbidden.get())
+                    : new TransientFailure(forbidden.get(), null);
+        }
+        try {
+            Files.createDirectories(directory);
+            return FileChannel.open(directory.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        } catch (AccessDeniedException denied) {
+            throw new IOException(
+                    "This user may not write " + denied.getFile() + "; give the data directory to the server's user.",
+                    denied);
+        } catch (IOException failed) {
+            throw OpeningFailure.ofUnwritableDisk(directory, failed);
+        }
+    }
+
+    private static Optional<String> whyNotWritable(Path directory) {
+        boolean isThere = Files.exists(directory);
+        if (isThere ? Files.isDirectory(directory) && Files.isWritable(directory) : canBeMade(directory)) {
+            return Optional.empty();
+        }
+        return Optional.of("The data directory " + directory
+                + (isThere ? " cannot be written by this user." : " is not there and cannot be made.")
+                + " If this server has run before, it needs that directory: mount it, or mend its permissions."
+                + " Otherwise name another with --data-dir.");
     }
 
     /** What {@link #open} leaves in a directory. */
@@ -69,23 +98,13 @@ public final class DataDirectory implements AutoCloseable {
     /** Why {@link #open} would fail, or empty. Makes nothing, and lets go at once of what it locks. */
     public static Optional<String> problemOf(ClusterConfig cluster) {
         Path directory = cluster.dataDirectory();
-        Optional<String> renamed = whyRenamed(cluster);
-        if (renamed.isPresent()) {
-            return renamed;
-        }
-        if (!Files.exists(directory)) {
-            return canBeMade(directory)
-                    ? Optional.empty()
-                    : Optional.of("The data directory " + directory
-                            + " is not there and cannot be made; name one that can be written with --data-dir.");
-        }
-        if (!Files.isDirectory(directory) || !Files.isWritable(directory)) {
-            return Optional.of("The data directory " + directory
-                    + " is none that this user can write; name another with --data-dir.");
+        Optional<String> problem = whyRenamed(cluster).or(() -> whyNotWritable(directory));
+        if (problem.isPresent()) {
+            return problem;
         }
         try {
-            checkLock(directory);
             checkOwner(directory, ownerOf(cluster));
+            checkLock(directory);
             NodeEnd.checkNotRemoved(NodeFiles.of(cluster));
             return Optional.empty();
         } catch (IOException refused) {
@@ -116,6 +135,16 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
+    /** The same path is the data directory itself after {@code --data-dir}, and the folder above it in the environment. */
+    private static Optional<Path> formerOfSingleServer(ClusterConfig server) {
+        Path directory = server.dataDirectory().toAbsolutePath();
+        Path former = directory.endsWith(ClusterConfig.DIRECTORY_OF_SINGLE_SERVER)
+                ? directory.getParent()
+                : directory.resolve(ClusterConfig.DIRECTORY_OF_SINGLE_SERVER);
+        return Optional.ofNullable(former)
+                .filter(other -> Files.notExists(directory.resolve(OWNER)) && hasDataOf(server, other));
+    }
+
     private static boolean hasDataOf(ClusterConfig cluster, Path directory) {
         Path within = cluster.dataDirectory().relativize(NodeFiles.of(cluster).directory());
         try {
@@ -127,6 +156,11 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     private static Optional<String> whyRenamed(ClusterConfig cluster) {
+        if (cluster.isSingleServer()) {
+            return formerOfSingleServer(cluster)
+                    .map(former -> "This server's locks are in " + former + ", and it would start without them in "
+                            + cluster.dataDirectory() + ". Name the first with --data-dir.");
+        }
         return formerOf(cluster)
                 .map(former -> "This node's data are in " + former
                         + ", and with its new address it would start without them in " + cluster.dataDirectory()
@@ -153,8 +187,9 @@ public final class DataDirectory implements AutoCloseable {
 
     private static void lock(FileChannel channel, Path directory) throws IOException {
         if (tryLock(channel) == null) {
-            throw new IOException("The data directory " + directory
-                    + " is in use by another process; stop that one, or name another directory with --data-dir.");
+            throw new IOException(
+                    "The data directory " + directory
+                            + " is in use by another process; wait until that one has stopped, or, if this is another server, give it a directory of its own with --data-dir.");
         }
     }
 
@@ -167,14 +202,20 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     private static String ownerOf(ClusterConfig cluster) {
-        return "slot " + cluster.slot() + " of cluster "
-                + Peers.groupOf(cluster).getGroupId().getUuid() + "\n";
+        return cluster.isSingleServer()
+                ? SINGLE_SERVER + "\n"
+                : "slot " + cluster.slot() + " of cluster "
+                        + Peers.groupIdOf(cluster).getUuid() + "\n";
     }
 
     private static void claim(Path directory, String owner) throws IOException {
         Path file = directory.resolve(OWNER);
         if (isUnclaimed(file)) {
-            WholeFile.write(file, owner);
+            try {
+                WholeFile.write(file, owner);
+            } catch (IOException failed) {
+                throw OpeningFailure.ofUnwritableDisk(directory, failed);
+            }
         }
         checkOwner(directory, owner);
     }
@@ -192,8 +233,17 @@ public final class DataDirectory implements AutoCloseable {
         String found = readOwner(file);
         if (!found.equals(owner.strip())) {
             throw new IOException("The data directory " + directory + " belongs to " + found + ", not to "
-                    + owner.strip() + "; name this node's own with --data-dir, or move that one away.");
+                    + owner.strip() + ". Keep it: it may hold locks. " + adviceForOtherOwner(found));
         }
+    }
+
+    private static String adviceForOtherOwner(String found) {
+        return found.equals(SINGLE_SERVER)
+                ? "Give this node a directory of its own with --data-dir. To take the single server's locks along, see"
+                        + " \"ticketing members found --help\"."
+                : "The slot follows from --self, and the cluster from " + IdentityFingerprint.VARIABLE
+                        + " or else from --peers. Set them as they were, or name this server's own directory with"
+                        + " --data-dir.";
     }
 
     private static String readOwner(Path file) throws IOException {

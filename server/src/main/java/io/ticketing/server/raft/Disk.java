@@ -79,7 +79,7 @@ final class Disk {
 
     private void useReserve() throws IOException {
         if (Files.deleteIfExists(files.reserve())) {
-            LOG.warn("The disk of {} is full; this node now uses its reserve. Make room at once.", files.directory());
+            LOG.warn("The disk of {} is full; the server now uses its reserve. Make room at once.", files.directory());
         }
     }
 

@@ -42,6 +42,7 @@ final class LockStateMachine extends BaseStateMachine {
     private final Leadership leadership;
     private final LongSupplier nanoTime;
     private final MemberAddresses addresses;
+    private final String adviceAfterDamage;
     private final Snapshots snapshots;
     private final SnapshotSchedule schedule = new SnapshotSchedule();
 
@@ -50,8 +51,10 @@ final class LockStateMachine extends BaseStateMachine {
             RaftEvents events,
             Leadership leadership,
             MemberAddresses addresses,
+            String adviceAfterDamage,
             LongSupplier nanoTime) {
         this.addresses = addresses;
+        this.adviceAfterDamage = adviceAfterDamage;
         this.replica = replica;
         this.events = events;
         this.leadership = leadership;
@@ -130,7 +133,7 @@ final class LockStateMachine extends BaseStateMachine {
                     proto.getStateMachineLogEntry().getLogData().toByteArray());
         } catch (IOException unreadable) {
             events.broken("Entry " + proto.getIndex() + " of the log cannot be read: " + unreadable.getMessage()
-                    + (unreadable instanceof NewerFormat ? "" : " Empty its data directory and start it again."));
+                    + (unreadable instanceof NewerFormat ? "" : " " + adviceAfterDamage));
             throw new UncheckedIOException(unreadable);
         }
     }
@@ -198,6 +201,6 @@ final class LockStateMachine extends BaseStateMachine {
     @Override
     public void notifyLogFailed(Throwable cause, LogEntryProto entry) {
         events.broken("The log cannot be written: " + OpeningFailure.rootOf(cause)
-                + ". See that its disk has room and is sound, then start this node again.");
+                + ". See that its disk has room and is sound, then start the server again.");
     }
 }

@@ -55,7 +55,18 @@ record LogSegmentFile(Path path, long first, OptionalLong last) {
         int header = SegmentedRaftLogFormat.getHeaderLength();
         int begun = SegmentedRaftLogFormat.matchHeader(bytes, 0, Math.min(header, bytes.length));
         SegmentEntries frames = new SegmentEntries(bytes);
-        return begun == header ? check(frames, bytes.length, header) : empty(frames, begun);
+        long lastIndex = begun == header ? check(frames, bytes.length, header) : empty(frames, begun);
+        if (last.isEmpty()) {
+            flush();
+        }
+        return lastIndex;
+    }
+
+    /** After a kill the last entry may be only in the system's cache, while Ratis takes all that it can read for flushed. */
+    private void flush() throws IOException {
+        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.WRITE)) {
+            channel.force(true);
+        }
     }
 
     /** Its entries, once it has passed {@link #check}. */
@@ -100,7 +111,6 @@ record LogSegmentFile(Path path, long first, OptionalLong last) {
         }
         try (FileChannel channel = FileChannel.open(path, StandardOpenOption.WRITE)) {
             channel.truncate(at);
-            channel.force(true);
         }
         LOG.warn(
                 "{} ended in an entry that was not written to its end, as when the power fails; it is cut at byte {}."

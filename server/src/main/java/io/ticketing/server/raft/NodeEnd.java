@@ -30,7 +30,7 @@ final class NodeEnd {
 
     void died(Thread thread, Throwable cause) {
         LOG.debug("Thread {} died.", thread.getName(), cause);
-        failed("This node cannot go on without its thread " + thread.getName() + ", which died of " + cause + "."
+        failed("This server cannot go on without its thread " + thread.getName() + ", which died of " + cause + "."
                 + AFTER_FAILURE);
     }
 

@@ -34,7 +34,7 @@ public record NodeHealth(
                 why -> found.add(new HealthProblem("this node's vote", true, why)),
                 () -> ofMember(silenceMillis, found));
         status.followers().forEach(follower -> ofFollower(follower, silenceMillis, found));
-        ofDisk(found);
+        found.addAll(diskFindings());
         return found;
     }
 
@@ -84,24 +84,26 @@ public record NodeHealth(
         }
     }
 
-    private void ofDisk(List<HealthProblem> found) {
+    List<HealthProblem> diskFindings() {
+        List<HealthProblem> found = new ArrayList<>();
         long flushMillis = TimeUnit.NANOSECONDS.toMillis(disk.flushNanos());
         disk.failure()
                 .ifPresent(why -> found.add(new HealthProblem(
                         "writing to the disk",
                         true,
-                        "This node cannot write to its disk: " + why + ". See that it has room and file handles.")));
+                        "This server cannot write to its disk: " + why + ". See that it has room and file handles.")));
         if (disk.isSlow()) {
             found.add(new HealthProblem(
                     "the disk's speed",
                     flushMillis >= UNUSABLE_FLUSH_MILLIS,
-                    "This node's disk takes " + flushMillis + " ms to flush; see what else uses it."));
+                    "This server's disk takes " + flushMillis + " ms to flush; see what else uses it."));
         }
         if (disk.freeBytes() < Disk.LOW_BYTES) {
             found.add(new HealthProblem(
                     "room on the disk",
                     false,
-                    "This node's disk has " + (disk.freeBytes() >> 20) + " MiB left; make room."));
+                    "This server's disk has " + (disk.freeBytes() >> 20) + " MiB left; make room."));
         }
+        return found;
     }
 }

@@ -1,42 +1,61 @@
 package io.ticketing.server.raft;
 
 import io.ticketing.server.config.ClusterConfig;
+import io.ticketing.server.config.ServerSettings;
+import io.ticketing.server.net.BindProblem;
+import io.ticketing.server.net.TransientFailure;
 import io.ticketing.server.replica.NewerFormat;
 import io.ticketing.tls.Causes;
 import java.io.IOException;
 import java.net.BindException;
+import java.nio.file.Path;
 import java.util.Optional;
 
-/** Why the log could not be opened, in words that say what to do. */
+/**
+ * Says why the log could not be opened, and what to do. It advises discarding data only where damage was found: most other causes hit
+ * all nodes alike, and an operator who empties all of them loses every lock.
+ */
 final class OpeningFailure {
-    private static final String START_EMPTY =
-            "move this node's data directory away and start it again: it learns all from"
-                    + " the others. If no majority is left for that, see \"ticketing members recover --help\".";
-
     private OpeningFailure() {}
 
     static IOException of(ClusterConfig cluster, Throwable failure) {
-        return new IOException(sentence(cluster, failure), failure);
-    }
-
-    private static String sentence(ClusterConfig cluster, Throwable failure) {
-        Optional<BindException> taken = Causes.find(BindException.class, failure);
-        if (taken.isPresent()) {
-            return "Cannot listen for the other nodes on " + cluster.self().raft() + " ("
-                    + taken.get().getMessage()
-                    + "); is this node running already? Otherwise name another port with --raft, on all nodes alike.";
+        Optional<BindException> unbound = Causes.find(BindException.class, failure);
+        if (unbound.isPresent()) {
+            return ofRaftPort(cluster, unbound.get());
         }
+        String cannotOpen = "Cannot open the log in " + RaftSettings.directoryOf(cluster);
         Optional<NewerFormat> newer = Causes.find(NewerFormat.class, failure);
         if (newer.isPresent()) {
-            return "Cannot open the log in " + RaftSettings.directoryOf(cluster) + ". "
-                    + newer.get().getMessage();
+            return new IOException(cannotOpen + ". " + newer.get().getMessage(), failure);
         }
         Optional<DamagedData> damaged = Causes.find(DamagedData.class, failure);
         if (damaged.isPresent()) {
-            return damaged.get().getMessage() + ". To mend it, " + START_EMPTY;
+            return new IOException(damaged.get().getMessage() + ". " + adviceAfterDamage(cluster), failure);
         }
-        return "Cannot open the log in " + RaftSettings.directoryOf(cluster) + ": " + rootOf(failure)
-                + ". If it is damaged, " + START_EMPTY;
+        return new TransientFailure(
+                cannotOpen + ": " + rootOf(failure) + ". No damage was found, so keep the data. See that the disk is"
+                        + " sound, that this user may read and write the files, and that the process has memory and"
+                        + " file handles. Then start the server again.",
+                failure);
+    }
+
+    static IOException ofRaftPort(ClusterConfig cluster, IOException failure) {
+        return BindProblem.of("the raft port", cluster.raftListener(), ServerSettings.RAFT_OPTIONS, failure);
+    }
+
+    static TransientFailure ofUnwritableDisk(Path directory, IOException failure) {
+        return new TransientFailure(
+                "Nothing can be written in " + directory + ": " + rootOf(failure)
+                        + ". See that its disk has room and is sound, then start the server again.",
+                failure);
+    }
+
+    static String adviceAfterDamage(ClusterConfig cluster) {
+        return cluster.isSingleServer()
+                ? "Its locks are lost. Wait until the longest lease of your clients has passed, or a held key may be"
+                        + " granted again. Then move the data directory away and start the server."
+                : "To mend it, move this node's data directory away and start it again: it learns all from the others."
+                        + " If no majority is left for that, see \"ticketing members recover --help\".";
     }
 
     /** What the first cause of all says. */

@@ -95,6 +95,11 @@ public final class RaftNode implements DecisionLog, AutoCloseable {
                 .build();
     }
 
+    /** Whether this is the log of a single server. */
+    public boolean isOfSingleServer() {
+        return cluster.isSingleServer();
+    }
+
     /** Whether the log works, and answers questions. */
     public boolean isOpen() {
         return status.isAlive();

@@ -2,6 +2,7 @@ package io.ticketing.server.raft;
 
 import io.ticketing.server.config.ClusterConfig;
 import io.ticketing.server.config.ClusterTiming;
+import io.ticketing.server.raft.rpc.NoPeersRpcType;
 import io.ticketing.server.raft.rpc.SocketRpcType;
 import java.nio.file.Path;
 import java.util.List;
@@ -41,6 +42,9 @@ final class RaftSettings {
         timing(cluster.timing(), properties);
         log(properties);
         snapshots(properties);
+        if (cluster.isSingleServer()) {
+            singleServer(properties);
+        }
         return properties;
     }
 
@@ -69,6 +73,15 @@ final class RaftSettings {
         RaftServerConfigKeys.setCloseThreshold(properties, NEVER);
         RaftServerConfigKeys.setStagingTimeout(properties, NEW_MEMBER_SILENT_FOR);
         RaftServerConfigKeys.RetryCache.setExpiryTime(properties, RETRIES_KNOWN_FOR);
+    }
+
+    private static void singleServer(RaftProperties properties) {
+        RaftConfigKeys.Rpc.setType(properties, NoPeersRpcType.INSTANCE);
+        // There is no other leader to wait for at the start.
+        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, millis(10));
+        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, millis(20));
+        // Ratis steps down after a longer pause of the process, which would cost all waiters their places.
+        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, NEVER);
     }
 
     private static void log(RaftProperties properties) {

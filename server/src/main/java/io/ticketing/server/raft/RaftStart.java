@@ -3,13 +3,16 @@ package io.ticketing.server.raft;
 import io.ticketing.file.WholeFile;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.server.config.ClusterConfig;
+import io.ticketing.server.net.TransientFailure;
 import io.ticketing.server.raft.rpc.PeerRules;
 import io.ticketing.server.raft.rpc.PeerSecurity;
 import io.ticketing.server.raft.rpc.SocketSettings;
 import io.ticketing.server.replica.Replica;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.nio.file.Files;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.server.RaftServer;
@@ -25,45 +28,66 @@ public final class RaftStart {
      *
      * @param replica empty; kept up to date from here on
      * @param nanoTime the node's monotonic clock
-     * @throws DiskUnavailable if nothing can be written just now
-     * @throws IOException with a sentence for people: the log cannot be read, or its port not be taken
+     * @throws IOException with a sentence for people; a {@link TransientFailure} if a later start may succeed
      */
     public static RaftNode of(ClusterConfig cluster, Replica replica, RaftEvents events, LongSupplier nanoTime)
             throws IOException {
         NodeFiles files = NodeFiles.of(cluster);
         NodeEnd.checkNotRemoved(files);
-        Files.createDirectories(files.directory());
-        files.deleteIncomingSnapshots();
+        InetSocketAddress address = raftAddressOf(cluster);
+        RefusedPeerLog refusals = new RefusedPeerLog(nanoTime);
+        PeerSecurity security = RaftTls.of(cluster, refusals);
         Disk disk = new Disk(files, files.directory().toFile()::getUsableSpace, nanoTime);
         checkRoom(cluster, disk);
+        Function<PeerRules, SocketSettings> sockets = rules -> new SocketSettings(
+                address,
+                security,
+                Peers.mapOf(cluster, security),
+                rules,
+                (peer, why) -> refusals.add(RefusedPeer.sentence(peer, why)));
         try {
-            return open(cluster, disk, replica, events, nanoTime);
+            return open(cluster, disk, sockets, replica, events, nanoTime);
         } catch (IOException | RuntimeException failure) {
             checkRoom(cluster, disk);
             throw OpeningFailure.of(cluster, failure);
         }
     }
 
-    private static void checkRoom(ClusterConfig cluster, Disk disk) throws DiskUnavailable {
+    private static InetSocketAddress raftAddressOf(ClusterConfig cluster) throws IOException {
+        HostPort own = cluster.raftListener();
+        InetSocketAddress address = new InetSocketAddress(own.host(), own.port());
+        if (address.isUnresolved()) {
+            throw OpeningFailure.ofRaftPort(cluster, new UnknownHostException(own.host()));
+        }
+        return address;
+    }
+
+    private static void checkRoom(ClusterConfig cluster, Disk disk) throws TransientFailure {
         try {
+            Files.createDirectories(NodeFiles.of(cluster).directory());
             disk.checkRoom();
         } catch (IOException failed) {
-            throw new DiskUnavailable(cluster.dataDirectory(), failed);
+            throw OpeningFailure.ofUnwritableDisk(cluster.dataDirectory(), failed);
         }
     }
 
     private static RaftNode open(
-            ClusterConfig cluster, Disk disk, Replica replica, RaftEvents events, LongSupplier nanoTime)
+            ClusterConfig cluster,
+            Disk disk,
+            Function<PeerRules, SocketSettings> socketsWith,
+            Replica replica,
+            RaftEvents events,
+            LongSupplier nanoTime)
             throws IOException {
         NodeFiles files = NodeFiles.of(cluster);
         StoredData stored = new StoredData(files);
-        prepare(files, stored);
+        prepare(cluster, files, stored);
         GrantAgesFile grantAges = new GrantAgesFile(files.grantAges(), nanoTime, Uptime::now);
         replica.learn(grantAges.read(), nanoTime.getAsLong());
 
         RaftGroup group = Peers.groupOf(cluster);
         Participation participation = new Participation(files, disk, replica, nanoTime);
-        SocketSettings sockets = socketsOf(cluster, participation, new RefusedPeerLog(nanoTime));
+        SocketSettings sockets = socketsWith.apply(participation);
         MemberAddresses addresses = new MemberAddresses(files.memberAddresses());
         sockets.peers().neverFallBackTo(addresses::has);
         NodeEnd end = new NodeEnd(files, events::broken);
@@ -74,7 +98,8 @@ public final class RaftStart {
         RaftServer server = RaftServer.newBuilder()
                 .setServerId(Peers.idOf(cluster.slot()))
                 .setGroup(cluster.joins() ? Peers.withoutPeers(group) : group)
-                .setStateMachine(new LockStateMachine(replica, events, leadership, addresses, nanoTime))
+                .setStateMachine(new LockStateMachine(
+                        replica, events, leadership, addresses, OpeningFailure.adviceAfterDamage(cluster), nanoTime))
                 .setProperties(RaftSettings.of(cluster))
                 .setParameters(sockets.parameters())
                 .setThreadGroup(end.threads())
@@ -88,25 +113,21 @@ public final class RaftStart {
                 new NodeParts(replica, leadership, participation, surveyor, peers, disk, grantAges, end, nanoTime));
     }
 
-    /** A first start is marked before Ratis writes anything, so that no restart makes a voter of a node that knows nothing. */
-    private static void prepare(NodeFiles files, StoredData stored) throws IOException {
+    /**
+     * A first start is marked before Ratis writes anything, so that no restart makes a voter of a node that knows nothing. A single
+     * server has nobody who could admit it, or who relies on what it may have forgotten.
+     */
+    private static void prepare(ClusterConfig cluster, NodeFiles files, StoredData stored) throws IOException {
+        files.deleteIncomingSnapshots();
         stored.check();
         if (!stored.isThere()) {
             Files.deleteIfExists(files.grantAges());
-            WholeFile.write(files.notAdmitted(), "");
+            // If the disk fills up now, Ratis leaves an empty file for its term, which only a ceiling can mend.
+            new TermCeiling(files.termCeiling()).cover(0);
+            if (!cluster.isSingleServer()) {
+                WholeFile.write(files.notAdmitted(), "");
+            }
         }
-    }
-
-    private static SocketSettings socketsOf(ClusterConfig cluster, PeerRules rules, RefusedPeerLog refusals)
-            throws IOException {
-        HostPort own = cluster.self().raft();
-        PeerSecurity security = RaftTls.of(cluster, refusals);
-        return new SocketSettings(
-                new InetSocketAddress(own.host(), own.port()),
-                security,
-                Peers.mapOf(cluster, security),
-                rules,
-                (peer, why) -> refusals.add(RefusedPeer.sentence(peer, why)));
     }
 
     private static RaftNode opened(ClusterConfig cluster, RaftGroup group, RaftServer server, NodeParts parts)

@@ -12,6 +12,7 @@ final class SegmentEntries {
     static final int NONE = -1;
 
     private static final int CHECKSUM_BYTES = 4;
+    private static final int SECTOR_BYTES = 512;
     private static final int LONGEST_VARINT_BITS = 28;
     /** Every entry begins with its term, a protobuf field of this tag. */
     private static final byte FIRST_TAG = 8;
@@ -48,7 +49,11 @@ final class SegmentEntries {
 
     /** Whether nothing was written from here on. */
     boolean isUnwrittenFrom(int start) {
-        for (int at = start; at < bytes.length; at++) {
+        return isUnwritten(start, bytes.length);
+    }
+
+    private boolean isUnwritten(int start, int end) {
+        for (int at = start; at < end; at++) {
             if (bytes[at] != 0) {
                 return false;
             }
@@ -57,13 +62,25 @@ final class SegmentEntries {
     }
 
     /**
-     * Whether what begins here was never written to its end: the file ends before it does, or its last byte and all that
-     * follow are zeros; and no whole entry comes after it.
+     * Whether what begins here was never written whole, and no whole entry comes after it. Either its end is missing, or one of its
+     * sectors is: a disk that loses power may have written them in any order.
      */
     boolean isTorn(int start) {
         long end = claimedEnd(start);
-        boolean endIsMissing = end > bytes.length || isUnwrittenFrom((int) end - 1);
-        return bytes[start] != 0 && endIsMissing && !hasEntryAfter(start);
+        boolean endIsMissing = bytes[start] != 0 && (end > bytes.length || isUnwrittenFrom((int) end - 1));
+        return (endIsMissing || lacksASector(start, end)) && !hasEntryAfter(start);
+    }
+
+    private boolean lacksASector(int start, long end) {
+        int from = start;
+        while (from < Math.min(end, bytes.length)) {
+            int to = (from / SECTOR_BYTES + 1) * SECTOR_BYTES;
+            if (to <= bytes.length && isUnwritten(from, to)) {
+                return true;
+            }
+            from = to;
+        }
+        return false;
     }
 
     private boolean hasEntryAfter(int start) {

@@ -8,6 +8,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -39,8 +40,8 @@ record SnapshotFile(Path path, long index) {
     Replica.Copy read(long nowNanos) throws IOException {
         try (InputStream in = Files.newInputStream(path)) {
             return SnapshotCodec.read(in, nowNanos);
-        } catch (NewerFormat newer) {
-            throw newer;
+        } catch (NewerFormat | FileSystemException noDamage) {
+            throw noDamage;
         } catch (EOFException cut) {
             throw new DamagedData(path, "is damaged: it ends too early");
         } catch (IOException | RuntimeException unreadable) {

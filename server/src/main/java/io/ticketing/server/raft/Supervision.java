@@ -30,6 +30,7 @@ final class Supervision implements AutoCloseable {
     private static final int THREADS = 3;
 
     private final int slot;
+    private final boolean isSingleServer;
     private final int configuredNodes;
     private final long electionMillis;
     private final StatusReader status;
@@ -44,6 +45,7 @@ final class Supervision implements AutoCloseable {
 
     Supervision(ClusterConfig cluster, StatusReader status, NodeParts parts, IntConsumer handOverTo) {
         this.slot = cluster.slot();
+        this.isSingleServer = cluster.isSingleServer();
         this.configuredNodes = cluster.nodes().size();
         this.electionMillis = cluster.timing().electionTimeoutMaxMillis();
         this.status = status;
@@ -96,7 +98,7 @@ final class Supervision implements AutoCloseable {
         } else if (own.wasToldToLeave() || (own.votes() && status.isLeftOut())) {
             parts.end().removed(Removal.TAKEN_OUT);
         } else {
-            parts.end().failed("The replicated log of this node has stopped." + NodeEnd.AFTER_FAILURE);
+            parts.end().failed("This server's log has stopped." + NodeEnd.AFTER_FAILURE);
         }
     }
 
@@ -154,7 +156,7 @@ final class Supervision implements AutoCloseable {
     }
 
     List<HealthProblem> findings(NodeHealth health) {
-        return health.findings(Math.max(SILENCE_MILLIS, 2 * electionMillis));
+        return isSingleServer ? health.diskFindings() : health.findings(Math.max(SILENCE_MILLIS, 2 * electionMillis));
     }
 
     /** Begins no more jobs. */

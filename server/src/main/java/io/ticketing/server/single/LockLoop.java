@@ -28,11 +28,12 @@ public final class LockLoop extends LockService {
     /**
      * A loop with an empty table. {@link #start} sets its timers.
      *
+     * @param lastToken unsigned; the first grant gets the next one
      * @param nanoTime a clock that never goes back
      */
-    public LockLoop(LockLimits limits, LoopThread thread, LongSupplier nanoTime) {
+    public LockLoop(LockLimits limits, long lastToken, LoopThread thread, LongSupplier nanoTime) {
         super(thread, nanoTime);
-        this.table = new LockTable(limits, 0, effect -> publish(effect, appliedAtNanos));
+        this.table = new LockTable(limits, lastToken, effect -> publish(effect, appliedAtNanos));
         this.deadline = new DeadlineTimer(this.thread, nanoTime, this::advance);
     }
 

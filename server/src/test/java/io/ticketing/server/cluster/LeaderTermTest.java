@@ -26,6 +26,7 @@ class LeaderTermTest {
                 replica.copy(),
                 LockLimits.DEFAULT,
                 TokenFloor.NONE,
+                ExpiryRule.AT_ONCE,
                 (entry, _) -> proposed.add(entry),
                 _ -> {},
                 publishBatch::add);

@@ -100,7 +100,7 @@ final class MembershipTest {
 
         String why = cluster.awaitEnd(leader);
         assertThat(why).startsWith("This node was taken out of its cluster.");
-        assertThat(TicketingServer.start(cluster.configOf(leader))).isEqualTo(new StartOutcome.Failed(why));
+        assertThat(TicketingServer.start(cluster.configOf(leader))).isEqualTo(new StartOutcome.Failed(why, false));
         cluster.awaitPage(cluster.awaitLeader(), "/health/ready", "fewer than 3 members");
     }
 

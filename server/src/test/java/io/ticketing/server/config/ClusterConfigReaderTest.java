@@ -463,11 +463,12 @@ class ClusterConfigReaderTest {
 
     @Test
     void whatOnlyANodeHasIsReportedForASingleServerUnlessTheEnvironmentSharesIt() {
-        ServerFlags flags = ServerFlags.NONE.with(DATA_DIRECTORY, "/data").with(HEARTBEAT, "100");
+        ServerFlags flags =
+                ServerFlags.NONE.with(ServerSettings.RAFT_LISTEN, "0.0.0.0").with(HEARTBEAT, "100");
 
         assertThat(problems(read(Map.of(), flags))).hasSize(2).allSatisfy(problem -> assertThat(problem)
                 .contains("--self", "--peers"));
-        assertThat(valid(read(Map.of("TICKETING_DATA_DIR", "/data", "cluster_heartbeat_ms", "500"), ServerFlags.NONE))
+        assertThat(valid(read(Map.of("TICKETING_RAFT_LISTEN", "0", "cluster_heartbeat_ms", "500"), ServerFlags.NONE))
                         .cluster())
                 .isEmpty();
     }

@@ -14,7 +14,17 @@ public final class ClusterConfigs {
     /** A node that has been there from the beginning, with the usual times, its log in plain text. */
     public static ClusterConfig plain(int slot, List<ClusterNode> nodes, Path data, IdentityFingerprint fingerprint) {
         ClusterTiming timing = TimingReader.read(new ConfigCheck(Optional.empty(), Map.of(), ServerFlags.NONE));
-        return new ClusterConfig(slot, nodes, data, fingerprint, timing, Optional.empty(), List.of(), false, false);
+        return new ClusterConfig(
+                slot,
+                nodes,
+                nodes.get(slot).raft(),
+                data,
+                fingerprint,
+                timing,
+                Optional.empty(),
+                List.of(),
+                false,
+                false);
     }
 
     /** The same, waiting to be taken in. */
@@ -42,6 +52,7 @@ public final class ClusterConfigs {
         return new ClusterConfig(
                 node.slot(),
                 node.nodes(),
+                node.raftListener(),
                 node.dataDirectory(),
                 node.fingerprint(),
                 timing,

@@ -38,11 +38,12 @@ class SettingsReferenceTest {
     }
 
     @Test
-    void theSampleSaysNothingAndWithoutItsCommentSignsNamesEveryKey(@TempDir Path folder) throws IOException {
+    void theSampleKeepsTheLocksAndWithoutItsCommentSignsNamesEveryKey(@TempDir Path folder) throws IOException {
         Path file = folder.resolve("server.yaml");
         List<ConfigProblem> problems = new ArrayList<>();
 
-        assertThat(ConfigFile.read(Files.writeString(file, sample()), problems)).isEmpty();
+        assertThat(ConfigFile.read(Files.writeString(file, sample()), problems))
+                .containsOnlyKeys(ServerSettings.KEEP_LOCKS);
         assertThat(ConfigFile.read(Files.writeString(file, sample().replaceAll("#(?=\\w)", "")), problems))
                 .containsOnlyKeys(ofTheFile());
         assertThat(problems).isEmpty();
@@ -93,7 +94,10 @@ class SettingsReferenceTest {
                     : setting.byDefault();
             text.append(section.isEmpty() || section.equals(last) ? "\n" : "\n#" + section + ":\n");
             text.append(indent + "# " + setting.help() + ".\n");
-            text.append(indent + "#" + setting.key().substring(dot + 1) + ": " + value + "\n");
+            text.append(
+                    setting.equals(ServerSettings.KEEP_LOCKS)
+                            ? "# Under systemd the locks are then kept in /var/lib/ticketing/single.\nkeep-locks: on\n"
+                            : indent + "#" + setting.key().substring(dot + 1) + ": " + value + "\n");
             last = section;
         }
         return text.toString();

@@ -59,7 +59,7 @@ class TimeLimitsTest {
     private final FrontEndFigures figures = new FrontEndFigures();
     private final DefaultChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
     private final FrontEndContext context = new FrontEndContext(
-            new LockLoop(LockLimits.DEFAULT, thread, thread),
+            new LockLoop(LockLimits.DEFAULT, 0, thread, thread),
             LockLimits.DEFAULT,
             ClientToken.NONE,
             new SecureRandom(),

@@ -49,7 +49,7 @@ class TlsGrantsTest {
     private Path directory;
 
     private final ManualLoopThread thread = new ManualLoopThread();
-    private final LockLoop loop = new LockLoop(LockLimits.DEFAULT, thread, thread);
+    private final LockLoop loop = new LockLoop(LockLimits.DEFAULT, 0, thread, thread);
     private final RowCounts rows = new RowCounts();
     private final DefaultChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
     private final Socket socket = new Socket();

@@ -18,11 +18,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 class BindProblemTest {
     @ParameterizedTest
     @MethodSource("failures")
-    void aFailureNamesThePortTheReasonAndTheNextMove(String host, Throwable failure, String reason) {
-        String sentence =
-                BindProblem.sentence("the 0.3 listener", new HostPort(host, 80), "--listen 0.3=HOST:PORT", failure);
+    void aFailureNamesThePortTheReasonAndTheNextMove(
+            String host, Throwable failure, String reason, boolean isTransient) {
+        IOException problem =
+                BindProblem.of("the 0.3 listener", new HostPort(host, 80), "--listen 0.3=HOST:PORT", failure);
 
-        assertThat(sentence)
+        assertThat(problem instanceof TransientFailure).isEqualTo(isTransient);
+        assertThat(problem.getMessage())
                 .startsWith("Cannot open the 0.3 listener on " + host + ":80: ")
                 .contains(reason, "--listen 0.3=HOST:PORT")
                 .endsWith(".");
@@ -37,16 +39,18 @@ class BindProblemTest {
 
     static Stream<Arguments> failures() throws IOException {
         return Stream.of(
-                Arguments.of("127.0.0.1", inUse(), "the port is in use"),
-                Arguments.of("192.0.2.1", new BindException("요청한 주소를 배정할 수 없습니다"), "no such address"),
-                Arguments.of("127.0.0.1", new BindException("Keine Berechtigung"), "no permission for port 80"),
+                Arguments.of("127.0.0.1", inUse(), "the port is in use", false),
+                Arguments.of("192.0.2.1", new BindException("요청한 주소를 배정할 수 없습니다"), "no such address", true),
+                Arguments.of("127.0.0.1", new BindException("Keine Berechtigung"), "no permission for port 80", false),
                 Arguments.of(
                         "host.example",
                         new UnknownHostException("host.example"),
-                        "the host name host.example is not known"),
+                        "the host name host.example is not known",
+                        true),
                 Arguments.of(
                         "127.0.0.1",
                         new SocketException("Protocol family unavailable"),
-                        "Protocol family unavailable"));
+                        "Protocol family unavailable",
+                        false));
     }
 }

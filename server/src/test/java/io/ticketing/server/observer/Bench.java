@@ -56,7 +56,7 @@ final class Bench implements AutoCloseable {
 
     Bench(int ringEvents, ObserverToken token, long heapBytes) {
         this.token = token;
-        this.loop = new LockLoop(new LockLimits(100, 1_000, 1_000_000, 100, 100), time, time);
+        this.loop = new LockLoop(new LockLimits(100, 1_000, 1_000_000, 100, 100), 0, time, time);
         RowCounts rows = new RowCounts();
         Clocks clocks = new Clocks(time, InstantSource.fixed(Instant.ofEpochMilli(1_000_000)));
         this.hub = new ObserverHub(

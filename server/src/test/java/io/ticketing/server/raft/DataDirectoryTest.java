@@ -9,6 +9,7 @@ import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.config.ClusterConfig;
 import io.ticketing.server.config.ClusterConfigs;
 import io.ticketing.server.config.ClusterNode;
+import io.ticketing.server.net.TransientFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +38,17 @@ class DataDirectoryTest {
 
         assertThatThrownBy(() -> DataDirectory.open(node(1)))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("belongs to slot 0 of cluster");
+                .hasMessageContainingAll("belongs to slot 0 of cluster", "Keep it", "--peers")
+                .hasMessageNotContaining("away");
+    }
+
+    @Test
+    void aDirectoryThatCannotBeMadeMayStillBeMountedAndIsNotGivenUp() throws IOException {
+        directory = Files.createFile(directory.resolve("no-mount-yet")).resolve("data");
+
+        assertThatThrownBy(() -> DataDirectory.open(node(0)))
+                .isInstanceOf(TransientFailure.class)
+                .hasMessageContaining("it needs that directory");
     }
 
     @Test
@@ -102,6 +113,6 @@ class DataDirectoryTest {
     private ClusterConfig namedAfter(int port) {
         HostPort address = new HostPort("db7", port);
         ClusterNode node = new ClusterNode(Map.of(WireVersion.V0_4, address), address, address);
-        return ClusterConfigs.plain(0, List.of(node), directory.resolve("db7-" + port), node(0).fingerprint());
+        return ClusterConfigs.plain(0, List.of(node, node, node), directory.resolve("db7-" + port), node(0).fingerprint());
     }
 }

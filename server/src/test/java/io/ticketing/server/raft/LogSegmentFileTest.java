@@ -124,6 +124,19 @@ class LogSegmentFileTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void aLastEntryOfWhichTheDiskWroteOnlyLaterSectorsIsCut(int lostSector) throws IOException {
+        byte[] kept = joined(header, first, second);
+        byte[] bytes = joined(kept, frame(1_500), new byte[3_000]);
+        Arrays.fill(bytes, Math.max(kept.length, 512 * lostSector), 512 * (lostSector + 1), (byte) 0);
+
+        LogSegmentFile file = write(OPEN, bytes);
+
+        assertThat(file.check()).isEqualTo(8);
+        assertThat(file.path()).hasBinaryContent(kept);
+    }
+
     @Test
     void whatFollowsAPageThatWasLostIsNotCutAway() throws IOException {
         isRefused(write(OPEN, joined(header, first, new byte[second.length], third)));

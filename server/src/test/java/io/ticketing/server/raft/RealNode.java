@@ -1,5 +1,7 @@
 package io.ticketing.server.raft;
 
+import java.net.InetAddress;
+
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.IdentityFingerprint;
 import io.ticketing.protocol.WireVersion;
@@ -97,7 +99,7 @@ final class RealNode implements Closeable {
     }
 
     private Socket connect() throws IOException {
-        Socket socket = new Socket("127.0.0.1", config.self().raft().port());
+        Socket socket = new Socket(InetAddress.getLoopbackAddress(), config.self().raft().port());
         open.add(socket);
         socket.setTcpNoDelay(true);
         socket.setSoTimeout(REPLY_MILLIS);

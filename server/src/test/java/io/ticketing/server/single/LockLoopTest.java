@@ -27,7 +27,7 @@ class LockLoopTest {
     private static final HostPort SOMEWHERE = new HostPort("10.0.0.1", 4711);
 
     private final ManualLoopThread thread = new ManualLoopThread();
-    private final LockLoop loop = new LockLoop(LockLimits.DEFAULT, thread, thread);
+    private final LockLoop loop = new LockLoop(LockLimits.DEFAULT, 0, thread, thread);
     private final RecordingSink first = new RecordingSink();
     private final RecordingSink second = new RecordingSink();
     private final ConnectionInfo firstConnection = loop.connect(SOMEWHERE, WireVersion.V0_3, first);

@@ -6,7 +6,7 @@ public enum ExitCode {
     OK(0),
     /** A bug: the message says what to report. */
     BUG(1),
-    /** A wrong flag, value or file, a server that could not start, or output that could not be written whole. */
+    /** A wrong flag, value or file, a server that cannot start with these settings or data, or output that could not be written whole. */
     USAGE(2),
     /** The wait ended before the lock was free. */
     TIMED_OUT(3),
@@ -22,7 +22,7 @@ public enum ExitCode {
     DECLINED(8),
     /** The command that ran while the lock was held did not end with 0. */
     COMMAND_FAILED(9),
-    /** Out of memory, or a node of a cluster had to stop: its log cannot be read or written any more. */
+    /** Out of memory, or a server had to stop or cannot start yet, as with a full disk. Starting it again may help. */
     BROKEN(10),
     /** A drill or a check found what no lock service may do. */
     VIOLATED(11),

@@ -91,7 +91,8 @@ final class MembersFoundCommand extends NewGenerationCommand {
         } catch (IOException failed) {
             throw new IOException(
                     "The server's locks cannot be written to " + node.dataDirectory() + " (" + failed.getMessage()
-                            + "), and are lost. Found the cluster without --from, no sooner than the longest lease from now.",
+                            + "). If that server has a data directory, start it again and repeat this. Otherwise its locks are lost:"
+                            + " found the cluster without --from, no sooner than the longest lease from now.",
                     failed);
         }
     }

@@ -113,9 +113,10 @@ final class ServeCommand extends BaseCommand {
 
     private ExitCode start(StartOutcome outcome) {
         return switch (outcome) {
-            case StartOutcome.Failed(String problem) -> {
+            case StartOutcome.Failed(String problem, boolean isTransient) -> {
                 complain(problem);
-                yield ExitCode.USAGE;
+                // Service managers are told to give up at USAGE, and to start the server again at any other code.
+                yield isTransient ? ExitCode.BROKEN : ExitCode.USAGE;
             }
             case StartOutcome.Started(TicketingServer server) -> serve(server);
         };

@@ -39,7 +39,7 @@ final class ServerCopy implements Consumer<ObserverSignal> {
     private boolean followsEmptyDelta;
 
     /**
-     * @param highestToken that was seen; a single server counts from 1, so its tokens are positive
+     * @param highestToken that was seen; a single server's tokens stay far below 2^63, so they are positive
      * @param doubt why later grants may be missing, as a sentence; empty if the server said that there are none
      */
     record Result(List<InitialHolder> holders, long highestToken, Optional<String> doubt) {}

@@ -51,7 +51,7 @@ final class NodesInProcess implements AutoCloseable {
     private void start(int slot) throws IOException {
         switch (TicketingServer.start(configOf(slot))) {
             case StartOutcome.Started(TicketingServer server) -> servers.add(server);
-            case StartOutcome.Failed(String sentence) -> throw new IOException(sentence);
+            case StartOutcome.Failed(String sentence, boolean _) -> throw new IOException(sentence);
         }
     }
 

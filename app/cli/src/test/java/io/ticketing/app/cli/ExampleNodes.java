@@ -75,7 +75,16 @@ final class ExampleNodes implements AutoCloseable {
                 slot,
                 single(slot)
                         .withCluster(new ClusterConfig(
-                                slot, all, data, plan.fingerprint(), TIMING, tls, List.of(), joins, false)));
+                                slot,
+                                all,
+                                plan.raft(slot),
+                                data,
+                                plan.fingerprint(),
+                                TIMING,
+                                tls,
+                                List.of(),
+                                joins,
+                                false)));
     }
 
     void start(int slot, ServerConfig config) {

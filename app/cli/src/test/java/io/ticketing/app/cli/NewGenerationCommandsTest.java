@@ -249,7 +249,7 @@ final class NewGenerationCommandsTest {
     @Test
     @Tag("clusters")
     void aServerThatIsKilledLeavesWhatWasSeenAWarningAndExitCode13() throws IOException {
-        Process server = TicketingProcess.of("serve", "--listen", "0.3=" + self())
+        Process server = TicketingProcess.of("serve", "--listen", "0.3=" + self(), "--consecutive-tokens")
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
         RunningCommand found;

@@ -128,7 +128,7 @@ class ServeCheckTest {
     void aFirstNodeMayStartThoughNobodyAnswersAndNothingIsMade() throws Exception {
         Path data = folder.resolve("new");
         assertThat(check(node(data))).isZero();
-        assertThat(lines("ok")).anyMatch(line -> line.contains("the log's port"));
+        assertThat(lines("ok")).anyMatch(line -> line.contains("the raft port"));
         assertThat(lines("warn")).singleElement().asString().contains("no other node answers");
         assertThat(data).doesNotExist();
     }

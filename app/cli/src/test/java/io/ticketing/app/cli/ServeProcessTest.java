@@ -11,9 +11,11 @@ import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.testing.TestPorts;
 import java.io.BufferedReader;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -27,7 +29,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ServeProcessTest {
     @Test
     void aServerProcessSaysWhereItServesAndStopsCleanlyOnSigterm() throws Exception {
-        Process process = TicketingProcess.of("serve", "--listen", "0.3=127.0.0.1:0", "--observer", "off")
+        Process process = TicketingProcess.of(
+                        "serve", "--listen", "0.3=127.0.0.1:0", "--observer", "off", "--consecutive-tokens")
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
         try (BufferedReader lines = process.inputReader()) {
@@ -72,6 +75,15 @@ class ServeProcessTest {
         } finally {
             process.destroyForcibly();
         }
+    }
+
+    @Test
+    void anAddressThatIsNotAssignedYetEndsItWithACodeThatSystemdRestarts() throws IOException {
+        new RunningCommand("serve", "--listen=0.3=127.0.0.1:0", "--observer=off", "--metrics=192.0.2.1:9464")
+                .endedWith(ExitCode.BROKEN.number());
+
+        assertThat(Files.readAllLines(Path.of("../../installer/systemd/ticketing.service")))
+                .contains("Restart=on-failure", "RestartPreventExitStatus=" + ExitCode.USAGE.number());
     }
 
     @ParameterizedTest

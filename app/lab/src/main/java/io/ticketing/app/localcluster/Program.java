@@ -39,6 +39,7 @@ final class Program {
                     ServerSettings.ELECTION_TIMEOUT,
                     ServerSettings.BIND,
                     ServerSettings.PORT,
+                    ServerSettings.RAFT_LISTEN,
                     ServerSettings.RAFT_VIA,
                     ServerSettings.DATA_DIRECTORY,
                     ServerSettings.HISTORY,

@@ -55,7 +55,8 @@ public final class ClassServer implements AutoCloseable {
                 new ServerConfig(listeners, Optional.of(HostPort.DEFAULT.withPort(0)), LIMITS, ClientToken.NONE);
         return switch (TicketingServer.start(config)) {
             case StartOutcome.Started(TicketingServer started) -> new ClassServer(started, nowNanos);
-            case StartOutcome.Failed(String problem) -> throw new ProblemException(StartFailure.on(host, problem));
+            case StartOutcome.Failed(String problem, boolean _) ->
+                throw new ProblemException(StartFailure.on(host, problem));
         };
     }
 

@@ -71,7 +71,8 @@ public final class EmbeddedSandbox implements Sandbox {
                         there.target(), started.addresses().getLast().address()));
                 yield there;
             }
-            case StartOutcome.Failed(String problem) -> new Start.Failed(StartFailure.on(FREE.host(), problem));
+            case StartOutcome.Failed(String problem, boolean _) ->
+                new Start.Failed(StartFailure.on(FREE.host(), problem));
         };
     }
 

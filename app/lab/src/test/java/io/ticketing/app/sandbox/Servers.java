@@ -28,7 +28,7 @@ public final class Servers {
     public static TicketingServer start(ServerConfig config, Clocks clocks) {
         return switch (TicketingServer.start(config, clocks, new SecureRandom())) {
             case StartOutcome.Started(TicketingServer server) -> server;
-            case StartOutcome.Failed(String problem) -> throw new AssertionError(problem);
+            case StartOutcome.Failed(String problem, boolean _) -> throw new AssertionError(problem);
         };
     }
 

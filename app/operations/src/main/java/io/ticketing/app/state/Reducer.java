@@ -2,6 +2,7 @@ package io.ticketing.app.state;
 
 import io.ticketing.client.ConnectionState;
 import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.proto.Welcome;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -13,6 +14,7 @@ final class Reducer {
     private NodeReducer nodeReducer = new NodeReducer();
     private final LongSupplier nanoTime;
     private String serverId = "";
+    private boolean serverKeepsLocks;
 
     Reducer(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
@@ -80,7 +82,8 @@ final class Reducer {
         if (before.isEmpty() || step.changes().equals(Changes.NONE)) {
             return step;
         }
-        List<RequestEntry> known = step.changes().newServer() ? RequestReducer.serverRestarted(before) : before;
+        boolean areLocksLost = step.changes().newServer() && !serverKeepsLocks;
+        List<RequestEntry> known = areLocksLost ? RequestReducer.serverRestarted(before) : before;
         List<RequestEntry> next = RequestReducer.reconciled(known, step.changes(), keys);
         return next.equals(before) ? step : new Step(step.state().withRequests(next), step.changes());
     }
@@ -159,14 +162,16 @@ final class Reducer {
     /** What a signal of the source says of keys and events; changes count only to what was read. */
     private Changes changes(Nodes nodes, ObserverSignal signal) {
         if (signal instanceof ObserverSignal.Connected connected && !nodes.isCluster()) {
-            return connected(connected.welcome().getServerId());
+            return connected(connected.welcome());
         }
         boolean isEarly = signal instanceof ObserverSignal.Delta && nodes.isCluster() && !nodes.isRead();
         return isEarly ? Changes.NONE : Changes.of(signal);
     }
 
-    /** A cluster's state outlives the start of a node; that of a single server does not. */
-    private Changes connected(String id) {
+    /** A cluster's events outlive the start of a node; those of a single server do not, and its locks only if it says so. */
+    private Changes connected(Welcome welcome) {
+        String id = welcome.getServerId();
+        serverKeepsLocks = welcome.getKeepsLocks();
         boolean newServer = !serverId.isEmpty() && !serverId.equals(id);
         serverId = id;
         return Changes.ofServer(newServer);

@@ -319,6 +319,21 @@ class RequestOutcomesTest {
     }
 
     @Test
+    void aServerThatKeepsItsLocksIsBelievedUntilItsKeysTellOtherwise() {
+        observe(welcome("first"));
+        acquire();
+        reply(1, new RequestStatus.Granted(5, true));
+
+        observe(new ObserverSignal.Connected(
+                TARGET.observer(),
+                Welcome.newBuilder().setServerId("second").setKeepsLocks(true).build()));
+        assertThat(statusOf(1)).isEqualTo(new RequestStatus.Granted(5, true));
+
+        observe(snapshot());
+        assertThat(statusOf(1)).isEqualTo(new RequestStatus.Granted(5, false));
+    }
+
+    @Test
     void theSameServerAgainRemembersThem() {
         observe(welcome("first"));
         acquire();

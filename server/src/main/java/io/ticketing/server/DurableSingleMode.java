@@ -1,0 +1,55 @@
+package io.ticketing.server;
+
+import io.ticketing.server.config.ClusterConfig;
+import io.ticketing.server.config.LockLimits;
+import io.ticketing.server.loop.Clocks;
+import io.ticketing.server.loop.LockService;
+import io.ticketing.server.loop.LoopThread;
+import io.ticketing.server.net.TransientFailure;
+import io.ticketing.server.raft.RaftNode;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/** A single server that keeps its locks in a log with one member. Source: {@code docs/adr/0022-a-single-server-uses-the-clusters-log.md}. */
+final class DurableSingleMode extends SingleMode {
+    private final LoggedLocks locks;
+
+    DurableSingleMode(ClusterConfig log, LockLimits limits, LoopThread thread, Clocks clocks) {
+        this.locks = new LoggedLocks(log, limits, thread, clocks);
+    }
+
+    @Override
+    public LockService loop() {
+        return locks.loop();
+    }
+
+    @Override
+    public Optional<RaftNode> log() {
+        return locks.log().filter(RaftNode::isOpen);
+    }
+
+    /** Waits until the locks are back, so that no observer sees an empty table and no client is told to look for a leader. */
+    @Override
+    public void beforePortsOpen() throws IOException {
+        locks.open();
+        Optional<String> failure = locks.broken()
+                .thenApply(Optional::of)
+                .applyToEither(locks.firstLeads().thenApply(_ -> Optional.<String>empty()), first -> first)
+                .toCompletableFuture()
+                .join();
+        if (failure.isPresent()) {
+            throw new TransientFailure(failure.get(), null);
+        }
+    }
+
+    @Override
+    public void close() {
+        locks.close();
+    }
+
+    @Override
+    public CompletionStage<String> broken() {
+        return locks.broken();
+    }
+}

@@ -1,0 +1,43 @@
+package io.ticketing.server;
+
+import io.ticketing.server.cluster.TokenFloor;
+import io.ticketing.server.config.LockLimits;
+import io.ticketing.server.loop.Clocks;
+import io.ticketing.server.loop.LockService;
+import io.ticketing.server.loop.LoopThread;
+import io.ticketing.server.raft.RaftNode;
+import io.ticketing.server.single.LockLoop;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/** A single server that forgets its locks when it stops. */
+final class InMemorySingleMode extends SingleMode {
+    private final LockLoop loop;
+
+    InMemorySingleMode(LockLimits limits, TokenFloor floor, LoopThread thread, Clocks clocks) {
+        this.loop = new LockLoop(limits, floor.above(0), thread, clocks.nanoTime());
+    }
+
+    @Override
+    public LockService loop() {
+        return loop;
+    }
+
+    @Override
+    public Optional<RaftNode> log() {
+        return Optional.empty();
+    }
+
+    @Override
+    public void beforePortsOpen() {
+        loop.execute(loop::start);
+    }
+
+    @Override
+    public void close() {}
+
+    @Override
+    public CompletionStage<String> broken() {
+        return loop.broken();
+    }
+}
