@@ -1,0 +1,180 @@
+package io.ticketing.app.drill;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ticketing.app.cli.TicketingProcess;
+import io.ticketing.client.ClientOptions;
+import io.ticketing.client.NettyTicketingClient;
+import io.ticketing.history.History;
+import io.ticketing.lock.HeldLock;
+import io.ticketing.lock.Locks;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.testing.TestPorts;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A single server with a data directory suffers one fault after the other, under load on both wires, with the minutes and the seed of
+ * {@link ChaosTest}. Its tokens are consecutive, so a lost grant shows as a token that comes twice.
+ */
+@Tag("failures")
+final class SingleServerChaosTest {
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final int LONGEST_FAULT_MILLIS = 4_000;
+    private static final int WORKERS = 4;
+    private static final DrillPlan WORK = new DrillPlan(
+            Fault.BY_HAND, WORKERS, 4, 10, ChaosRun.LEASE_SECONDS, Duration.ZERO, Duration.ZERO, Duration.ZERO);
+
+    private final long seed = Long.getLong("ticketing.chaos.seed", 1);
+    private final Random random = new Random(seed);
+    private final HostPort wire03 = TestPorts.next();
+    private final HostPort wire04 = TestPorts.next();
+    private final List<Process> processes = new ArrayList<>();
+    private final List<Load> loads = new ArrayList<>();
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private Path directory;
+
+    private enum ServerFault {
+        POWER_CUT,
+        KILLED,
+        STOPPED,
+        PAUSED,
+        DISK_FULL,
+        NO_HANDLES
+    }
+
+    @Test
+    void noKeyIsHeldTwiceAndNoLockIsLost() throws Exception {
+        long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(Long.getLong("ticketing.chaos.minutes", 1));
+        System.out.println("Chaos of seed " + seed + ", log in " + directory + ".");
+        start();
+        try (NettyTicketingClient client03 =
+                        NettyTicketingClient.open(ClientOptions.to(wire03).withoutRetry());
+                NettyTicketingClient client04 =
+                        NettyTicketingClient.open(ClientOptions.to(wire04).withoutRetry());
+                Locks witness = Locks.connect(wire03.toString())) {
+            for (int round = 0; System.nanoTime() < end; round++) {
+                // Each round has keys of its own, so that its history can be checked alone.
+                for (NettyTicketingClient client : List.of(client03, client04)) {
+                    loads.add(new Load(WORK, client, random, round + "-", _ -> {}));
+                    loads.getLast().start();
+                }
+                suffer(ServerFault.POWER_CUT, witness);
+                for (int i = 0; i < 5; i++) {
+                    suffer(ServerFault.values()[random.nextInt(ServerFault.values().length)], witness);
+                }
+                judge();
+            }
+        } finally {
+            loads.forEach(Load::close);
+            server().destroyForcibly().waitFor();
+        }
+    }
+
+    private void suffer(ServerFault fault, Locks witness) throws IOException, InterruptedException {
+        int millis = random.nextInt(LONGEST_FAULT_MILLIS);
+        System.out.println(fault + " for " + millis + " ms");
+        awaitGrants();
+        if (fault == ServerFault.POWER_CUT) {
+            UnflushedWrites.track(server().pid(), data());
+            awaitGrants();
+        }
+        // Closing it throws if the server has forgotten it.
+        try (HeldLock _ = witness.acquire("witness", PATIENCE, Duration.ofHours(1))) {
+            // Either just after that grant was acknowledged, or in the middle of a later flush.
+            TimeUnit.MILLISECONDS.sleep(random.nextBoolean() ? 0 : random.nextInt(100));
+            inflict(fault, millis);
+            awaitGrants();
+            assertThat(witness.tryAcquire("witness", Duration.ofSeconds(1), Duration.ofHours(1)))
+                    .isEmpty();
+        }
+    }
+
+    private void inflict(ServerFault fault, int millis) throws IOException, InterruptedException {
+        Process server = server();
+        switch (fault) {
+            case POWER_CUT, KILLED -> server.destroyForcibly().waitFor();
+            case STOPPED -> {
+                server.destroy();
+                assertThat(server.waitFor()).isZero();
+            }
+            case PAUSED -> signal("-STOP");
+            case DISK_FULL -> ProcessLimits.fillDisk(server.pid());
+            case NO_HANDLES -> ProcessLimits.takeFreeHandles(server.pid());
+        }
+        TimeUnit.MILLISECONDS.sleep(millis);
+        switch (fault) {
+            case POWER_CUT -> System.out.println("  " + UnflushedWrites.lose(data()) + " writes were lost");
+            case KILLED, STOPPED -> {}
+            case PAUSED -> signal("-CONT");
+            case DISK_FULL -> ProcessLimits.makeRoomOnDisk(server.pid());
+            case NO_HANDLES -> ProcessLimits.giveHandles(server.pid());
+        }
+    }
+
+    private void signal(String name) throws IOException, InterruptedException {
+        assertThat(new ProcessBuilder("sh", "-c", "kill " + name + " " + server().pid())
+                        .start()
+                        .waitFor())
+                .isZero();
+    }
+
+    /** Meanwhile it starts a server that has ended, as systemd does unless the exit code is 2. */
+    private void awaitGrants() {
+        long enough = grants() + 20L * WORKERS;
+        await().atMost(PATIENCE).until(() -> {
+            if (!server().isAlive()) {
+                assertThat(server().exitValue()).isIn(0, 10, 128 + 9);
+                start();
+            }
+            return grants() >= enough;
+        });
+    }
+
+    private long grants() {
+        return loads.stream().mapToLong(Load::grants).sum();
+    }
+
+    private void judge() {
+        loads.forEach(Load::close);
+        History history = Histories.joined(loads.stream().map(Load::history).toList());
+        loads.clear();
+        Histories.assertSound(history);
+        System.out.println(history.operations().size() + " calls and returns were checked.");
+    }
+
+    private void start() throws IOException {
+        Process server = TicketingProcess.of(
+                        "serve",
+                        "--listen=0.3=" + wire03,
+                        "--listen=0.4=" + wire04,
+                        "--observer=127.0.0.1:0",
+                        "--data-dir=" + data(),
+                        "--consecutive-tokens",
+                        "--stop-with-stdin")
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(
+                        directory.resolve("server.log").toFile()))
+                .start();
+        processes.add(server);
+    }
+
+    private Process server() {
+        return processes.getLast();
+    }
+
+    private Path data() {
+        return directory.resolve("data");
+    }
+}
