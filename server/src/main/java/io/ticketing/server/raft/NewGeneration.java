@@ -1,6 +1,7 @@
 package io.ticketing.server.raft;
 
 import io.ticketing.file.WholeFile;
+import io.ticketing.net.BlockingDialer;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.server.config.ClusterConfig;
 import io.ticketing.server.lock.InitialHolder;
@@ -9,13 +10,14 @@ import io.ticketing.server.replica.GrantTimes;
 import io.ticketing.server.replica.Replica;
 import io.ticketing.server.replica.SnapshotCodec;
 import java.io.IOException;
-import java.net.InetSocketAddress;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileOwnerAttributeView;
 import java.nio.file.attribute.UserPrincipal;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +35,7 @@ import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
  */
 public final class NewGeneration implements AutoCloseable {
     private static final String ROOT = "root";
-    private static final int CONNECT_MILLIS = 1_000;
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
 
     private final ClusterConfig cluster;
     private final DataDirectory directory;
@@ -135,9 +137,14 @@ public final class NewGeneration implements AutoCloseable {
     }
 
     private static boolean takesConnections(HostPort address) {
-        try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(address.host(), address.port()), CONNECT_MILLIS);
-            return true;
+        try {
+            List<InetAddress> addresses = List.of(InetAddress.getAllByName(address.host()));
+            return BlockingDialer.connect(addresses, address.port(), CONNECT_TIMEOUT, (one, millis) -> {
+                try (Socket socket = new Socket()) {
+                    socket.connect(one, millis);
+                    return true;
+                }
+            });
         } catch (IOException nobody) {
             return false;
         }

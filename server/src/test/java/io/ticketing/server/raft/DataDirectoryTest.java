@@ -113,6 +113,7 @@ class DataDirectoryTest {
     private ClusterConfig namedAfter(int port) {
         HostPort address = new HostPort("db7", port);
         ClusterNode node = new ClusterNode(Map.of(WireVersion.V0_4, address), address, address);
-        return ClusterConfigs.plain(0, List.of(node, node, node), directory.resolve("db7-" + port), node(0).fingerprint());
+        return ClusterConfigs.plain(
+                0, List.of(node, node, node), directory.resolve("db7-" + port), node(0).fingerprint());
     }
 }

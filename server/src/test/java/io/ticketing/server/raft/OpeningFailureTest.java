@@ -1,7 +1,5 @@
 package io.ticketing.server.raft;
 
-import java.net.InetAddress;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.server.StartOutcome;
@@ -14,6 +12,7 @@ import io.ticketing.server.config.ServerSettings;
 import io.ticketing.server.net.TransientFailure;
 import io.ticketing.testing.TestPorts;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;

@@ -1,7 +1,5 @@
 package io.ticketing.server.raft;
 
-import java.net.InetAddress;
-
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.IdentityFingerprint;
 import io.ticketing.protocol.WireVersion;
@@ -16,6 +14,7 @@ import io.ticketing.server.replica.Replica;
 import io.ticketing.testing.TestPorts;
 import java.io.Closeable;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -99,7 +98,8 @@ final class RealNode implements Closeable {
     }
 
     private Socket connect() throws IOException {
-        Socket socket = new Socket(InetAddress.getLoopbackAddress(), config.self().raft().port());
+        Socket socket = new Socket(
+                InetAddress.getLoopbackAddress(), config.self().raft().port());
         open.add(socket);
         socket.setTcpNoDelay(true);
         socket.setSoTimeout(REPLY_MILLIS);

@@ -6,8 +6,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.ticketing.app.sandbox.Servers;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.server.config.ServerConfig;
+import io.ticketing.testing.TestPorts;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,6 +45,28 @@ class UnusualNetworksTest {
 
             assertThat(process.waitFor()).as(output).isZero();
             assertThat(output).contains("to 127.0.0.1:" + port + ", after none to 127.0.0.2:" + port, "single mode");
+        }
+    }
+
+    /** Nodes reach each other through the same sockets. */
+    @Test
+    void aRaftPortIsReachedAtTheSecondAddressOfItsHost() throws Exception {
+        Path hosts = Files.writeString(folder.resolve("hosts"), "127.0.0.2 locks.test\n127.0.0.1 locks.test\n");
+        try (ServerSocket raftPort = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
+            raftPort.setSoTimeout(60_000);
+            ProcessBuilder members = TicketingProcess.of(
+                    "members",
+                    "list",
+                    "--peers=locks.test:1,locks.test:2,locks.test:3",
+                    "--raft=" + raftPort.getLocalPort() + "," + TestPorts.next().port() + ","
+                            + TestPorts.next().port());
+            members.command().add(1, "-Djdk.net.hosts.file=" + hosts);
+            Process process = members.start();
+            try (Socket request = raftPort.accept()) {
+                assertThat(request.getInputStream().read()).isNotNegative();
+            } finally {
+                process.destroyForcibly();
+            }
         }
     }
 

@@ -1,5 +1,6 @@
 package io.ticketing.server.raft.rpc;
 
+import io.ticketing.net.BlockingDialer;
 import io.ticketing.protocol.HostPort;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
@@ -7,10 +8,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.channels.SocketChannel;
+import java.time.Duration;
+import java.util.List;
 import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerReplyProto;
 import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerRequestProto;
 
@@ -34,18 +38,18 @@ final class PeerSocket implements Closeable {
     }
 
     /**
-     * Looks the host up, which only the system's resolver limits, and connects.
+     * Looks the host up, which only the system's resolver limits, and connects to the first of its addresses that accepts.
      *
      * @throws InterruptedIOException if the thread is interrupted, or the peer does not respond in time
      */
     static PeerSocket open(HostPort peer, PeerSecurity security, int timeoutMillis) throws IOException {
-        InetSocketAddress address =
-                Detached.call("ticketing-raft-lookup", () -> new InetSocketAddress(peer.host(), peer.port()));
-        Socket plain = SocketChannel.open().socket();
+        List<InetAddress> addresses =
+                Detached.call("ticketing-raft-lookup", () -> List.of(InetAddress.getAllByName(peer.host())));
+        Socket plain =
+                BlockingDialer.connect(addresses, peer.port(), Duration.ofMillis(timeoutMillis), PeerSocket::connect);
         try {
             plain.setTcpNoDelay(true);
             plain.setSoTimeout(timeoutMillis);
-            plain.connect(address, timeoutMillis);
             Socket secured = security.opened(plain, peer);
             // A channel's own time-out costs four system calls for each read; the guard's costs none.
             plain.setSoTimeout(0);
@@ -56,6 +60,17 @@ final class PeerSocket implements Closeable {
         } catch (RuntimeException failure) {
             plain.close();
             throw failure;
+        }
+    }
+
+    private static Socket connect(InetSocketAddress address, int timeoutMillis) throws IOException {
+        Socket plain = SocketChannel.open().socket();
+        try {
+            plain.connect(address, timeoutMillis);
+            return plain;
+        } catch (IOException failure) {
+            plain.close();
+            throw translated(failure);
         }
     }
 
