@@ -53,6 +53,9 @@ final class LockWait {
         long startNanos = System.nanoTime();
         Optional<Result> result = ask(first);
         while (result.isEmpty()) {
+            if (toldToEnd.isDone()) {
+                return new ToldToEnd(interrupted().toString());
+            }
             long waitedSeconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos);
             int leftSeconds = (int) Math.max(0, first.waitSeconds() - waitedSeconds);
             result = ask(new AcquireRequest(first.keys(), leftSeconds, first.leaseSeconds(), first.owner()));
@@ -79,6 +82,11 @@ final class LockWait {
         if (!(outcome instanceof AcquireOutcome.Granted grant)) {
             return Optional.of(new NotGranted(outcome));
         }
+        if (lease.isUsable()) {
+            warnIfShortened(lease.remaining(), Duration.ofSeconds(request.leaseSeconds()));
+        }
+        // Writing the warning can block for any time. Nothing that can block may come between these checks and the use
+        // of the grant.
         if (toldToEnd.isDone()) {
             return Optional.of(releaseAtSignal(key, grant));
         }
@@ -89,7 +97,6 @@ final class LockWait {
             var _ = audit.release(client, key, grant.fencingToken());
             return Optional.empty();
         }
-        warnIfShortened(lease.remaining(), Duration.ofSeconds(request.leaseSeconds()));
         return Optional.of(new Held(grant, lease));
     }
 
