@@ -27,6 +27,9 @@ final class Acquisition {
     private static final Set<Refusal.Reason> OUTAGES =
             EnumSet.of(Refusal.Reason.NO_CONNECTION, Refusal.Reason.NOT_ACTIVE, Refusal.Reason.NO_LEADER);
     private static final long LONGEST_REQUEST_NANOS = WireLimits.MAX_WAIT_SECONDS * SECOND_NANOS;
+    /** A caller without a wait bears an outage this long in the local queue, as the client does by default. */
+    private static final long MIN_OUTAGE_NANOS = 2 * SECOND_NANOS;
+
     private static final Duration LONGEST_LEASE = Duration.ofSeconds(io.ticketing.wire.v03.WireLimits.MAX_SECONDS);
 
     /** Empty when the wait ended; fails with a {@link LockException}. Completes on a thread that must not be held up. */
@@ -80,11 +83,7 @@ final class Acquisition {
     /** The caller has left, whether before the grant or just after it. */
     void abandon() {
         result.complete(Optional.empty());
-        var unused = result.thenAccept(held -> held.ifPresent(Acquisition::giveBack));
-    }
-
-    private static void giveBack(HeldLock held) {
-        var unused = held.release();
+        var unused = result.thenAccept(held -> held.ifPresent(HeldLock::giveBack));
     }
 
     private long leftNanos() {
@@ -94,9 +93,23 @@ final class Acquisition {
     private void askIfFree(boolean isLast) {
         CompletableFuture<AcquireOutcome> outcome = new CompletableFuture<>();
         LockRequest.Terms terms = new LockRequest.Terms(key, 0, leaseSeconds);
-        inSlot(
-                connection.slots.take(key, false),
-                () -> follow(connection.send(terms, outcome), outcome, isLast, false));
+        CompletableFuture<@Nullable Void> slot = connection.slots.take(key, false);
+        if (!slot.isDone()) {
+            leaveInOutage(slot, Math.max(leftNanos(), MIN_OUTAGE_NANOS));
+        }
+        inSlot(slot, () -> follow(connection.send(terms, outcome), outcome, isLast, false));
+    }
+
+    /** While the service answers, requests without a wait move up quickly, and only the server can say whether the key is free. */
+    private void leaveInOutage(CompletableFuture<?> slot, long afterNanos) {
+        Future<?> timer = connection.scheduler.after(afterNanos, () -> {
+            if (connection.isServiceAvailable()) {
+                leaveInOutage(slot, SECOND_NANOS);
+            } else if (slot.cancel(false)) {
+                refuseAsUnavailable();
+            }
+        });
+        var unused = slot.whenComplete((turn, cancelled) -> timer.cancel(false));
     }
 
     private void queue(long leftNanos) {
@@ -128,9 +141,13 @@ final class Acquisition {
         if (connection.isServiceAvailable()) {
             result.complete(Optional.empty());
         } else {
-            result.completeExceptionally(failure(
-                    LockException.Reason.REFUSED, "The service was unavailable when the wait ended. Try again later."));
+            refuseAsUnavailable();
         }
+    }
+
+    private void refuseAsUnavailable() {
+        result.completeExceptionally(failure(
+                LockException.Reason.REFUSED, "The service was unavailable when the wait ended. Try again later."));
     }
 
     private LockRequest.Terms termsFor(long leftNanos) {
@@ -158,7 +175,7 @@ final class Acquisition {
         }
     }
 
-    /** A request that was taken over is always worth another, because its time began before this wait. */
+    /** A request that was taken over from an earlier caller can end before this wait does, so this caller may then ask again. */
     private void follow(
             LockRequest request, CompletableFuture<AcquireOutcome> outcome, boolean isLast, boolean isTakenOver) {
         var unusedLeaving = result.whenComplete((held, failure) -> connection.abandoned.add(request));
@@ -196,26 +213,29 @@ final class Acquisition {
     private void granted(long fencingToken, LeaseEstimate estimate) {
         HeldLock held = new HeldLock(connection, key, fencingToken, Duration.ofSeconds(leaseSeconds), estimate);
         if (!estimate.isUsable()) {
-            giveBack(held);
+            held.giveBack();
             replaceStale(held);
             return;
         }
         connection.holders.add(held, caller);
         if (!result.complete(Optional.of(held))) {
-            giveBack(held);
+            held.giveBack();
         }
     }
 
-    /** A wait that is over gets one more question, since to report a time-out would say that somebody else holds the key. */
+    /**
+     * Asks again after a grant that was too old to use. If the wait is over, it asks once whether the key is free, because a time-out would
+     * wrongly tell the caller that somebody else holds the key.
+     */
     private void replaceStale(HeldLock stale) {
         if (result.isDone()) {
             return;
         }
-        LOG.warn(
+        connection.log.write(() -> LOG.warn(
                 "The grant of {} may have used up most of its lease of {} s before it arrived, because this program was paused or"
                         + " the reply was slow. It is released unused.",
                 stale,
-                leaseSeconds);
+                leaseSeconds));
         long leftNanos = leftNanos();
         if (leftNanos > 0) {
             queue(leftNanos);

@@ -3,6 +3,7 @@ package io.ticketing.lock;
 import io.ticketing.client.ReleaseOutcome;
 import io.ticketing.protocol.Key;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -30,6 +31,7 @@ public final class HeldLock implements AutoCloseable {
     private final long fencingToken;
     private final Duration lease;
     private final LeaseEstimate estimate;
+    private final long monotonicEndNanos;
     /** Complete from the moment the holder lets go. */
     private final CompletableFuture<@Nullable Void> closed = new CompletableFuture<>();
 
@@ -42,6 +44,7 @@ public final class HeldLock implements AutoCloseable {
         this.fencingToken = fencingToken;
         this.lease = lease;
         this.estimate = estimate;
+        this.monotonicEndNanos = scheduler.nanoTime() + estimate.remaining().toNanos();
     }
 
     /** The key as it was asked for. */
@@ -92,64 +95,78 @@ public final class HeldLock implements AutoCloseable {
         return estimate.remaining().toNanos();
     }
 
-    boolean hasExpired() {
-        return nanosLeft() == 0;
+    /** What is left of the lease if every jump in the time of day since the grant was a clock being set, and not a suspension. */
+    long monotonicNanosLeft() {
+        return Math.max(0, monotonicEndNanos - scheduler.nanoTime());
+    }
+
+    /** Whether the server may still hold this grant, even if {@link #isHeld} is false after a jump in the time of day. */
+    boolean mayBeHeld() {
+        return !closed.isDone() && monotonicNanosLeft() > 0;
     }
 
     /**
      * Releases the lock and waits for the server's answer, also on an interrupted thread. Does nothing the second time. If the server
      * cannot be reached within the times of the client's options, that is logged, and the key is free when the lease ends.
      *
-     * @throws LockException with {@code LOST} if the lock had ended before
+     * @throws LockException with {@code LOST} if the lock had ended before. If only a jump in the time of day ended the lease, and the
+     *     server confirms the release, nobody else has held the lock and nothing is thrown.
      */
     @Override
     public void close() {
-        if (!release().join()) {
-            throw lostException();
-        }
+        report(release().join());
     }
 
     /** As {@link #close()}, without blocking; the future fails where that throws. */
     public CompletableFuture<Void> closeAsync() {
-        return release()
-                .thenAcceptAsync(
-                        wasKept -> {
-                            if (!wasKept) {
-                                throw lostException();
-                            }
-                        },
-                        scheduler::callBack);
+        return release().thenAcceptAsync(this::report, scheduler::callBack);
     }
 
-    /** False if this call finds the lock lost. It is sent after the lease too, which ends a little later at the server. */
-    CompletableFuture<Boolean> release() {
+    /** Releases a grant that no caller has received. */
+    void giveBack() {
+        var unused = release().thenAccept(ending -> ending.unconfirmed()
+                .ifPresent(outcome -> connection.log.write(() -> warnOfUnconfirmed(outcome))));
+    }
+
+    /** @param unconfirmed the outcome of the release, if it does not say whether the key is free */
+    private record Ending(boolean wasLost, Optional<ReleaseOutcome> unconfirmed) {}
+
+    /** The release is sent after the lease too, because the lease ends a little later at the server. */
+    private CompletableFuture<Ending> release() {
         if (!closed.complete(null)) {
-            return CompletableFuture.completedFuture(true);
+            return CompletableFuture.completedFuture(new Ending(false, Optional.empty()));
         }
-        if (hasExpired()) {
+        boolean hasExpired = monotonicNanosLeft() == 0;
+        boolean mayHaveExpired = hasExpired || nanosLeft() == 0;
+        if (hasExpired) {
             lost.complete(null);
         }
         CompletableFuture<ReleaseOutcome> release = connection.release(key, fencingToken);
         releaseBegun.complete(null);
         connection.holders.remove(this);
         return release.thenApply(outcome -> {
-            boolean wasLost =
+            Ending ending =
                     switch (outcome.type()) {
-                        case RELEASED -> false;
-                        case NOT_CURRENT, OTHER_KEY_SET -> true;
-                        case MOVED, REFUSED, UNKNOWN -> {
-                            LOG.warn(
-                                    "The release of {} is not confirmed; it is free when its lease ends: {}",
-                                    this,
-                                    outcome);
-                            yield false;
-                        }
+                        case RELEASED -> new Ending(hasExpired, Optional.empty());
+                        case NOT_CURRENT, OTHER_KEY_SET -> new Ending(true, Optional.empty());
+                        case MOVED, REFUSED, UNKNOWN -> new Ending(mayHaveExpired, Optional.of(outcome));
                     };
-            if (wasLost) {
+            if (ending.wasLost()) {
                 lost.complete(null);
             }
-            return !lost.isDone();
+            return ending;
         });
+    }
+
+    private void report(Ending ending) {
+        ending.unconfirmed().ifPresent(this::warnOfUnconfirmed);
+        if (ending.wasLost()) {
+            throw lostException();
+        }
+    }
+
+    private void warnOfUnconfirmed(ReleaseOutcome outcome) {
+        LOG.warn("The release of {} is not confirmed; it is free when its lease ends: {}", this, outcome);
     }
 
     private LockException lostException() {

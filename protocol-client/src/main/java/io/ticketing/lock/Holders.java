@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 
 /** The locks that have not been released yet, so that closing can give their holders time to finish. Safe for any thread. */
 final class Holders {
@@ -19,7 +18,7 @@ final class Holders {
     synchronized void add(HeldLock lock, Optional<Thread> thread) {
         // Some programs let their leases end and never release.
         if (locks.size() >= sweepSize) {
-            locks.keySet().removeIf(HeldLock::hasExpired);
+            locks.keySet().removeIf(known -> known.monotonicNanosLeft() == 0);
             sweepSize = Math.max(MIN_SWEEP_SIZE, 2 * locks.size());
         }
         locks.put(lock, thread);
@@ -29,15 +28,15 @@ final class Holders {
         locks.remove(lock);
     }
 
-    /** The releases to come, except those of this thread's locks: it cannot release them while it waits. */
-    synchronized List<CompletableFuture<?>> releasesOfOtherThreads() {
+    /** Leaves out the locks of this thread, because it cannot release them while it waits. */
+    synchronized List<HeldLock> ofOtherThreads() {
         Optional<Thread> current = Optional.of(Thread.currentThread());
-        List<CompletableFuture<?>> releases = new ArrayList<>();
+        List<HeldLock> others = new ArrayList<>();
         locks.forEach((lock, thread) -> {
-            if (!thread.equals(current) && !lock.hasExpired()) {
-                releases.add(lock.releaseBegun);
+            if (!thread.equals(current) && lock.monotonicNanosLeft() > 0) {
+                others.add(lock);
             }
         });
-        return releases;
+        return others;
     }
 }

@@ -7,17 +7,21 @@ import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.TicketingClient;
 import io.ticketing.client.WireTap;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Estimates how much is left of the lease that one acquire is granted. {@link Locks} does this by itself. A program that uses a {@link
- * TicketingClient} directly passes an estimate as the tap of its acquire, and calls {@link #stop} when the outcome has come. Safe for
- * any thread.
+ * Estimates how much of a grant's lease is left. One estimate belongs to one acquire. {@link Locks} makes its own estimates. If you use a
+ * {@link TicketingClient} directly, call {@link #start}, pass the estimate as the {@link WireTap} of the acquire, and call {@link #stop}
+ * as soon as the outcome arrives. Safe for any thread.
  *
  * <p>A reply does not say when the server granted the lock. That was no earlier than the request was sent, and no later than the end
  * of its wait. Within these bounds the lease is counted from 250 ms before the grant arrived or, if this process was paused shortly
- * before, from the start of that pause. Two things cannot be seen from here, and make the estimate too long: a network that delays a
- * waiter's grant by more than 250 ms, and a pause during which all clocks of the machine stand still.
+ * before, from the start of that pause. Three things cannot be seen from here, and make the estimate too long: a network that delays a
+ * waiter's grant by more than 250 ms, a pause during which all clocks of the machine stand still, and a stall of the client's I/O thread
+ * alone, as when a callback or a logger blocks it.
  */
 public final class LeaseEstimate implements WireTap {
     /** What is allowed for a grant's way from the server. It also covers a pause that is too short to be noticed. */
@@ -31,14 +35,17 @@ public final class LeaseEstimate implements WireTap {
     private final long leaseNanos;
     private final long waitEndNanos;
 
-    private long sentNanos;
-    private boolean hasPaused;
-    private long pauseStartNanos;
-    /** A grant that arrives until then may have been made during the pause. */
-    private long doubtEndNanos;
+    /** A grant that arrives until the end of the doubt may have been made during the pause. */
+    private record Pause(long startNanos, long doubtEndNanos) {}
 
+    /** The oldest comes first, and the doubt of each ends later than that of the one before. */
+    private final List<Pause> recentPauses = new ArrayList<>();
+
+    private long sentNanos;
     private boolean isStopped;
     private long leaseStartNanos;
+    /** When the pause began that the lease is counted from, if there is one. */
+    private OptionalLong pausedSinceNanos = OptionalLong.empty();
 
     private LeaseEstimate(PauseWatch pauses, int waitSeconds, int leaseSeconds) {
         this.pauses = pauses;
@@ -64,7 +71,7 @@ public final class LeaseEstimate implements WireTap {
         long now = pauses.check();
         synchronized (this) {
             sentNanos = now;
-            hasPaused = false;
+            recentPauses.clear();
         }
     }
 
@@ -73,21 +80,21 @@ public final class LeaseEstimate implements WireTap {
 
     /**
      * A suspended machine receives nothing, and the server's TCP doubles the time between its retransmissions. So a grant from the
-     * pause can arrive as long after the pause as the pause has lasted.
+     * pause can arrive as long after the pause as the pause has lasted. Only time in which the process runs uses up that doubt. A later
+     * pause therefore postpones the end of an earlier doubt but does not renew it, and a series of short pauses does not add up.
      */
     private synchronized void paused(long fromNanos, long toNanos) {
-        long doubtEnd = toNanos + Math.min(toNanos - fromNanos, MAX_RETRANSMISSION_NANOS) + TRANSIT_NANOS;
-        if (!isInDoubt(fromNanos)) {
-            hasPaused = true;
-            pauseStartNanos = fromNanos;
-            doubtEndNanos = doubtEnd;
-        } else if (doubtEnd - doubtEndNanos > 0) {
-            doubtEndNanos = doubtEnd;
+        long lengthNanos = toNanos - fromNanos;
+        forgetDoubtsBefore(fromNanos);
+        recentPauses.replaceAll(pause -> new Pause(pause.startNanos(), pause.doubtEndNanos() + lengthNanos));
+        long doubtEndNanos = toNanos + Math.min(lengthNanos, MAX_RETRANSMISSION_NANOS) + TRANSIT_NANOS;
+        if (recentPauses.stream().allMatch(pause -> doubtEndNanos - pause.doubtEndNanos() > 0)) {
+            recentPauses.add(new Pause(fromNanos, doubtEndNanos));
         }
     }
 
-    private boolean isInDoubt(long nanos) {
-        return hasPaused && doubtEndNanos - nanos >= 0;
+    private void forgetDoubtsBefore(long nanos) {
+        recentPauses.removeIf(pause -> pause.doubtEndNanos() - nanos < 0);
     }
 
     /** Notes that the outcome has just come, whatever it is, and stops watching for pauses. Further calls do nothing. */
@@ -97,12 +104,21 @@ public final class LeaseEstimate implements WireTap {
         synchronized (this) {
             if (!isStopped) {
                 isStopped = true;
-                hasPaused = isInDoubt(now);
-                long earliestNanos = (hasPaused ? pauseStartNanos : now) - TRANSIT_NANOS;
-                long longestWaitNanos = secondsRoundedUp(Math.max(0, waitEndNanos - sentNanos)) * SECOND_NANOS;
-                leaseStartNanos = sentNanos + Math.min(Math.max(0, earliestNanos - sentNanos), longestWaitNanos);
+                forgetDoubtsBefore(now);
+                pausedSinceNanos = recentPauses.stream()
+                        .mapToLong(pause -> withinWait(pause.startNanos()))
+                        .findFirst();
+                long earliestNanos =
+                        recentPauses.isEmpty() ? now : recentPauses.get(0).startNanos();
+                leaseStartNanos = withinWait(earliestNanos - TRANSIT_NANOS);
             }
         }
+    }
+
+    /** The nearest time at which the server can have granted the request. */
+    private long withinWait(long nanos) {
+        long longestWaitNanos = secondsRoundedUp(Math.max(0, waitEndNanos - sentNanos)) * SECOND_NANOS;
+        return sentNanos + Math.min(Math.max(0, nanos - sentNanos), longestWaitNanos);
     }
 
     /** What is left of the lease now, or zero. Until {@link #stop} is called, the lease is counted from {@link #start}. */
@@ -115,7 +131,8 @@ public final class LeaseEstimate implements WireTap {
      * Release such a grant, and ask again.
      */
     public synchronized boolean isUsable() {
-        return remaining().toNanos() > (hasPaused ? leaseNanos / 2 : 0);
+        long now = pauses.clock.nanoTime();
+        return !remaining().isZero() && now - pausedSinceNanos.orElse(now) <= leaseNanos / 2;
     }
 
     /** Is loaded only by programs that make estimates themselves. */

@@ -21,15 +21,19 @@ import org.jspecify.annotations.Nullable;
 
 /** What the locks of one {@link Locks} share, and the order in which it is closed. Safe for any thread. */
 final class LockConnection {
+    /** An acquire that has no answer after this time is queued at the server, and may stay there for minutes. */
+    private static final long MAX_ANSWER_NANOS = 2 * SECOND_NANOS;
+
     final AbandonedRequests abandoned = new AbandonedRequests();
     final Holders holders = new Holders();
     final RequestSlots slots;
     final Scheduler scheduler;
     final LeaseClock clock;
+    final BackgroundLog log;
 
     private final SharedClient client;
     private final PauseWatch pauses;
-    private final OutageLog outages = new OutageLog();
+    private final OutageLog outages;
     private final OwnerSource owners = new OwnerSource(new SecureRandom());
     private final Set<Acquisition> waiting = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean isSampling = new AtomicBoolean();
@@ -42,6 +46,8 @@ final class LockConnection {
         this.scheduler = scheduler;
         this.pauses = new PauseWatch(scheduler);
         this.clock = pauses.clock;
+        this.log = new BackgroundLog(scheduler);
+        this.outages = new OutageLog(scheduler, log);
     }
 
     /** Notes a caller whom closing has to turn away. Returns false if closing has begun already. */
@@ -102,13 +108,30 @@ final class LockConnection {
     CompletableFuture<Void> drain(long graceNanos) {
         if (isClosing.compareAndSet(false, true)) {
             waiting.forEach(Acquisition::refuseAsClosed);
-            List<CompletableFuture<?>> awaited = new ArrayList<>(client.answerableAcquires());
-            awaited.addAll(holders.releasesOfOtherThreads());
-            Future<?> timer = scheduler.after(graceNanos, () -> graceOver.complete(null));
-            var unusedEnd = allOf(awaited).thenRun(() -> graceOver.complete(null));
-            var unusedCancel = graceOver.thenRun(() -> timer.cancel(false));
+            var unused = atMost(graceNanos, endOfWork()).thenRun(() -> graceOver.complete(null));
         }
         return graceOver.thenCompose(over -> allOf(client.releases()));
+    }
+
+    private CompletableFuture<Void> endOfWork() {
+        List<CompletableFuture<?>> acquires = client.answerableAcquires();
+        List<CompletableFuture<?>> awaited = new ArrayList<>();
+        awaited.add(atMost(MAX_ANSWER_NANOS, allOf(acquires)));
+        holders.ofOtherThreads().forEach(lock -> awaited.add(atMost(lock.monotonicNanosLeft(), lock.releaseBegun)));
+        return allOf(awaited).thenCompose(ended -> allOf(client.releases())).thenCompose(released -> {
+            // A connection that has come back meanwhile has sent acquires that could not be answered at first.
+            List<CompletableFuture<?>> later = new ArrayList<>(client.answerableAcquires());
+            later.removeAll(acquires);
+            return atMost(MAX_ANSWER_NANOS, allOf(later));
+        });
+    }
+
+    /** Completes when the event does, or after this time. */
+    private CompletableFuture<Void> atMost(long nanos, CompletableFuture<?> event) {
+        CompletableFuture<Boolean> over = new CompletableFuture<>();
+        Future<?> timer = scheduler.after(nanos, () -> over.complete(true));
+        var unused = event.thenRun(() -> over.complete(true));
+        return over.thenRun(() -> timer.cancel(false));
     }
 
     void close(long graceNanos) {

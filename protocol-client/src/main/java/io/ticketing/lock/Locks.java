@@ -6,11 +6,9 @@ import io.ticketing.protocol.AddressText;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
@@ -26,7 +24,7 @@ import java.util.concurrent.locks.Lock;
  *
  * <p>A key is 1..128 bytes of UTF-8 without spaces and line ends. A lease is above 0 and at most 65,535 seconds, and is rounded up to
  * seconds. Others throw {@link IllegalArgumentException}; wire 0.4 refuses a lease over 250 seconds. A wait is of any length, and none
- * if it is zero or less; every 255 seconds it goes to the end of the queue.
+ * if it is zero or less. One request waits 255 seconds at most, so a longer wait is made of several, and each starts at the end of the queue.
  * Any number of callers may wait: those beyond {@link ClientOptions#maxInFlight()} queue in this program.
  *
  * <p>A wait goes on while the service is unreachable or has no leader, and the outage is logged. If the service is still unavailable
@@ -40,7 +38,7 @@ public final class Locks implements AutoCloseable {
     private static final Duration DEFAULT_GRACE = Duration.ofSeconds(2);
 
     private final LockConnection connection;
-    private final Map<TicketingLock.Holder, TicketingLock.Hold> holds = new ConcurrentHashMap<>();
+    private final ThreadHolds holds = new ThreadHolds();
 
     Locks(LockConnection connection) {
         this.connection = connection;
@@ -91,8 +89,9 @@ public final class Locks implements AutoCloseable {
     }
 
     /**
-     * As {@link #acquire}, without blocking. The future completes on a thread of the library, which what depends on it may block. If
-     * this very future is cancelled or completed from outside, a grant that still comes is released.
+     * As {@link #acquire}, without blocking. The future completes on a thread of the library, and the stages that you attach to it
+     * may block that thread. If you cancel or complete the returned future yourself, a grant that still comes is released. Cancelling a
+     * later stage has no such effect.
      */
     public CompletableFuture<HeldLock> acquireAsync(String key, Duration wait, Duration lease) {
         Acquisition acquisition = new Acquisition(connection, Key.of(key), wait, lease, Optional.empty());
@@ -156,9 +155,13 @@ public final class Locks implements AutoCloseable {
     /**
      * Refuses all waiting and later acquires with {@code REFUSED}, and ends the connection. Ignores interruption.
      *
-     * <p>The program may exit as soon as this method returns. So it first waits, for the grace period at most, until other threads have
-     * released their locks and the server has answered the acquires in flight, whose grants it releases. Then it waits for the releases
-     * in flight. If nothing is held or asked for, it returns at once.
+     * <p>The program may exit as soon as this method returns. So it first waits, for the grace period at most, until the locks of
+     * other threads have been released or their leases have ended. Within that period it also waits up to two seconds for the answers to
+     * the acquires in flight, whose grants it releases. Then it waits for the releases in flight. If nothing is held or asked for, it
+     * returns at once.
+     *
+     * <p>It does not wait for a lock that the calling thread itself blocked for, even if that thread has handed the lock to a worker. Wait
+     * for such a worker first, or take its lock with {@link #acquireAsync}, whose locks belong to no thread.
      *
      * <p>It never releases a lock that a caller holds, because the work under it may still go on. While the program lives, the holder
      * can release it later, over a new connection. An acquire that is still queued at the server keeps the old connection open in the

@@ -1,57 +1,40 @@
 package io.ticketing.lock;
 
+import io.ticketing.lock.ThreadHolds.Hold;
+import io.ticketing.lock.ThreadHolds.Holder;
 import io.ticketing.protocol.Key;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A key as a {@link Lock}. It belongs to the thread that locked it, and is reentrant for that thread among all locks of this key from the
  * same {@link Locks}. Entering again is counted here and does not lengthen the lease.
  *
- * <p>A thread whose lease has ended no longer holds the key, so its next call to lock asks for a new grant with a new token. The
- * {@link #unlock} that belongs to the ended grant still throws {@code LOST}, if it ever comes.
+ * <p>If a thread locks again after its lease has ended, that call throws {@link LockException} with {@code LOST}, because a new token
+ * would let the thread write what it read under the old one. The call after that asks for a new grant, so that a pooled thread that once
+ * missed an unlock recovers. The library cannot tell such a thread from a nested section that tries again. So <b>never retry after
+ * {@code LOST} inside an outer section</b>: leave that section, and read your data again under the new grant. The last {@link #unlock}
+ * of the ended grant throws {@code LOST} too.
+ *
+ * <p>If only a jump in the time of day has ended the lease, the server may still hold the grant. Every attempt to lock again then throws
+ * {@code LOST}, until the thread unlocks or the lease has also ended by the monotonic clock.
  *
  * <p>{@link #lock} and {@link #lockInterruptibly} have no time limit: they wait through an outage of the service, which is logged, until
  * the service is back. {@code tryLock} throws {@link LockException} if the service is unavailable when its time is over. All of them
  * throw it where waiting cannot help, such as for a wrong client token or closed {@link Locks}, and when the server is full.
  */
 public final class TicketingLock implements Lock {
-    private static final Logger LOG = LoggerFactory.getLogger(TicketingLock.class);
     private static final Duration FOREVER = Duration.ofNanos(Long.MAX_VALUE);
 
-    record Holder(Thread thread, Key key) {}
-
-    /**
-     * @param count the calls of unlock that are still to come
-     * @param outer an earlier hold of the thread whose lease ended before it was unlocked
-     * @param isLogged whether the log has said that this hold ended so
-     */
-    record Hold(HeldLock lock, long count, @Nullable Hold outer, boolean isLogged) {
-        Hold plus(long calls) {
-            return new Hold(lock, count + calls, outer, isLogged);
-        }
-
-        /** All ended holds become one, so that a thread that never unlocks does not pile them up. */
-        Hold asOuter() {
-            return new Hold(lock, count + (outer == null ? 0 : outer.count()), null, true);
-        }
-    }
-
     private final Locks locks;
-    /** An entry is touched by its own thread alone, and goes with the last unlock. */
-    private final Map<Holder, Hold> holds;
-
+    private final ThreadHolds holds;
     private final Key key;
     private final Duration lease;
 
-    TicketingLock(Locks locks, Map<Holder, Hold> holds, Key key, Duration lease) {
+    TicketingLock(Locks locks, ThreadHolds holds, Key key, Duration lease) {
         this.locks = locks;
         this.holds = holds;
         this.key = key;
@@ -93,9 +76,9 @@ public final class TicketingLock implements Lock {
     public void unlock() {
         Hold hold = ownHold();
         if (hold.count() > 1) {
-            holds.put(holder(), hold.plus(-1));
+            holds.set(holder(), hold.plus(-1));
         } else {
-            holds.compute(holder(), (holder, ended) -> hold.outer());
+            holds.set(holder(), hold.outer());
             hold.lock().close();
         }
     }
@@ -117,31 +100,31 @@ public final class TicketingLock implements Lock {
     }
 
     private boolean enter(Optional<HeldLock> grant) {
-        grant.ifPresent(lock -> holds.put(holder(), new Hold(lock, 1, endedHold(), false)));
+        Hold ended = holds.get(holder());
+        Hold outer = ended == null ? null : ended.asOuter();
+        grant.ifPresent(lock -> holds.set(holder(), new Hold(lock, 1, outer, false)));
         return grant.isPresent();
     }
 
-    private @Nullable Hold endedHold() {
-        Hold ended = holds.get(holder());
-        if (ended == null) {
-            return null;
-        }
-        if (!ended.isLogged()) {
-            LOG.warn(
-                    "The lease of {} ended before this thread unlocked it, and the thread has now locked the key anew. Look for a"
-                            + " missing unlock(), or ask for a longer lease.",
-                    ended.lock());
-        }
-        return ended.asOuter();
-    }
-
+    /** Returns false if the thread has to ask the server. */
     private boolean reenter() {
         Hold hold = holds.get(holder());
-        if (hold == null || !hold.lock().isHeld()) {
+        if (hold == null) {
             return false;
         }
-        holds.put(holder(), hold.plus(1));
-        return true;
+        if (hold.lock().isHeld()) {
+            holds.set(holder(), hold.plus(1));
+            return true;
+        }
+        if (hold.isLossReported() && !hold.lock().mayBeHeld()) {
+            return false;
+        }
+        holds.set(holder(), hold.withLossReported());
+        throw new LockException(
+                LockException.Reason.LOST,
+                "The lock " + hold.lock()
+                        + " was lost: its lease ended before this thread unlocked it. Leave the section"
+                        + " that locked it and check the work done there, or look for a missing unlock().");
     }
 
     private Hold ownHold() {

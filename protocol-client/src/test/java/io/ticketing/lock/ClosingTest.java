@@ -119,4 +119,41 @@ class ClosingTest {
         assertThat(beginToClose()).isDone();
         assertThat(client.isClosed).isTrue();
     }
+
+    @Test
+    void closingWaitsForAnAcquireThatAReconnectSendsMeanwhile() {
+        HeldLock job = lockOfAnotherThread();
+        client.meanwhile = () -> {};
+        client.isConnected = false;
+        var _ = locks.acquireAsync("unsent", LONG, LONG);
+        client.releasesAnswered = new CompletableFuture<>();
+        Future<?> closing = beginToClose();
+        var _ = job.closeAsync();
+        client.isConnected = true;
+        client.releasesAnswered.complete(true);
+        assertThat(closing).isNotDone();
+        client.grant();
+        assertThat(closing).isDone();
+        assertThat(client.releasedTokens).containsExactly(1L, 2L);
+    }
+
+    @Test
+    void aQueuedRequestTakesTwoSecondsOfALongGracePeriod() {
+        var _ = locks.acquireAsync("k", LONG, LONG);
+        Future<?> closing = connection.drain(LONG.toNanos());
+        time.pass(ofMillis(1_999));
+        assertThat(closing).isNotDone();
+        time.pass(ofMillis(1));
+        assertThat(closing).isDone();
+    }
+
+    @Test
+    void theWaitForAHolderEndsWithItsLease() {
+        lockOfAnotherThread();
+        Future<?> closing = connection.drain(ofMinutes(60).toNanos());
+        time.pass(LONG.minusMillis(1));
+        assertThat(closing).isNotDone();
+        time.pass(ofMillis(1));
+        assertThat(closing).isDone();
+    }
 }

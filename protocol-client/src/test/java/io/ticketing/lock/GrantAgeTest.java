@@ -132,4 +132,37 @@ class GrantAgeTest {
         time.pass(ofSeconds(10));
         assertThat(lock.remainingLease()).hasSeconds(20);
     }
+
+    @Test
+    void aShortStallEachSecondDoesNotAddUpToOneLongPause() {
+        var waiting = locks.acquireAsync("k", WAIT, LEASE);
+        for (int i = 0; i < 100; i++) {
+            time.pass(ofMillis(600));
+            time.pause(ofMillis(400));
+        }
+        grant();
+        assertThat(waiting.resultNow().remainingLease()).isBetween(ofSeconds(27), ofMillis(29_350));
+    }
+
+    @Test
+    void aLongPauseIsNotForgottenBecauseShortOnesFollow() {
+        var waiting = locks.acquireAsync("k", WAIT, LEASE);
+        time.pause(ofSeconds(40));
+        for (int i = 0; i < 20; i++) {
+            time.pass(ofMillis(600));
+            time.pause(ofMillis(400));
+        }
+        grant();
+        assertThat(waiting).isNotDone();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {300, 500, 501})
+    void aLeaseOfOneSecondOutlastsAPauseOfUpToHalfOfIt(int pauseMillis) {
+        var waiting = locks.acquireAsync("k", WAIT, ofSeconds(1));
+        time.pass(ofSeconds(5));
+        time.pause(ofMillis(pauseMillis));
+        grant();
+        assertThat(waiting.isDone()).isEqualTo(pauseMillis <= 500);
+    }
 }

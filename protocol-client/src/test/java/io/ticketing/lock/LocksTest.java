@@ -284,17 +284,83 @@ class LocksTest {
     }
 
     @Test
-    void aThreadThatNeverUnlocksGetsANewGrantAfterEachLease() {
+    void aThreadThatNeverUnlocksHearsOnceOfEachLossAndThenGetsANewGrant() {
         client.meanwhile = client::grant;
         TicketingLock lock = locks.asLock("k", LEASE);
         for (int token = 1; token <= 3; token++) {
             assertThat(lock.tryLock()).isTrue();
             assertThat(lock.held().fencingToken()).isEqualTo(token);
             time.pass(LEASE);
+            assertThatThrownBy(lock::tryLock).hasFieldOrPropertyWithValue("reason", LockException.Reason.LOST);
         }
+        for (int i = 0; i < 2; i++) {
+            assertThat(lock.tryLock()).isTrue();
+            lock.unlock();
+        }
+        assertThat(client.releasedTokens).containsExactly(4L, 5L);
+    }
+
+    @Test
+    void aNestedSectionGetsNoNewTokenForWhatWasReadUnderAnEndedLease() {
+        client.meanwhile = client::grant;
+        TicketingLock lock = locks.asLock("k", LEASE);
         assertThat(lock.tryLock()).isTrue();
-        lock.unlock();
-        assertThat(client.releasedTokens).containsExactly(4L);
+        time.pass(LEASE);
+        assertLost(lock::lock);
+        assertThat(client.acquires).hasSize(1);
+        assertThat(lock.held().fencingToken()).isEqualTo(1);
+        assertLost(lock::unlock);
+    }
+
+    @Test
+    void afterAClockStepAThreadDoesNotQueueBehindItsOwnGrant() {
+        client.meanwhile = client::grant;
+        TicketingLock lock = locks.asLock("k", LEASE);
+        assertThat(lock.tryLock()).isTrue();
+        time.moveTimeOfDay(ofMinutes(60));
+        assertLost(lock::lock);
+        assertLost(lock::lock);
+        assertThat(client.acquires).hasSize(1);
+        time.pass(LEASE);
+        assertThat(lock.tryLock()).isTrue();
+    }
+
+    @Test
+    void afterAClockStepOnlyAConfirmedReleaseShowsThatTheLockWasKept() {
+        Map.of(
+                        new ReleaseOutcome.Released(), false,
+                        new ReleaseOutcome.NotCurrent(), true,
+                        new ReleaseOutcome.Unknown("No reply."), true)
+                .forEach((outcome, isLost) -> {
+                    HeldLock lock = watchedLock();
+                    time.moveTimeOfDay(ofMinutes(60));
+                    time.pass(ofSeconds(2));
+                    client.releaseOutcome = outcome;
+                    var closing = lock.closeAsync();
+                    time.pass(Duration.ZERO);
+                    assertThat(closing).isDone();
+                    assertThat(closing.isCompletedExceptionally())
+                            .as("%s", outcome)
+                            .isEqualTo(isLost);
+                });
+    }
+
+    @Test
+    void theHoldsOfEndedThreadsAreForgottenAndThoseOfLiveOnesKept() throws InterruptedException {
+        client.meanwhile = client::grant;
+        ThreadHolds holds = new ThreadHolds();
+        Key key = Key.of("k");
+        TicketingLock lock = new TicketingLock(locks, holds, key, LEASE);
+        assertThat(lock.tryLock()).isTrue();
+        List<Thread> ended = new ArrayList<>();
+        for (int i = 0; i < 300; i++) {
+            ended.add(Thread.startVirtualThread(lock::lock));
+            ended.getLast().join();
+        }
+        assertThat(ended)
+                .filteredOn(thread -> holds.get(new ThreadHolds.Holder(thread, key)) != null)
+                .hasSizeBetween(1, 64);
+        assertThat(lock.held().fencingToken()).isEqualTo(1);
     }
 
     @Test
@@ -304,6 +370,7 @@ class LocksTest {
         assertThat(lock.tryLock()).isTrue();
         time.pass(LEASE);
         client.meanwhile = () -> client.lastAcquire.complete(new AcquireOutcome.TimedOut());
+        assertLost(lock::tryLock);
         assertThat(lock.tryLock()).isFalse();
         assertLost(lock::unlock);
     }
@@ -314,6 +381,7 @@ class LocksTest {
         TicketingLock lock = locks.asLock("k", LEASE);
         assertThat(lock.tryLock()).isTrue();
         time.pass(LEASE);
+        assertLost(lock::tryLock);
         assertThat(lock.tryLock()).isTrue();
         lock.unlock();
         assertThat(client.releasedTokens).containsExactly(2L);

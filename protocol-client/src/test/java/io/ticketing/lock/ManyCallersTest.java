@@ -105,4 +105,20 @@ class ManyCallersTest {
         grantAllInOrder();
         assertThat(client.acquires.getLast().waitSeconds()).isEqualTo(200);
     }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 10})
+    void callersWhoDoNotWaitStayQueuedOnlyWhileTheServiceIsAvailable(int secondsBeforeOutage) {
+        var callers = IntStream.range(0, 50)
+                .mapToObj(i -> locks.acquireAsync("k" + i, Duration.ZERO, LONG))
+                .toList();
+        time.pass(ofSeconds(secondsBeforeOutage));
+        assertThat(callers).noneMatch(Future::isDone);
+        client.isConnected = false;
+        time.pass(ofSeconds(2));
+        assertThat(callers.subList(LIMIT, 50)).allSatisfy(caller -> assertThat(caller.exceptionNow())
+                .hasFieldOrPropertyWithValue("reason", LockException.Reason.REFUSED));
+        grantAllInOrder();
+        assertThat(client.acquires).hasSize(LIMIT);
+    }
 }

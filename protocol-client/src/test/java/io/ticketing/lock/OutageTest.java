@@ -18,6 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 class OutageTest {
@@ -130,5 +131,41 @@ class OutageTest {
             client.lastTap.sent(new byte[0]);
         }
         assertThat(logged()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aShortFailoverThatSpansASampleIsNoOutage(boolean isConnectedAtSample) {
+        var _ = locks.acquireAsync("k", ofMinutes(4), LEASE);
+        time.pass(ofMillis(900));
+        client.lastTap.sent(new byte[0]);
+        client.isConnected = isConnectedAtSample;
+        time.pass(ofMillis(200));
+        client.isConnected = true;
+        client.lastTap.sent(new byte[0]);
+        time.pass(ofSeconds(10));
+        assertThat(logged()).isEmpty();
+    }
+
+    @Test
+    void theThreadOfTheConnectionWritesNoWarningItself() {
+        var _ = locks.acquireAsync("k", ofMinutes(4), LEASE);
+        time.pause(ofMinutes(1));
+        client.grant();
+        assertThat(logged()).isEmpty();
+        time.pass(Duration.ZERO);
+        assertThat(logged()).singleElement().asString().contains("released unused");
+    }
+
+    @Test
+    void theThreadOfTheTimersWritesNoWarningItself() {
+        OutageLog outages = new OutageLog(time, new BackgroundLog(time));
+        client.isConnected = false;
+        for (int i = 0; i < 2; i++) {
+            assertThat(outages.sample(client.connection(), 1)).isTrue();
+        }
+        assertThat(logged()).isEmpty();
+        time.pass(Duration.ZERO);
+        assertThat(logged()).hasSize(1);
     }
 }
