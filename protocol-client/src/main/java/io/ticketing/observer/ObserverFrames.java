@@ -2,6 +2,9 @@ package io.ticketing.observer;
 
 import com.google.protobuf.MessageLite;
 import io.netty.channel.ChannelPipeline;
+import io.netty.handler.codec.protobuf.ProtobufDecoder;
+import io.netty.handler.codec.protobuf.ProtobufEncoder;
+import io.netty.handler.codec.protobuf.ProtobufVarint32LengthFieldPrepender;
 
 /** The framing of the observer protocol, the same at both ends. Source: {@code docs/observer.md}, frames. */
 public final class ObserverFrames {
@@ -14,6 +17,10 @@ public final class ObserverFrames {
 
     /** Adds framing and messages: what comes in is of the prototype's type, what goes out is any message. */
     public static void addTo(ChannelPipeline pipeline, MessageLite incoming, int maxIncomingBytes) {
-        pipeline.addLast(new VarintFrameDecoder(maxIncomingBytes), new MessageCodec(incoming));
+        pipeline.addLast(
+                new VarintFrameDecoder(maxIncomingBytes),
+                new ProtobufDecoder(incoming),
+                new ProtobufVarint32LengthFieldPrepender(),
+                new ProtobufEncoder());
     }
 }
