@@ -34,6 +34,7 @@ final class Reconnector implements SessionEvents {
     private Backoff backoff = Backoff.NONE;
     private HostPort target;
     private int attempt;
+    private int earlierFailedRounds;
     private int redirectsInARow;
     private long readyNanos;
     private long reads;
@@ -95,11 +96,15 @@ final class Reconnector implements SessionEvents {
     private void dial() {
         Duration timeout = ConnectTimeout.of(attempt, targets.size(), options.handshakeTimeout());
         long startNanos = runtime.now();
-        int failedRounds = (attempt - 1) / targets.size();
         Future<?> dialled =
-                runtime.dialer().dial(runtime.loop(), target, failedRounds, timeout, new Initializer(timeout));
+                runtime.dialer().dial(runtime.loop(), target, failedRounds(), timeout, new Initializer(timeout));
         dialling = dialled;
         var unused = dialled.addListener(result -> dialled(result, startNanos));
+    }
+
+    /** It does not start again after a good session, so that the address that worked is the first to be tried. */
+    private int failedRounds() {
+        return earlierFailedRounds + (attempt - 1) / targets.size();
     }
 
     /**
@@ -194,6 +199,7 @@ final class Reconnector implements SessionEvents {
     /** A session of a second or more ends a row of failures. */
     private void noteLength() {
         if (session != null && Backoff.isLong(sessionLength())) {
+            earlierFailedRounds = failedRounds();
             attempt = 0;
             redirectsInARow = 0;
             rejections.forget();

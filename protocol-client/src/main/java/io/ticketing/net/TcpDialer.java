@@ -33,8 +33,8 @@ public final class TcpDialer {
     /**
      * Starts to connect, and keeps the first connection that one of the host's addresses accepts.
      *
-     * @param failures how many attempts in a row have failed at this host, 0 or more. Each failure makes the next address the first
-     *     to be tried, so that an address that accepts connections but does not serve cannot hide the others
+     * @param failures how many attempts have failed at this host, 0 or more. Each failure makes the next address the first
+     *     to be tried, so that an address that accepts connections but stays silent cannot hide the others
      * @param timeout how long each address may take to accept
      * @param conversation is added to the pipeline of the one connection that is kept, before that reads its first byte
      * @return a future that fails with an {@link java.net.UnknownHostException} or with the error of one of the addresses. Cancel it to

@@ -30,6 +30,21 @@ class ReconnectTest {
     private final HostPort b = stage.address("b");
 
     @Test
+    void afterALostConnectionTheAddressThatWorkedIsTriedFirst() {
+        try (Stage own = new Stage()) {
+            HostPort host = own.address("two-addresses");
+            own.open(ClientOptions.to(host));
+            ScriptedServer second = own.serve(host);
+            own.pass(Duration.ofSeconds(2));
+
+            second.peer().close();
+            own.pass(Duration.ofSeconds(1));
+
+            assertThat(own.failuresAtDialling).containsExactly(0, 1, 1);
+        }
+    }
+
+    @Test
     void thePausesBetweenFailedAttemptsDoubleFrom100MillisTo3200() {
         stage.open(ClientOptions.to(a));
         stage.pass(Duration.ofSeconds(13));

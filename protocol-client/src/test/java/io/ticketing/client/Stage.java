@@ -28,6 +28,9 @@ final class Stage implements AutoCloseable {
     /** The pauses before new attempts, in order. */
     final List<Long> pausesMillis = new ArrayList<>();
 
+    /** For each attempt, the number that chooses which address of the host is tried first. */
+    final List<Integer> failuresAtDialling = new ArrayList<>();
+
     final List<ConnectionState> states = new ArrayList<>();
     final ManualIoEventLoop loop =
             new ManualIoEventLoop(null, Thread.currentThread(), LocalIoHandler.newFactory(), ticker);
@@ -47,11 +50,14 @@ final class Stage implements AutoCloseable {
     NettyTicketingClient open(ClientOptions options) {
         ClientRuntime runtime = new ClientRuntime(
                 loop,
-                (loop, address, _, _, conversation) -> new Bootstrap()
+                (loop, address, failures, _, conversation) -> {
+                    failuresAtDialling.add(failures);
+                    return new Bootstrap()
                         .group(loop)
                         .channel(LocalChannel.class)
                         .handler(conversation)
-                        .connect(new LocalAddress(address.toString())),
+                        .connect(new LocalAddress(address.toString()));
+                },
                 ticker::nanoTime);
         NettyTicketingClient client = NettyTicketingClient.open(
                 options.withOnConnection(options.onConnection().andThen(this::note)), runtime, this::settle);

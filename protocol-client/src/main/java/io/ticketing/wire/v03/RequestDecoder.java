@@ -49,7 +49,8 @@ public final class RequestDecoder extends ByteToMessageDecoder {
 
     @Override
     public void channelReadComplete(ChannelHandlerContext context) throws Exception {
-        if (readKeepAlive && !readMore) {
+        // A client that never reads must not fill the heap with answers.
+        if (readKeepAlive && !readMore && context.channel().isWritable()) {
             var unused = context.writeAndFlush(context.alloc().buffer(1).writeByte(LF));
         }
         readKeepAlive = false;
