@@ -20,6 +20,9 @@ final class LockMetrics implements LockWatcher {
     private static final List<MatrixRow> REFUSING =
             List.of(MatrixRow.A3, MatrixRow.A4, MatrixRow.A5, MatrixRow.R3, MatrixRow.R4);
 
+    /** Clients release this token to keep a connection alive, which is no lost lock. Source: {@code docs/wire.md}, idle connections. */
+    private static final long PROBE_TOKEN = -1L;
+
     private final FiguresSource figures;
     private final EnumCounts<GrantCause> grants = new EnumCounts<>(GrantCause.class);
     private final EnumCounts<MatrixRow> refusals = new EnumCounts<>(MatrixRow.class);
@@ -61,6 +64,7 @@ final class LockMetrics implements LockWatcher {
                 busy.add(refused.limit(), 1);
                 refused(refused, nowNanos);
             }
+            case Effect.NotCurrent probe when probe.fencingToken() == PROBE_TOKEN -> {}
             case Effect.NotCurrent refused -> refused(refused, nowNanos);
             case Effect.OtherKeySet refused -> refused(refused, nowNanos);
             case Effect.Expired _ -> expiries++;

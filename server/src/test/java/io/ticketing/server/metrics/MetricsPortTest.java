@@ -97,6 +97,8 @@ class MetricsPortTest {
             client.release(new ReleaseRequest(KeySet.of(Key.of("secret-key")), 1))
                     .join();
             waiting.join();
+            client.release(new ReleaseRequest(KeySet.of(Key.of("ticketing:keep-alive")), -1L))
+                    .join();
             client.release(new ReleaseRequest(KeySet.of(Key.of("secret-key")), 9))
                     .join();
             client.release(new ReleaseRequest(KeySet.of(Key.of("secret-key")), 2))
@@ -111,6 +113,7 @@ class MetricsPortTest {
                         "ticketing_hand_overs_total 1.0",
                         "ticketing_refusals_total{row=\"A3\"} 1.0",
                         "ticketing_refusals_total{row=\"R3\"} 1.0",
+                        "ticketing_refusals_total{row=\"R4\"} 0.0",
                         "ticketing_rows_total{row=\"A4\"} 1.0",
                         "ticketing_wait_seconds_count 1",
                         "ticketing_hold_seconds_count 2",
