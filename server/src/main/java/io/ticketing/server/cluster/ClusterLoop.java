@@ -1,5 +1,7 @@
 package io.ticketing.server.cluster;
 
+import java.util.function.Consumer;
+
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.config.LockLimits;
@@ -196,6 +198,7 @@ public final class ClusterLoop extends LockService {
         deadline.cancel();
         batchTimer.cancel();
         watchers.onStateReplaced(replica, nowNanos());
+        ended.inDoubt().forEach(batch -> forEachReply(batch, reply -> replies.mayHaveServed(reply.requester())));
         ended.table().forEachWaiting(this::decline);
         ended.notProposed().forEach(this::didNotHappen);
         inDoubt.add(ended.takeoverIndex(), ended.nextSequence(), ended.inDoubt());
@@ -316,9 +319,13 @@ public final class ClusterLoop extends LockService {
     }
 
     private void tellAll(Batch batch, NotServed why) {
+        forEachReply(batch, reply -> replies.notServed(reply.requester(), isAcquire(reply), why));
+    }
+
+    private static void forEachReply(Batch batch, Consumer<Effect.Reply> action) {
         for (Batch.Happened happened : batch.effects()) {
             if (happened.effect() instanceof Effect.Reply reply) {
-                replies.notServed(reply.requester(), isAcquire(reply), why);
+                action.accept(reply);
             }
         }
     }

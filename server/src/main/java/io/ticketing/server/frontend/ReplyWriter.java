@@ -1,5 +1,7 @@
 package io.ticketing.server.frontend;
 
+import io.ticketing.protocol.WireVersion;
+
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -30,6 +32,8 @@ final class ReplyWriter implements ReplySink {
     private @Nullable ConnectionInfo connection;
     private @Nullable ReplyBatch batch;
     private int waiting;
+    private boolean hasReplied;
+    private boolean mayHaveServed;
 
     ReplyWriter(LockService loop, Channel channel, ServerWire wire) {
         this.loop = loop;
@@ -54,6 +58,7 @@ final class ReplyWriter implements ReplySink {
 
     @Override
     public void reply(Effect.Reply effect) {
+        hasReplied = true;
         ReplyBatch current = batch();
         wire.encode(effect, current.bytes());
         switch (effect) {
@@ -71,11 +76,18 @@ final class ReplyWriter implements ReplySink {
         if (isAcquire) {
             waiting--;
         }
-        if (!wire.encode(requester, why, batch().bytes())) {
+        // On wire 0.3 a refusal names no request, and a client that has had no reply takes it for all that it has sent.
+        boolean wouldMislead = wire.version() == WireVersion.V0_3 && mayHaveServed && !hasReplied;
+        if (!wire.encode(requester, wouldMislead ? new NotServed.Indeterminate() : why, batch().bytes())) {
             loop.execute(() -> {
                 var _ = channel.close();
             });
         }
+    }
+
+    @Override
+    public void mayHaveServed() {
+        mayHaveServed = true;
     }
 
     @Override

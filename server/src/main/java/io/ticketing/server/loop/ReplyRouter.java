@@ -26,6 +26,11 @@ public final class ReplyRouter {
         write(requester.connection(), sink -> sink.notServed(requester, isAcquire, why));
     }
 
+    /** Notes that the outcome of this request is in doubt. */
+    public void mayHaveServed(Requester requester) {
+        write(requester.connection(), ReplySink::mayHaveServed);
+    }
+
     /** Tells one connection which node leads. */
     public void leaderIs(int slot, ConnectionInfo connection) {
         write(connection.number(), sink -> sink.leaderIs(slot));

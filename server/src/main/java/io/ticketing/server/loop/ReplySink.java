@@ -15,6 +15,9 @@ public interface ReplySink {
      */
     void notServed(Requester requester, boolean isAcquire, NotServed why);
 
+    /** A request of this connection may have been carried out, and its answer will come later or never. */
+    default void mayHaveServed() {}
+
     /** Another node leads now. Written, not yet sent. */
     void leaderIs(int slot);
 

@@ -1,5 +1,27 @@
 package io.ticketing.server.cluster;
 
+import org.slf4j.LoggerFactory;
+
+import java.security.SecureRandom;
+
+import io.ticketing.server.net.RateLimitedLog;
+
+import io.ticketing.server.loop.FrontEndFigures;
+
+import io.ticketing.server.frontend.ServerWire;
+
+import io.ticketing.server.frontend.FrontEndContext;
+
+import io.ticketing.server.frontend.ClientConnection;
+
+import io.ticketing.protocol.ClientToken;
+
+import io.netty.util.concurrent.ImmediateEventExecutor;
+
+import io.netty.channel.group.DefaultChannelGroup;
+
+import io.netty.channel.Channel;
+
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
@@ -133,6 +155,19 @@ final class Bench implements ReplySink {
     }
 
     // ---- the client
+
+    /** Makes the channel a further client, whose bytes go through the real front end. */
+    void serve(Channel channel, ServerWire wire) {
+        FrontEndContext context = new FrontEndContext(
+                loop,
+                LockLimits.DEFAULT,
+                ClientToken.NONE,
+                new SecureRandom(),
+                new FrontEndFigures(),
+                new DefaultChannelGroup(ImmediateEventExecutor.INSTANCE),
+                new RateLimitedLog(LoggerFactory.getLogger(Bench.class), thread));
+        channel.pipeline().addLast(ClientConnection.open(context, wire, channel));
+    }
 
     void acquire(String key, long waitSeconds, long leaseSeconds) {
         loop.apply(acquire(client, key, waitSeconds, leaseSeconds));

@@ -52,15 +52,7 @@ class ReclaimAtThePortsTest {
     }
 
     private void connect(ServerWire wire) {
-        FrontEndContext context = new FrontEndContext(
-                node.loop,
-                LockLimits.DEFAULT,
-                ClientToken.NONE,
-                new SecureRandom(),
-                new FrontEndFigures(),
-                new DefaultChannelGroup(ImmediateEventExecutor.INSTANCE),
-                new RateLimitedLog(LoggerFactory.getLogger(ReclaimAtThePortsTest.class), node.thread));
-        channel.pipeline().addLast(ClientConnection.open(context, wire, channel));
+        node.serve(channel, wire);
         node.lead();
     }
 

@@ -147,11 +147,11 @@ class ReplayCommandTest {
     void aTimeInTheRepeatedHourIsOfTheRoundThatWasRecorded(int fromMinute, int toMinute, String key, String warning)
             throws IOException {
         Instant midnight = Instant.parse("2026-10-25T00:00:00Z");
-        long[] now = {fromMinute * 60 * SECOND};
+        long[] now = {fromMinute * 60L * SECOND};
         try (Recorder recorder = Recorder.create(
                 folder.resolve("night.rec"), 1_000_000, () -> now[0], () -> midnight.plusNanos(now[0]))) {
             for (int minute = fromMinute; minute <= toMinute; minute++) {
-                now[0] = minute * 60 * SECOND;
+                now[0] = minute * 60L * SECOND;
                 ObservedKey held = Observed.held("minute-" + minute, minute, now[0] + 60 * SECOND);
                 recorder.accept(HostPort.DEFAULT, new ObserverSignal.Snapshot(List.of(held), 1, now[0]));
             }
