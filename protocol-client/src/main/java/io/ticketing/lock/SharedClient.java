@@ -69,6 +69,7 @@ final class SharedClient {
         return open;
     }
 
+    @SuppressWarnings("UndefinedEquals") // Both sets compare by identity.
     private void end(CompletableFuture<@Nullable Void> ended) {
         synchronized (this) {
             acquires.remove(ended);

@@ -53,10 +53,10 @@ final class Stage implements AutoCloseable {
                 (loop, address, failures, _, conversation) -> {
                     failuresAtDialling.add(failures);
                     return new Bootstrap()
-                        .group(loop)
-                        .channel(LocalChannel.class)
-                        .handler(conversation)
-                        .connect(new LocalAddress(address.toString()));
+                            .group(loop)
+                            .channel(LocalChannel.class)
+                            .handler(conversation)
+                            .connect(new LocalAddress(address.toString()));
                 },
                 ticker::nanoTime);
         NettyTicketingClient client = NettyTicketingClient.open(

@@ -128,7 +128,7 @@ class GrantAgeTest {
     void settingTheClockBackDoesNotLengthenALease() {
         client.meanwhile = client::grant;
         HeldLock lock = locks.tryAcquire("k", LEASE).orElseThrow();
-        time.moveTimeOfDay(ofMinutes(-60));
+        time.moveTimeOfDay(Duration.ofHours(-1));
         time.pass(ofSeconds(10));
         assertThat(lock.remainingLease()).hasSeconds(20);
     }

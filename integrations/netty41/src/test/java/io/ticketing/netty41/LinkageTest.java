@@ -29,14 +29,15 @@ class LinkageTest {
     private final Map<String, Optional<ClassModel>> classes = new HashMap<>();
 
     @Test
-    void theLibraryAsksOnlyForAnArtifactThatNetty41Has() throws IOException {
-        String pom = Files.readString(Path.of("../../protocol-client/pom.xml"));
+    void theLibraryAsksOnlyForArtifactsThatNetty41Has() throws IOException {
+        String pom = Files.readString(Path.of("../../protocol-client/pom.xml"))
+                .replaceAll("(?s)<exclusions>.*?</exclusions>", "");
 
         assertThat(Pattern.compile("<artifactId>(netty-.*)</artifactId>")
                         .matcher(pom)
                         .results()
                         .map(match -> match.group(1)))
-                .containsExactly("netty-handler");
+                .containsExactly("netty-handler", "netty-codec");
     }
 
     @Test

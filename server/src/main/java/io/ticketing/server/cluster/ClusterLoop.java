@@ -1,7 +1,5 @@
 package io.ticketing.server.cluster;
 
-import java.util.function.Consumer;
-
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.config.LockLimits;
@@ -16,6 +14,7 @@ import io.ticketing.server.loop.NotServed;
 import io.ticketing.server.loop.ReplySink;
 import io.ticketing.server.replica.LogEntry;
 import io.ticketing.server.replica.Replica;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 

@@ -1,46 +1,35 @@
 package io.ticketing.server.cluster;
 
-import org.slf4j.LoggerFactory;
-
-import java.security.SecureRandom;
-
-import io.ticketing.server.net.RateLimitedLog;
-
-import io.ticketing.server.loop.FrontEndFigures;
-
-import io.ticketing.server.frontend.ServerWire;
-
-import io.ticketing.server.frontend.FrontEndContext;
-
-import io.ticketing.server.frontend.ClientConnection;
-
-import io.ticketing.protocol.ClientToken;
-
-import io.netty.util.concurrent.ImmediateEventExecutor;
-
-import io.netty.channel.group.DefaultChannelGroup;
-
 import io.netty.channel.Channel;
-
+import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.util.concurrent.ImmediateEventExecutor;
+import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.config.LockLimits;
+import io.ticketing.server.frontend.ClientConnection;
+import io.ticketing.server.frontend.FrontEndContext;
+import io.ticketing.server.frontend.ServerWire;
 import io.ticketing.server.lock.Command;
 import io.ticketing.server.lock.Effect;
 import io.ticketing.server.lock.Requester;
 import io.ticketing.server.loop.ConnectionInfo;
+import io.ticketing.server.loop.FrontEndFigures;
 import io.ticketing.server.loop.ManualLoopThread;
 import io.ticketing.server.loop.NotServed;
 import io.ticketing.server.loop.ReplySink;
+import io.ticketing.server.net.RateLimitedLog;
 import io.ticketing.server.replica.Decision;
 import io.ticketing.server.replica.LogEntry;
 import io.ticketing.server.replica.Replica;
+import java.security.SecureRandom;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.slf4j.LoggerFactory;
 
 /** The loop of node 1 in virtual time, with a log that does what the test says, and what a client of it is told. */
 final class Bench implements ReplySink {

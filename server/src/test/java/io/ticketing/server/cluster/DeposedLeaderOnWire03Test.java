@@ -2,13 +2,13 @@ package io.ticketing.server.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.buffer.ByteBuf;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.ticketing.protocol.Key;
 import io.ticketing.server.config.Listener;
 import io.ticketing.server.wire03.ServerWire03;
 import io.ticketing.wire.v03.request.Acquire;
 import io.ticketing.wire.v03.request.Release;
-import io.netty.buffer.ByteBuf;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;

@@ -8,21 +8,13 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.embedded.EmbeddedChannel;
-import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.util.ReferenceCountUtil;
-import io.netty.util.concurrent.ImmediateEventExecutor;
-import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.Key;
 import io.ticketing.server.config.Listener.Options;
 import io.ticketing.server.config.Listener.Retry;
 import io.ticketing.server.config.Listener.WaitZero;
-import io.ticketing.server.config.LockLimits;
-import io.ticketing.server.frontend.ClientConnection;
-import io.ticketing.server.frontend.FrontEndContext;
 import io.ticketing.server.frontend.ServerWire;
 import io.ticketing.server.lock.InitialHolder;
-import io.ticketing.server.loop.FrontEndFigures;
-import io.ticketing.server.net.RateLimitedLog;
 import io.ticketing.server.replica.Decision;
 import io.ticketing.server.replica.LogEntry;
 import io.ticketing.server.wire03.ServerWire03;
@@ -32,11 +24,9 @@ import io.ticketing.wire.v03.ReplyEncoder;
 import io.ticketing.wire.v03.reply.Granted;
 import io.ticketing.wire.v03.request.Acquire;
 import java.io.IOException;
-import java.security.SecureRandom;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 /** The way from a listener's option to the lock table, and back. The node has inherited "a" with token 1 and owner 7. */
 class ReclaimAtThePortsTest {
