@@ -38,7 +38,7 @@ final class RequestReducer {
         return each(requests, entry -> entry.isRunning() ? entry.withStatus(new RequestStatus.Left()) : entry);
     }
 
-    /** The server was started anew: it has forgotten every lock. */
+    /** A server without a data directory was started anew, and has forgotten every lock. */
     static List<RequestEntry> serverRestarted(List<RequestEntry> requests) {
         return each(requests, entry -> entry.withStatus(entry.status().afterRestart(entry.isAcquire())));
     }
