@@ -8,6 +8,7 @@ import io.ticketing.client.ClientOptions;
 import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.history.History;
 import io.ticketing.lock.HeldLock;
+import io.ticketing.lock.LockException;
 import io.ticketing.lock.Locks;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.testing.TestPorts;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -96,8 +98,11 @@ final class SingleServerChaosTest {
             TimeUnit.MILLISECONDS.sleep(random.nextBoolean() ? 0 : random.nextInt(100));
             inflict(fault, millis);
             awaitGrants();
-            assertThat(witness.tryAcquire("witness", Duration.ofSeconds(1), Duration.ofHours(1)))
-                    .isEmpty();
+            // After a long outage the witness connects again later than the workers.
+            Optional<HeldLock> second = await().atMost(PATIENCE)
+                    .ignoreException(LockException.class)
+                    .until(() -> witness.tryAcquire("witness", Duration.ZERO, Duration.ofHours(1)), _ -> true);
+            assertThat(second).isEmpty();
         }
     }
 
