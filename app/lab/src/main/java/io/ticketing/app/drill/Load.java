@@ -68,18 +68,19 @@ final class Load implements AutoCloseable {
 
     void start() {
         for (int i = 0; i < plan.workers(); i++) {
-            work(i, (worker, turn) -> "drill-" + keyTag + (worker + turn) % plan.keys());
+            work(i, plan.retries(), (worker, turn) -> "drill-" + keyTag + (worker + turn) % plan.keys());
         }
         for (int i = 0; i < FRESH_KEY_WORKERS; i++) {
-            work(plan.workers() + i, (worker, turn) -> FRESH_KEYS + keyTag + worker + "-" + turn);
+            // A retry would wait behind its own lost grant, and that wait would pass for an outage of the cluster.
+            work(plan.workers() + i, false, (worker, turn) -> FRESH_KEYS + keyTag + worker + "-" + turn);
         }
     }
 
-    private void work(int worker, KeyChoice choice) {
+    private void work(int worker, boolean retries, KeyChoice choice) {
         workers.add(Thread.ofVirtual().name("drill-worker-" + worker).start(() -> {
             for (int turn = 0; !ending; turn++) {
                 KeySet keys = KeySet.of(Key.of(choice.key(worker, turn)));
-                acquire(worker, keys).ifPresent(token -> giveBack(worker, keys, token));
+                acquire(worker, keys, retries).ifPresent(token -> giveBack(worker, keys, token));
             }
         }));
     }
@@ -90,11 +91,11 @@ final class Load implements AutoCloseable {
         String key(int worker, int turn);
     }
 
-    private Optional<Long> acquire(int worker, KeySet keys) {
+    private Optional<Long> acquire(int worker, KeySet keys, boolean retries) {
         AcquireRequest request = new AcquireRequest(keys, plan.waitSeconds(), plan.leaseSeconds(), owners.next());
         long giveUpNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(plan.waitSeconds());
         Outcome outcome = attempt(worker, request);
-        while (plan.retries() && !isServed(outcome) && !ending && System.nanoTime() - giveUpNanos < 0) {
+        while (retries && !isServed(outcome) && !ending && System.nanoTime() - giveUpNanos < 0) {
             outcome = attempt(worker, request);
         }
         if (outcome instanceof Outcome.Granted(long token)) {

@@ -22,15 +22,20 @@ import org.junit.jupiter.api.Test;
 class LoadTest {
     private static final DrillPlan ONE_WORKER = DrillPlan.of(Fault.SIGKILL, 1, 8, 1);
 
-    /** Loses the reply to the first acquire of a contended key, and refuses all others. Fresh keys wait for the test's end. */
+    /** Loses the reply to the first acquire of a key with this prefix, and refuses two more. All else waits for the test's end. */
     private static final class LosesAReply implements TicketingClient {
+        private final String prefix;
         private final AtomicInteger attempts = new AtomicInteger();
         private final CountDownLatch threeAttempts = new CountDownLatch(3);
         private final CompletableFuture<AcquireOutcome> atTheEnd = new CompletableFuture<>();
 
+        LosesAReply(String prefix) {
+            this.prefix = prefix;
+        }
+
         @Override
         public CompletableFuture<AcquireOutcome> acquire(AcquireRequest request, WireTap tap) {
-            if (request.keys().first().toString().startsWith(Load.FRESH_KEYS) || attempts.incrementAndGet() > 3) {
+            if (!request.keys().first().toString().startsWith(prefix) || attempts.incrementAndGet() > 3) {
                 return atTheEnd;
             }
             threeAttempts.countDown();
@@ -57,15 +62,19 @@ class LoadTest {
     }
 
     private static List<Request> firstAttempts(DrillPlan plan) throws InterruptedException {
-        LosesAReply cluster = new LosesAReply();
-        Load load = new Load(plan, cluster, new Random(1));
+        return firstAttempts(plan, 0, "drill-t");
+    }
+
+    private static List<Request> firstAttempts(DrillPlan plan, int worker, String prefix) throws InterruptedException {
+        LosesAReply cluster = new LosesAReply(prefix);
+        Load load = new Load(plan, cluster, new Random(1), "t", _ -> {});
         try (load;
                 cluster) {
             load.start();
             cluster.threeAttempts.await();
         }
         return load.history().operations().stream()
-                .filter(operation -> operation.client().equals("worker 0"))
+                .filter(operation -> operation.client().equals("worker " + worker))
                 .map(Operation::request)
                 .limit(3)
                 .toList();
@@ -77,6 +86,14 @@ class LoadTest {
 
         assertThat(attempts.get(1)).isEqualTo(attempts.get(0));
         assertThat(attempts.get(2)).isNotEqualTo(attempts.get(0));
+    }
+
+    @Test
+    void aWorkerOnFreshKeysNeverRetriesSoThatItsOwnLostGrantIsNoOutage() throws InterruptedException {
+        assertThat(firstAttempts(ONE_WORKER.withRetries(), 1, Load.FRESH_KEYS + "t1-"))
+                .extracting(Request::keys)
+                .hasSize(3)
+                .doesNotHaveDuplicates();
     }
 
     @Test
