@@ -113,6 +113,7 @@ final class LockConnection {
         return graceOver.thenCompose(over -> allOf(client.releases()));
     }
 
+    @SuppressWarnings("UndefinedEquals") // A future is equal only to itself, which is what is meant.
     private CompletableFuture<Void> endOfWork() {
         List<CompletableFuture<?>> acquires = client.answerableAcquires();
         List<CompletableFuture<?>> awaited = new ArrayList<>();
