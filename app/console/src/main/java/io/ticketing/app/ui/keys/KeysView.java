@@ -50,9 +50,11 @@ public final class KeysView extends BorderPane {
     private final ToggleButton contended = new ToggleButton(texts.text("filter.contended"));
     private final ToggleButton expired = new ToggleButton(texts.text("filter.expired"));
     private final ToggleButton ours = new ToggleButton(texts.text("filter.ours"));
+    private final List<ToggleButton> switches = List.of(contended, expired, ours);
     private final Tooltip filterProblem = new Tooltip();
     private final Runnable connect;
     private final EmptyView empty;
+    private boolean isShowingFilter;
 
     /**
      * The view.
@@ -94,9 +96,9 @@ public final class KeysView extends BorderPane {
         Label title = Labels.title(texts.text("title"));
         title.setMinWidth(0);
         giveWay(title, TITLE_EMS, new SimpleBooleanProperty(false));
-        List.of(contended, expired, ours).forEach(chip -> giveWay(chip, CHIPS_EMS, chip.selectedProperty()));
+        switches.forEach(chip -> giveWay(chip, CHIPS_EMS, chip.selectedProperty()));
         giveWay(count, CHIPS_EMS, filterField.textProperty().isNotEmpty());
-        return Panes.bar(title, filterField, chips, count);
+        return Panes.bar(title, new ScopeChip(model), filterField, chips, count);
     }
 
     private void giveWay(Node part, double belowEms, ObservableValue<Boolean> stays) {
@@ -112,15 +114,29 @@ public final class KeysView extends BorderPane {
     }
 
     private void bindFilter() {
-        model.filterProperty()
-                .bind(Bindings.createObjectBinding(
-                        () -> new KeyFilter(
-                                filterField.getText(), contended.isSelected(), expired.isSelected(), ours.isSelected()),
-                        filterField.textProperty(),
-                        contended.selectedProperty(),
-                        expired.selectedProperty(),
-                        ours.selectedProperty()));
-        model.filterProperty().addListener((_, _, filter) -> showProblem(filter.problem()));
+        filterField.textProperty().addListener((_, _, _) -> readFilter());
+        switches.forEach(chip -> chip.selectedProperty().addListener((_, _, _) -> readFilter()));
+        model.filterProperty().addListener((_, _, filter) -> showFilter(filter));
+    }
+
+    private void readFilter() {
+        if (!isShowingFilter) {
+            model.filterProperty()
+                    .set(new KeyFilter(
+                            filterField.getText(), contended.isSelected(), expired.isSelected(), ours.isSelected()));
+        }
+    }
+
+    private void showFilter(KeyFilter filter) {
+        isShowingFilter = true;
+        if (!filterField.getText().equals(filter.text())) {
+            filterField.setText(filter.text());
+        }
+        contended.setSelected(filter.contendedOnly());
+        expired.setSelected(filter.expiredOnly());
+        ours.setSelected(filter.oursOnly());
+        isShowingFilter = false;
+        showProblem(filter.problem());
     }
 
     private void showProblem(String problem) {
@@ -140,10 +156,8 @@ public final class KeysView extends BorderPane {
 
     /** Narrows the table to this. */
     public void narrow(KeyFilter filter) {
-        filterField.setText(filter.text());
-        contended.setSelected(filter.contendedOnly());
-        expired.setSelected(filter.expiredOnly());
-        ours.setSelected(filter.oursOnly());
+        model.leaveScope();
+        model.filterProperty().set(filter);
     }
 
     /** Offers these actions for the selected row, above copying. */
@@ -207,16 +221,11 @@ public final class KeysView extends BorderPane {
             empty.offer(texts.text("empty.none.button"), connect);
         } else if (model.totalProperty().get() > 0) {
             empty.say("empty.filtered");
-            empty.offer(texts.text("empty.filtered.button"), this::clearFilter);
+            empty.offer(texts.text("empty.filtered.button"), () -> narrow(KeyFilter.NONE));
         } else {
             empty.offer("", connect);
             explainNoKeys(state.link());
         }
-    }
-
-    private void clearFilter() {
-        filterField.clear();
-        List.of(contended, expired, ours).forEach(chip -> chip.setSelected(false));
     }
 
     /** Only a live link can tell that no key is held, and not before those that came stand in order. */

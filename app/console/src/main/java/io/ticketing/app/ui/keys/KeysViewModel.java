@@ -6,6 +6,7 @@ import io.ticketing.app.table.KeyColumns;
 import io.ticketing.app.ui.kit.WindowClocks;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeyText;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -13,9 +14,12 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyIntegerProperty;
 import javafx.beans.property.ReadOnlyIntegerWrapper;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleObjectProperty;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +47,7 @@ public final class KeysViewModel {
     private final ReadOnlyIntegerWrapper total = new ReadOnlyIntegerWrapper();
     private final ObjectProperty<@Nullable Key> selectedKey = new SimpleObjectProperty<>();
     private final ObjectProperty<KeyFilter> filter = new SimpleObjectProperty<>(KeyFilter.NONE);
+    private final ReadOnlyObjectWrapper<@Nullable KeyScope> scope = new ReadOnlyObjectWrapper<>();
     private final ReadOnlyIntegerWrapper passing = new ReadOnlyIntegerWrapper();
     private final AtomicInteger searches = new AtomicInteger();
     private final SteadyRows steady;
@@ -61,6 +66,11 @@ public final class KeysViewModel {
     private boolean startsAfresh;
 
     private long orderedNanos;
+
+    /** The operator's own filter, which is put aside while a scope is shown. */
+    private KeyFilter filterBeforeScope = KeyFilter.NONE;
+
+    private boolean selectsFirstOfScope;
 
     private Runnable revealed = () -> {};
     private volatile Set<Long> ourTokens = Set.of();
@@ -106,10 +116,62 @@ public final class KeysViewModel {
         return selectedKey;
     }
 
-    /** Selects a key from elsewhere: the table scrolls to it and takes the keyboard. */
+    /** Selects a key and scrolls to it. If the filter would hide the key, the table shows this key alone. */
     public void reveal(Key key) {
+        if (isHidden(key)) {
+            showOnly(KeyText.escaped(key), key::equals);
+        }
+        selectsFirstOfScope = false;
         selectedKey.set(key);
         revealed.run();
+    }
+
+    private boolean isHidden(Key key) {
+        return isNarrowed() && rows.find(key).filter(passes()).isEmpty();
+    }
+
+    /**
+     * Shows only these keys and selects the first of them. The filter is cleared until {@link #leaveScope} is called.
+     *
+     * @param title what the chip above the table calls the keys
+     * @param keys is called on a worker thread
+     */
+    public void showOnly(String title, Predicate<Key> keys) {
+        filterBeforeScope = ownFilter();
+        selectedKey.set(null);
+        selectsFirstOfScope = true;
+        scope.set(new KeyScope(title, keys));
+        filter.set(KeyFilter.NONE);
+        orderAfresh();
+    }
+
+    /** Shows all keys again, through the filter that was set before {@link #showOnly}. */
+    public void leaveScope() {
+        if (scope.get() != null) {
+            selectsFirstOfScope = false;
+            scope.set(null);
+            filter.set(filterBeforeScope);
+            orderAfresh();
+        }
+    }
+
+    ReadOnlyObjectProperty<@Nullable KeyScope> scopeProperty() {
+        return scope.getReadOnlyProperty();
+    }
+
+    /** The filter that the operator has set for all keys, even while {@link #showOnly} has put it aside. */
+    public KeyFilter ownFilter() {
+        return scope.get() == null ? filter.get() : filterBeforeScope;
+    }
+
+    private boolean isNarrowed() {
+        return scope.get() != null || !filter.get().equals(KeyFilter.NONE);
+    }
+
+    private Predicate<KeyRow> passes() {
+        Predicate<KeyRow> filtered = filter.get().at(clocks.shownNanos(), names);
+        KeyScope within = scope.get();
+        return within == null ? filtered : row -> within.keys().test(row.key()) && filtered.test(row);
     }
 
     void onReveal(Runnable action) {
@@ -132,6 +194,18 @@ public final class KeysViewModel {
                     }
                 });
             }
+        });
+    }
+
+    /** Has the worker find all keys that pass this test, whatever the filter. The answer is sorted by name. */
+    public void collect(Predicate<ObservedKey> test, Consumer<List<ObservedKey>> answer) {
+        worker.execute(() -> {
+            List<ObservedKey> found = rows.all().stream()
+                    .map(KeyRow::state)
+                    .filter(test)
+                    .sorted(Comparator.comparing(ObservedKey::key))
+                    .toList();
+            fx.execute(() -> answer.accept(found));
         });
     }
 
@@ -181,6 +255,7 @@ public final class KeysViewModel {
     /** Another server is shown: nothing is selected, and no row stays. */
     public void leaveServer() {
         selectedKey.set(null);
+        leaveScope();
         startsAfresh = true;
         structureChanged = true;
     }
@@ -237,7 +312,7 @@ public final class KeysViewModel {
         List<KeyRow> changed = rows.takeChanged();
         boolean sortsAll = isNewColumn;
         isNewColumn = false;
-        KeyFilter wanted = filter.get();
+        Optional<Predicate<KeyRow>> wanted = isNarrowed() ? Optional.of(passes()) : Optional.empty();
         long now = clocks.shownNanos();
         boolean isAfresh = startsAfresh;
         startsAfresh = false;
@@ -246,7 +321,7 @@ public final class KeysViewModel {
                 : KeyColumns.ALL.get(sortColumn).order(ascending, now);
         worker.execute(() -> {
             List<KeyRow> all = rowOrder.update(changed, byColumn, sortsAll);
-            List<KeyRow> passed = wanted.equals(KeyFilter.NONE) ? all : rowOrder.passing(wanted.at(now, names));
+            List<KeyRow> passed = wanted.map(rowOrder::passing).orElse(all);
             fx.execute(() -> ordered(passed, all.size(), isAfresh));
         });
     }
@@ -264,5 +339,13 @@ public final class KeysViewModel {
         // Rows that are out of their places go there once they are let go, also on a quiet server.
         valuesChanged |= !shown.hasOrder(order);
         ordering = false;
+        if (startsAfresh) {
+            // The filter or the scope changed while the worker was busy, so this order is already out of date.
+            orderNow();
+        } else if (selectsFirstOfScope && !shown.isEmpty()) {
+            selectsFirstOfScope = false;
+            selectedKey.set(shown.getFirst().key());
+            revealed.run();
+        }
     }
 }

@@ -2,6 +2,7 @@ package io.ticketing.app.ui.shell;
 
 import io.ticketing.app.intent.Intent;
 import io.ticketing.app.names.Names;
+import io.ticketing.app.release.Holders;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Safeguards;
 import io.ticketing.app.state.Target;
@@ -13,7 +14,9 @@ import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.ui.palette.PaletteCommand;
 import io.ticketing.app.words.Texts;
 import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ObservedKey;
 import io.ticketing.protocol.Key;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -161,6 +164,35 @@ final class KeyActions {
                 .filter(holder -> holder.fencingToken() == seenToken)
                 .isPresent()) {
             forceRelease();
+        }
+    }
+
+    /** Asks whether to release exactly these keys, each with the token that it carries. */
+    void forceReleaseAll(List<ObservedKey> seen) {
+        if (whyNever().isPresent() || (dialog != null && dialog.isShowing())) {
+            return;
+        }
+        askInTurn(seen.stream().flatMap(key -> ForceRelease.of(key).stream()).iterator());
+    }
+
+    private void askInTurn(Iterator<ForceRelease> rest) {
+        if (rest.hasNext()) {
+            dialogTarget = state.get().target();
+            dialog = new ForceReleaseDialog(rest.next(), safeguards().production(), names, window.get(), intent -> {
+                intents.accept(intent);
+                askInTurn(rest);
+            });
+            dialog.show();
+        }
+    }
+
+    /** Asks whether to release all keys that the holder of this key holds. */
+    void forceReleaseClientOf(ObservedKey key) {
+        ObservedHolder holder = key.holder();
+        if (holder != null) {
+            keys.collect(
+                    other -> other.holder() != null && Holders.isSameClient(holder, other.holder()),
+                    this::forceReleaseAll);
         }
     }
 

@@ -15,7 +15,9 @@ import io.ticketing.app.ui.keys.KeyFilter;
 import io.ticketing.app.ui.keys.KeysView;
 import io.ticketing.app.ui.keys.KeysViewModel;
 import io.ticketing.app.ui.kit.View;
+import io.ticketing.protocol.Key;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javafx.geometry.Orientation;
 import javafx.scene.Node;
@@ -85,7 +87,7 @@ final class KeysPage implements View {
 
     /** A filter hides keys, so it is kept for a server that one comes back to, and for no other. */
     private Layout noteTable(Layout layout) {
-        KeyFilter now = model.filterProperty().get();
+        KeyFilter now = model.ownFilter();
         return layout.with(
                 layouts.profile().isPresent()
                         ? new Layout.Filter(now.text(), now.contendedOnly(), now.expiredOnly(), now.oursOnly())
@@ -109,6 +111,15 @@ final class KeysPage implements View {
         keys.tick(nowNanos);
         details.tick(nowNanos);
         actions.refresh();
+    }
+
+    /**
+     * Shows only these keys, whatever filter is set, and selects the first. A chip with the title leads back to all keys.
+     *
+     * @param keys is called on a worker thread
+     */
+    void showOnly(String title, Predicate<Key> keys) {
+        model.showOnly(title, keys);
     }
 
     /** Has new events wait, or come again. */

@@ -38,6 +38,31 @@ class KeysViewModelTest {
     }
 
     @Test
+    void keysThatAnotherViewAsksForAreShownDespiteTheFilterWhichComesBackAfterwards() {
+        accept(true, held("mail", 1, now + SECOND), held("shard:2", 2, now + SECOND), held("shard:1", 3, now + SECOND));
+        model.filterProperty().set(new KeyFilter("mail", false, false, false));
+
+        model.showOnly("shard:*", key -> key.text().startsWith("shard:"));
+        assertThat(shownKeys()).containsExactly("shard:1", "shard:2");
+        assertThat(model.selectedKeyProperty().get()).isEqualTo(Key.of("shard:1"));
+        assertThat(model.ownFilter().text()).isEqualTo("mail");
+
+        model.leaveScope();
+        assertThat(shownKeys()).containsExactly("mail");
+    }
+
+    @Test
+    void aKeyThatTheFilterHidesIsRevealedAllTheSame() {
+        accept(true, held("a", 1, now + SECOND), held("b", 2, now + SECOND));
+        model.filterProperty().set(new KeyFilter("", true, false, false));
+
+        model.reveal(Key.of("b"));
+
+        assertThat(shownKeys()).containsExactly("b");
+        assertThat(model.selectedKeyProperty().get()).isEqualTo(Key.of("b"));
+    }
+
+    @Test
     void aRowStandsForItsKeyWhateverHappensToTheHolder() {
         accept(true, held("a", 1, now + SECOND));
         KeyRow row = model.shown().get(0);
