@@ -1,6 +1,7 @@
 package io.ticketing.app.cli;
 
 import io.ticketing.app.state.Link;
+import io.ticketing.app.state.MissingLeader;
 import io.ticketing.app.state.NodeState;
 import io.ticketing.app.state.Nodes;
 import java.util.Optional;
@@ -13,8 +14,7 @@ final class LinkProblem {
     /** In sentences; empty when they can, and while an attempt is under way that may still tell. */
     static Optional<String> of(Nodes nodes) {
         return switch (nodes.link()) {
-            case Link.NoLeader(long _, String claimed) ->
-                claimed.isEmpty() ? ofElection(nodes) : ofLeader(nodes, claimed);
+            case Link.NoLeader _ -> nodes.missingLeader().flatMap(missing -> of(nodes, missing));
             case Link.Lost _, Link.Refused _, Link.Silent _ ->
                 Optional.of(nodes.all().stream()
                         .flatMap(node -> of(node).stream())
@@ -29,10 +29,13 @@ final class LinkProblem {
         return nodes.link() instanceof Link.Refused;
     }
 
-    private static Optional<String> ofElection(Nodes nodes) {
-        boolean allWereTried = nodes.all().stream()
-                .noneMatch(node -> node.link() instanceof Link.Connecting connecting && connecting.attempt() == 1);
-        return allWereTried ? Optional.of("No node leads.") : Optional.empty();
+    private static Optional<String> of(Nodes nodes, MissingLeader missing) {
+        return switch (missing) {
+            case MissingLeader.Undecided _ -> Optional.empty();
+            case MissingLeader.Unreachable unreachable -> ofLeader(nodes, unreachable.leader());
+            case MissingLeader.NoneElected _, MissingLeader.NoMajority _, MissingLeader.Unrecorded _ ->
+                Optional.of(missing.problem().toString());
+        };
     }
 
     private static Optional<String> ofLeader(Nodes nodes, String leader) {

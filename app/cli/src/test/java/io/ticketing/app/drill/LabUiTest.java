@@ -63,7 +63,7 @@ final class LabUiTest {
         startNodes(3);
         int killed = leader();
         press("#fault-sigkill-" + killed);
-        awaitLane(killed, "away");
+        awaitLane(killed, "not reached");
         DrillResult result = awaitResult(1);
 
         assertThat(result.soundness()).isEqualTo(Soundness.SOUND);
@@ -87,7 +87,7 @@ final class LabUiTest {
 
         int full = leader();
         press("#fault-full-disk-" + full);
-        awaitLane(full, "away");
+        awaitLane(full, "not reached");
         press("#fault-sigterm-" + full);
         awaitAllThree();
         assertThat(awaitResult(2).soundness()).isEqualTo(Soundness.SOUND);

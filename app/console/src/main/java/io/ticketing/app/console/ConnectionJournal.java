@@ -4,12 +4,15 @@ import io.ticketing.app.state.Changes;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Link;
 import io.ticketing.app.state.NodeState;
+import io.ticketing.app.state.Outage;
+import io.ticketing.app.state.OutageLog;
 import io.ticketing.app.state.Store;
 import io.ticketing.app.state.Target;
 import io.ticketing.client.ConnectionState;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,6 +24,11 @@ import org.slf4j.LoggerFactory;
 final class ConnectionJournal implements Store.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionJournal.class);
 
+    /** The outages that the lines about links and leaders do not show. */
+    private static final Set<Outage.Kind> NOT_IN_LINKS =
+            Set.of(Outage.Kind.RESTART, Outage.Kind.NODE_RESTART, Outage.Kind.NO_LEADER, Outage.Kind.NO_MAJORITY);
+
+    private OutageLog outages = OutageLog.NONE;
     private final Map<Object, Object> known = new HashMap<>();
     private final Map<Object, String> written = new HashMap<>();
     private Optional<Target> target = Optional.empty();
@@ -31,8 +39,13 @@ final class ConnectionJournal implements Store.Listener {
             target = state.target();
             known.clear();
             written.clear();
+            outages = OutageLog.NONE;
             LOG.info("Looking at {}.", target.map(ConnectionJournal::wordsOf).orElse("nothing"));
         }
+        state.outages().since(outages).stream()
+                .filter(outage -> NOT_IN_LINKS.contains(outage.kind()))
+                .forEach(outage -> LOG.info("{}", outage.what()));
+        outages = state.outages();
         if (target.isPresent()) {
             state.nodes().all().forEach(node -> follow(node.id(), node.link(), () -> wordsOf(node.link())));
             follow("requests", state.client(), () -> wordsOf(state.client()));

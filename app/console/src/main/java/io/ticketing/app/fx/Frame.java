@@ -1,6 +1,7 @@
 package io.ticketing.app.fx;
 
 import io.ticketing.app.state.ConsoleState;
+import io.ticketing.app.state.Outage;
 import io.ticketing.app.state.Target;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedKey;
@@ -13,11 +14,12 @@ import java.util.Optional;
  * What happened since the last frame, coalesced: at most one snapshot, and one entry for each key after it.
  *
  * @param replaceAll whether {@code snapshot} and {@code keys} are all there is
- * @param newServer whether events of before are of another server
+ * @param newServer whether all that was shown before belongs to another server or another time. A restart is among the {@code outages} instead
  * @param snapshot as it came; empty without {@code replaceAll}
  * @param keys by key, the newest; empty for a key that is gone
  * @param events in order; with {@code missedEvents} lost before the first
  * @param newSource of a cluster: the node that events come from now, if that has changed
+ * @param outages in order
  */
 public record Frame(
         ConsoleState state,
@@ -27,7 +29,8 @@ public record Frame(
         Map<Key, Optional<ObservedKey>> keys,
         List<ObservedEvent> events,
         long missedEvents,
-        Optional<NewSource> newSource) {
+        Optional<NewSource> newSource,
+        List<PlacedOutage> outages) {
     /**
      * Another node of the cluster supplies keys and events.
      *
@@ -35,6 +38,13 @@ public record Frame(
      * @param eventsBefore how many of the frame's events are still of the one before
      */
     public record NewSource(String name, int eventsBefore) {}
+
+    /**
+     * An outage, and its place among the events.
+     *
+     * @param eventsBefore how many of the frame's events came before it
+     */
+    public record PlacedOutage(Outage outage, int eventsBefore) {}
 
     /** Nothing has happened; this state is to be shown again, in other words. */
     public static Frame again(ConsoleState state) {
@@ -51,7 +61,8 @@ public record Frame(
                 keys,
                 events,
                 missedEvents,
-                newSource);
+                newSource,
+                outages);
     }
 
     /** Of a source that stays, without a snapshot. */
@@ -62,6 +73,6 @@ public record Frame(
             Map<Key, Optional<ObservedKey>> keys,
             List<ObservedEvent> events,
             long missedEvents) {
-        this(state, replaceAll, newServer, List.of(), keys, events, missedEvents, Optional.empty());
+        this(state, replaceAll, newServer, List.of(), keys, events, missedEvents, Optional.empty(), List.of());
     }
 }

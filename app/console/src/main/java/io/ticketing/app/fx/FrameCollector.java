@@ -2,6 +2,8 @@ package io.ticketing.app.fx;
 
 import io.ticketing.app.state.Changes;
 import io.ticketing.app.state.ConsoleState;
+import io.ticketing.app.state.Outage;
+import io.ticketing.app.state.WaitContinuity;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.protocol.Key;
@@ -27,13 +29,21 @@ final class FrameCollector {
     private long missedEvents;
     private Optional<Frame.NewSource> newSource = Optional.empty();
 
+    private List<Frame.PlacedOutage> outages = new ArrayList<>();
+    private WaitContinuity waits = new WaitContinuity();
+
     /** @param mostEvents of one frame */
     FrameCollector(int mostEvents) {
         this.mostEvents = mostEvents;
     }
 
-    synchronized void add(ConsoleState next, Changes changes) {
+    synchronized void add(ConsoleState next, Changes step) {
+        if (step.newServer() && step.replaceAll()) {
+            beginAnew();
+        }
+        next.outages().since(state.outages()).forEach(this::addOutage);
         state = next;
+        Changes changes = waits.correct(next, step);
         if (changes.replaceAll()) {
             replaceAll = true;
             snapshot = changes.keys();
@@ -41,18 +51,27 @@ final class FrameCollector {
         } else {
             changes.keys().forEach(key -> keys.put(key.key(), Optional.of(key)));
         }
-        if (changes.newServer()) {
-            newServer = true;
-            newSource = Optional.empty();
-            events.clear();
-            missedEvents = 0;
-        }
 
         changes.gone().forEach(key -> keys.put(key, Optional.empty()));
         if (!changes.newSource().isEmpty()) {
             newSource = Optional.of(new Frame.NewSource(changes.newSource(), events.size()));
         }
         addEvents(changes);
+    }
+
+    private void beginAnew() {
+        newServer = true;
+        newSource = Optional.empty();
+        events.clear();
+        outages.clear();
+        missedEvents = 0;
+        waits = new WaitContinuity();
+    }
+
+    private void addOutage(Outage outage) {
+        if (outages.size() < mostEvents) {
+            outages.add(new Frame.PlacedOutage(outage, events.size()));
+        }
     }
 
     /** A gap inside a frame counts from its beginning, so that nothing is shown as complete that is not. */
@@ -71,12 +90,15 @@ final class FrameCollector {
 
     private void forget(int oldest) {
         events.subList(0, oldest).clear();
+        outages.replaceAll(
+                placed -> new Frame.PlacedOutage(placed.outage(), Math.max(0, placed.eventsBefore() - oldest)));
         newSource = newSource.map(
                 source -> new Frame.NewSource(source.name(), Math.max(0, source.eventsBefore() - oldest)));
     }
 
     synchronized Frame take() {
-        Frame frame = new Frame(state, replaceAll, newServer, snapshot, keys, events, missedEvents, newSource);
+        Frame frame = new Frame(state, replaceAll, newServer, snapshot, keys, events, missedEvents, newSource, outages);
+        outages = new ArrayList<>();
         replaceAll = false;
         newServer = false;
         snapshot = List.of();

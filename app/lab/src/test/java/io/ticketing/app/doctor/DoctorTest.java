@@ -118,11 +118,25 @@ class DoctorTest {
                         "authentication",
                         "requests",
                         "observer",
-                        "clock");
-        assertThat(findings.count(CheckStatus.PASSED)).isEqualTo(8);
+                        "clock",
+                        "ports");
+        assertThat(findings.count(CheckStatus.PASSED)).isEqualTo(9);
         assertThat(step(findings, "wire").detail()).isEqualTo(wire.label());
         assertThat(step(findings, "requests").detail()).contains("5 tries");
         assertThat(step(findings, "observer").detail()).contains("single mode", "server version");
+    }
+
+    @Test
+    @Tag("slow")
+    void theObserverPortOfAnotherServerFails() throws Exception {
+        TicketingServer one = serve(ServerConfig.sandbox());
+        TicketingServer other = serve(ServerConfig.sandbox());
+
+        Diagnosis findings =
+                examine(clientPort(one).toString(), other.observerAddress().map(HostPort::toString));
+
+        assertThat(step(findings, "ports").verdict()).isEqualTo(CheckStatus.FAILED);
+        assertThat(step(findings, "ports").detail()).contains("belongs to another server");
     }
 
     @Test
@@ -300,7 +314,7 @@ class DoctorTest {
         TicketingServer server = serve(ServerConfig.sandbox().withTls(files));
         tls = new ClientTls.CaFile(files.certificate());
         Diagnosis findings = examine(server);
-        assertThat(findings.count(CheckStatus.PASSED)).isEqualTo(9);
+        assertThat(findings.count(CheckStatus.PASSED)).isEqualTo(10);
         assertThat(step(findings, "TLS").detail()).contains("TLSv1.3", "CN=server by CN=server until 20");
 
         TlsFiles ending = certificate(Instant.now().plus(3, ChronoUnit.DAYS));

@@ -26,6 +26,7 @@ final class ArchiveReading {
     private final List<Problem> problems = new ArrayList<>();
     private String beginning = "";
     private @Nullable SourcedEvent before;
+    private boolean hasRestarted;
     /** Whether what follows under this beginning happened after all that is wanted. */
     private boolean isPast;
 
@@ -41,6 +42,7 @@ final class ArchiveReading {
             if (!ArchiveFolder.beginning(file).equals(beginning)) {
                 beginning = ArchiveFolder.beginning(file);
                 before = null;
+                hasRestarted = false;
                 isPast = ArchiveFolder.beganMillis(file) - ArchiveSearch.SLACK_MILLIS > question.latestMillis();
             }
             pause.goOn();
@@ -59,7 +61,7 @@ final class ArchiveReading {
                 for (Optional<RecordedSignal> next = next(cursor, file);
                         next.isPresent() && !isPast;
                         next = next(cursor, file)) {
-                    take(next.get());
+                    take(recording, next.get());
                     pause.goOn();
                 }
             }
@@ -99,7 +101,12 @@ final class ArchiveReading {
         before = null;
     }
 
-    private void take(RecordedSignal entry) throws IOException {
+    private void take(Recording recording, RecordedSignal entry) throws IOException {
+        Optional<EventLine> outage = StoredOutages.line(recording, entry);
+        if (outage.isPresent()) {
+            hasRestarted |= outage.get().isRestart();
+            take(outage.get());
+        }
         if (entry.signal() instanceof ObserverSignal.Events batch) {
             for (ObservedEvent event : batch.events()) {
                 take(new SourcedEvent(entry.node(), event));
@@ -108,14 +115,21 @@ final class ArchiveReading {
     }
 
     private void take(SourcedEvent next) throws IOException {
-        Optional<EventLine> between =
-                before == null ? Optional.of(next.asFirst()) : before.until(next, question.names());
+        Optional<EventLine> between = between(next);
+        hasRestarted = false;
         before = next;
         if (between.isPresent()) {
             take(between.get());
         }
         take(next.line(question.names()));
         isPast |= next.event().wallMillis() - ArchiveSearch.SLACK_MILLIS > question.latestMillis();
+    }
+
+    private Optional<EventLine> between(SourcedEvent next) {
+        if (hasRestarted) {
+            return next.afterRestart();
+        }
+        return before == null ? Optional.of(next.asFirst()) : before.until(next, question.names());
     }
 
     private void take(EventLine line) throws IOException {

@@ -26,6 +26,10 @@ final class ArchiveSearch {
     private final BooleanSupplier isWanted;
     private final List<EventLine> newestFirst = new ArrayList<>();
     private final List<Problem> problems = new ArrayList<>();
+
+    /** The outages just before {@link #newer}. They wait until it is known whether a gap stands between them and that event. */
+    private final List<EventLine> heldOutages = new ArrayList<>();
+
     private @Nullable SourcedEvent newer;
     private boolean isOver;
 
@@ -75,12 +79,13 @@ final class ArchiveSearch {
             add(newer.asFirst());
             newer = null;
         }
+        addHeldOutages();
     }
 
     /** The end of a file that is being written is often not whole. */
     private void search(Path file) {
         try (Recording recording = Recording.open(file)) {
-            recording.newestFirst(this::take);
+            recording.newestFirst(entry -> take(recording, entry));
         } catch (NoSuchFileException removed) {
             // Another console made room.
         } catch (IOException | UncheckedIOException unreadable) {
@@ -89,7 +94,8 @@ final class ArchiveSearch {
     }
 
     /** Returns whether to go on. */
-    private boolean take(RecordedSignal entry) {
+    private boolean take(Recording recording, RecordedSignal entry) {
+        StoredOutages.line(recording, entry).ifPresent(this::takeOutage);
         if (entry.signal() instanceof ObserverSignal.Events batch) {
             for (ObservedEvent event : batch.events().reversed()) {
                 take(new SourcedEvent(entry.node(), event));
@@ -98,10 +104,29 @@ final class ArchiveSearch {
         return !isOver && isWanted.getAsBoolean();
     }
 
+    private void takeOutage(EventLine outage) {
+        if (newer != null && outage.isRestart()) {
+            newer.afterRestart().ifPresent(this::add);
+            newer = null;
+        }
+        if (newer == null) {
+            addHeldOutages();
+            add(outage);
+        } else if (heldOutages.size() < most) {
+            heldOutages.add(outage);
+        }
+    }
+
+    private void addHeldOutages() {
+        heldOutages.forEach(this::add);
+        heldOutages.clear();
+    }
+
     private void take(SourcedEvent event) {
         if (newer != null) {
             event.until(newer, question.names()).ifPresent(this::add);
         }
+        addHeldOutages();
         newer = event;
         add(event.line(question.names()));
         isOver |= event.event().wallMillis() + SLACK_MILLIS < question.earliestMillis();

@@ -65,9 +65,9 @@ final class ArchiveWriter {
         }
     }
 
-    void accept(HostPort node, ObserverSignal.Events events) {
+    void accept(HostPort node, ObserverSignal signal) {
         if (limitBytes > 0) {
-            write(recorder -> recorder.accept(node, events));
+            write(recorder -> recorder.accept(node, signal));
         }
     }
 

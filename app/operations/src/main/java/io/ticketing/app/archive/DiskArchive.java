@@ -3,6 +3,8 @@ package io.ticketing.app.archive;
 import io.ticketing.app.recording.Recorder;
 import io.ticketing.app.state.Changes;
 import io.ticketing.app.state.ConsoleState;
+import io.ticketing.app.state.Outage;
+import io.ticketing.app.state.OutageLog;
 import io.ticketing.app.state.SerialExecutor;
 import io.ticketing.app.state.Store;
 import io.ticketing.observer.ObserverSignal;
@@ -38,8 +40,11 @@ public final class DiskArchive implements Archive, AutoCloseable {
     private volatile long limitBytes;
     private volatile boolean isClosed;
 
-    /** What a node reported. */
-    private record Report(HostPort node, ObserverSignal.Events events) {}
+    /** On the state thread only. */
+    private OutageLog outages = OutageLog.NONE;
+
+    /** Events of a node, or a part of an outage. */
+    private record Report(HostPort node, ObserverSignal signal) {}
 
     /**
      * Begins to follow the store; nothing is kept before {@link #keep}.
@@ -58,6 +63,13 @@ public final class DiskArchive implements Archive, AutoCloseable {
     }
 
     private void onStep(ConsoleState state, Changes changes) {
+        List<Outage> news = state.outages().since(outages);
+        outages = state.outages();
+        if (limitBytes > 0 && !news.isEmpty()) {
+            HostPort node = state.nodes().source().orElseGet(state.nodes().all().getFirst()::id);
+            news.forEach(outage ->
+                    StoredOutages.signals(node, outage).forEach(signal -> waiting.offer(new Report(node, signal))));
+        }
         if (limitBytes > 0 && !changes.events().isEmpty()) {
             ObserverSignal.Events events = new ObserverSignal.Events(changes.events(), changes.missedEvents());
             state.nodes().source().ifPresent(node -> waiting.offer(new Report(node, events)));
@@ -70,7 +82,7 @@ public final class DiskArchive implements Archive, AutoCloseable {
                 Report report = waiting.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
                 files.limit(limitBytes);
                 if (report != null) {
-                    files.accept(report.node(), report.events());
+                    files.accept(report.node(), report.signal());
                 }
                 files.tick();
             }

@@ -1,5 +1,6 @@
 package io.ticketing.app.archive;
 
+import io.ticketing.app.state.Outage;
 import io.ticketing.observer.ObservedEvent;
 
 /** A line of the list: something that happened, or why what stands there is not all that did. */
@@ -21,6 +22,19 @@ public sealed interface EventLine {
 
     /** What follows was seen at another node. */
     record Source(String node, long wallMillis) implements EventLine {}
+
+    /** A lost connection, a restart or a change of leader. */
+    record OfOutage(Outage outage) implements EventLine {
+        @Override
+        public long wallMillis() {
+            return outage.wallMillis();
+        }
+    }
+
+    /** Whether this line says that a single server has restarted, so that its events are numbered from 1 again. */
+    default boolean isRestart() {
+        return this instanceof OfOutage(Outage outage) && outage.kind() == Outage.Kind.RESTART;
+    }
 
     /** Events that were not seen. */
     record Gap(long missed, long wallMillis) implements EventLine {}

@@ -2,6 +2,7 @@ package io.ticketing.app.archive;
 
 import io.ticketing.app.names.NamedFields;
 import io.ticketing.app.names.Names;
+import io.ticketing.app.state.Outage;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import io.ticketing.observer.ObservedEvent;
@@ -74,6 +75,7 @@ public final class EventWords {
             case EventLine.Happened(ObservedEvent event, var _) -> line(event, names);
             case EventLine.Gap gap -> texts.text("missed", Formats.count(gap.missed()));
             case EventLine.Source source -> texts.text("source", source.node());
+            case EventLine.OfOutage(Outage outage) -> Texts.said(outage.what());
             case EventLine.Began _ -> texts.text("began");
         };
     }

@@ -19,6 +19,13 @@ record SourcedEvent(HostPort node, ObservedEvent event) {
         return step == 1 ? Optional.empty() : Optional.of(new EventLine.Gap(step - 1, next.event.wallMillis()));
     }
 
+    /** What stands before it where it is the first that was kept after a restart. */
+    Optional<EventLine> afterRestart() {
+        return event.sequence() > 1
+                ? Optional.of(new EventLine.Gap(event.sequence() - 1, event.wallMillis()))
+                : Optional.empty();
+    }
+
     /** What stands before it where nothing is known of the time before. */
     EventLine asFirst() {
         return new EventLine.Began(event.wallMillis());

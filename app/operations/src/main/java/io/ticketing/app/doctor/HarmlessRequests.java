@@ -93,7 +93,15 @@ final class HarmlessRequests {
     }
 
     private ReleaseOutcome askOnce() throws InterruptedException {
-        Key key = Key.of("ticketing-doctor:" + UUID.randomUUID());
+        return release(client, newKey(), patience);
+    }
+
+    /** A key that nobody holds. */
+    static Key newKey() {
+        return Key.of("ticketing-doctor:" + UUID.randomUUID());
+    }
+
+    static ReleaseOutcome release(TicketingClient client, Key key, Duration patience) throws InterruptedException {
         try {
             return client.release(new ReleaseRequest(KeySet.of(key), 1))
                     .get(2 * patience.toMillis(), TimeUnit.MILLISECONDS);

@@ -1,5 +1,7 @@
 package io.ticketing.app.doctor;
 
+import io.ticketing.app.state.Endpoint;
+import io.ticketing.client.ClientOptions;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.proto.Mode;
 import io.ticketing.observer.proto.Welcome;
@@ -13,6 +15,7 @@ import java.util.Optional;
 final class ObserverChecks {
     private static final String OBSERVER = "observer";
     private static final String CLOCK = "clock";
+    private static final String PORTS = "ports";
     private static final long FAR_MILLIS = 2_000;
     private static final double NANOS_PER_MILLI = 1e6;
 
@@ -39,6 +42,7 @@ final class ObserverChecks {
         }
         welcomed(address.get(), probe.known().orElseThrow());
         noteClock(probe.trip());
+        notePairing(new Endpoint(client, address.get()));
         return Optional.of(probe);
     }
 
@@ -71,6 +75,23 @@ final class ObserverChecks {
                             + " listens on loopback only, and older servers have none.");
         } else {
             diagnosis.failed(OBSERVER, sentence, "");
+        }
+    }
+
+    private void notePairing(Endpoint endpoint) throws InterruptedException {
+        PortPairing pairing = new PortPairing(
+                HarmlessRequests.options(request, ClientOptions.to(endpoint.client())),
+                node -> ObserverProbe.options(node, request),
+                request.patience());
+        switch (pairing.check(endpoint)) {
+            case SAME -> diagnosis.passed(PORTS, "both lead to the same server or cluster");
+            case UNKNOWN -> diagnosis.skipped(PORTS, "no request could be followed from one port to the other");
+            case DIFFERENT ->
+                diagnosis.failed(
+                        PORTS,
+                        "The observer port " + endpoint.observer() + " belongs to another server than the client port "
+                                + endpoint.client() + ".",
+                        "Name the observer port of this server with --observer.");
         }
     }
 

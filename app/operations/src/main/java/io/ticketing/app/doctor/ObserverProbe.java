@@ -34,16 +34,20 @@ final class ObserverProbe implements AutoCloseable {
 
     ObserverProbe(HostPort address, DoctorRequest request) {
         patience = request.patience();
-        ObserverOptions options = new ObserverOptions(
+        session = ObserverClient.open(
+                options(address, request), ObserverSubscription.figuresOnly(FIGURES_EVERY_MILLIS), this::happened);
+    }
+
+    static ObserverOptions options(HostPort address, DoctorRequest request) {
+        return new ObserverOptions(
                 address,
                 request.observerToken(),
                 request.tls(),
                 "ticketing doctor",
-                patience,
+                request.patience(),
                 PING_EVERY,
                 System::nanoTime,
                 InstantSource.system());
-        session = ObserverClient.open(options, ObserverSubscription.figuresOnly(FIGURES_EVERY_MILLIS), this::happened);
     }
 
     private void happened(ObserverSignal signal) {

@@ -43,6 +43,9 @@ public sealed interface Action {
     record PastRead(BooleanSupplier isWanted, EarlierEvents events, List<LeaderChange> leaderChanges)
             implements Action {}
 
+    /** The target's observer port was found to belong to another server than its client port. */
+    record PortsDiffer(Target target, Problem problem) implements Action {}
+
     /** The client connection changed. */
     record ClientChanged(Target target, ConnectionState connection) implements Action {}
 

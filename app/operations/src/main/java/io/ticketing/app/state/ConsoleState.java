@@ -20,6 +20,8 @@ import java.util.Set;
  * @param clientAddresses where requests go
  * @param requests the operator's requests, newest first, a bounded number
  * @param earlier what the past of the target told, once it is read
+ * @param outages lost connections, restarts and changes of leader since the target was chosen
+ * @param inherited the last known addresses of holders. Unlike the rest, it goes on learning from later steps
  */
 public record ConsoleState(
         Optional<Target> target,
@@ -30,7 +32,9 @@ public record ConsoleState(
         ConnectionState client,
         List<HostPort> clientAddresses,
         List<RequestEntry> requests,
-        EarlierEvents earlier) {
+        EarlierEvents earlier,
+        OutageLog outages,
+        InheritedHolders inherited) {
     /** At the start. */
     public static final ConsoleState EMPTY = new ConsoleState(
             Optional.empty(),
@@ -41,7 +45,9 @@ public record ConsoleState(
             new ConnectionState.Closed(),
             List.of(),
             List.of(),
-            EarlierEvents.NONE);
+            EarlierEvents.NONE,
+            OutageLog.NONE,
+            InheritedHolders.NONE);
 
     /** How the keys and events that are shown stand. */
     public Link link() {
@@ -58,7 +64,17 @@ public record ConsoleState(
 
     ConsoleState starting() {
         return new ConsoleState(
-                target, true, Optional.empty(), nodes, replica, client, clientAddresses, requests, earlier);
+                target,
+                true,
+                Optional.empty(),
+                nodes,
+                replica,
+                client,
+                clientAddresses,
+                requests,
+                earlier,
+                outages,
+                inherited);
     }
 
     /** What the server that they come from said of itself. */
@@ -79,32 +95,75 @@ public record ConsoleState(
 
     ConsoleState withProblem(Problem next) {
         return new ConsoleState(
-                target, sandbox, Optional.of(next), nodes, replica, client, clientAddresses, requests, earlier);
+                target,
+                sandbox,
+                Optional.of(next),
+                nodes,
+                replica,
+                client,
+                clientAddresses,
+                requests,
+                earlier,
+                outages,
+                inherited);
     }
 
     /** The same as a state of this target, for its past. */
     public ConsoleState withTarget(Optional<Target> next) {
-        return new ConsoleState(next, sandbox, problem, nodes, replica, client, clientAddresses, requests, earlier);
+        return new ConsoleState(
+                next, sandbox, problem, nodes, replica, client, clientAddresses, requests, earlier, outages, inherited);
     }
 
     ConsoleState withNodes(Nodes next) {
-        return new ConsoleState(target, sandbox, problem, next, replica, client, clientAddresses, requests, earlier);
+        return new ConsoleState(
+                target,
+                sandbox,
+                problem,
+                next,
+                replica,
+                client,
+                clientAddresses,
+                requests,
+                earlier,
+                outages,
+                inherited);
     }
 
     ConsoleState withEarlier(EarlierEvents next) {
-        return new ConsoleState(target, sandbox, problem, nodes, replica, client, clientAddresses, requests, next);
+        return new ConsoleState(
+                target, sandbox, problem, nodes, replica, client, clientAddresses, requests, next, outages, inherited);
+    }
+
+    ConsoleState withOutages(List<Outage> more) {
+        return more.isEmpty()
+                ? this
+                : new ConsoleState(
+                        target,
+                        sandbox,
+                        problem,
+                        nodes,
+                        replica,
+                        client,
+                        clientAddresses,
+                        requests,
+                        earlier,
+                        outages.with(more),
+                        inherited);
     }
 
     ConsoleState withReplica(Optional<ReplicaState> next) {
-        return new ConsoleState(target, sandbox, problem, nodes, next, client, clientAddresses, requests, earlier);
+        return new ConsoleState(
+                target, sandbox, problem, nodes, next, client, clientAddresses, requests, earlier, outages, inherited);
     }
 
     ConsoleState withClient(ConnectionState next) {
-        return new ConsoleState(target, sandbox, problem, nodes, replica, next, clientAddresses, requests, earlier);
+        return new ConsoleState(
+                target, sandbox, problem, nodes, replica, next, clientAddresses, requests, earlier, outages, inherited);
     }
 
     ConsoleState withRequests(List<RequestEntry> next) {
-        return new ConsoleState(target, sandbox, problem, nodes, replica, client, clientAddresses, next, earlier);
+        return new ConsoleState(
+                target, sandbox, problem, nodes, replica, client, clientAddresses, next, earlier, outages, inherited);
     }
 
     /** With the client addresses that follow from what the nodes tell. */
@@ -113,6 +172,7 @@ public record ConsoleState(
                 .orElse(List.of());
         return next.equals(clientAddresses)
                 ? this
-                : new ConsoleState(target, sandbox, problem, nodes, replica, client, next, requests, earlier);
+                : new ConsoleState(
+                        target, sandbox, problem, nodes, replica, client, next, requests, earlier, outages, inherited);
     }
 }

@@ -17,8 +17,14 @@ public final class EarlierEvents {
      * Events in order.
      *
      * @param node the name of the node that told them
+     * @param outagesBefore the outages between the previous batch and this one
      */
-    public record Batch(String node, List<ObservedEvent> events) {}
+    public record Batch(String node, List<ObservedEvent> events, List<Outage> outagesBefore) {
+        /** Events that follow the previous batch without an outage. */
+        public Batch(String node, List<ObservedEvent> events) {
+            this(node, events, List.of());
+        }
+    }
 
     /**
      * What a past had.

@@ -13,4 +13,14 @@ public record Endpoint(HostPort client, HostPort observer) {
     public static Endpoint at(HostPort client) {
         return new Endpoint(client, client.observerByConvention());
     }
+
+    /** Whether both addresses name the same host in the same way. */
+    public boolean isOnOneHost() {
+        return client.withPort(observer.port()).equals(observer);
+    }
+
+    /** Whether the observer port is where convention puts it. */
+    public boolean isByConvention() {
+        return isOnOneHost() && observer.port() == client.port() + HostPort.OBSERVER_PORT_OFFSET;
+    }
 }

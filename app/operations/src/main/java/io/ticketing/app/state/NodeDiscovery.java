@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Which nodes there are, from what the operator named and what each node's welcome tells. */
-final class NodeDiscovery {
+public final class NodeDiscovery {
     /** More than any cluster has; what a server says is not believed beyond it. */
     private static final int MAX_NODES = 9;
 
@@ -154,7 +154,7 @@ final class NodeDiscovery {
     }
 
     /** An address as a node names it; empty for what is none. */
-    static Optional<HostPort> read(String address, int defaultPort) {
+    public static Optional<HostPort> read(String address, int defaultPort) {
         try {
             return address.isBlank() ? Optional.empty() : Optional.of(HostPort.parse(address, defaultPort));
         } catch (IllegalArgumentException unreadable) {

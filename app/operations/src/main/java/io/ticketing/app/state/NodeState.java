@@ -63,6 +63,17 @@ public record NodeState(Endpoint endpoint, int slot, boolean told, Link link, Se
         return link instanceof Link.Refused;
     }
 
+    /** Whether this is a moment in the history of which the node has kept nothing. It may have been well then. */
+    public boolean lacksHistory() {
+        return link instanceof Link.Lost lost && lost.reason().equals(Link.NO_PAST);
+    }
+
+    /** Whether it has just welcomed the console, or the very first attempt to reach it is still under way. */
+    boolean isBeingReached() {
+        return link instanceof Link.Connecting connecting
+                && (connecting.isWelcomed() || (connecting.attempt() == 1 && !hasFigures()));
+    }
+
     /** It has answered and serves its clients, but it, or this program, has no room to show its keys. */
     boolean isRefusedForMemory() {
         return link instanceof Link.Refused refused

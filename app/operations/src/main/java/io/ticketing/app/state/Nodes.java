@@ -1,6 +1,7 @@
 package io.ticketing.app.state;
 
 import io.ticketing.protocol.HostPort;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -82,11 +83,51 @@ public record Nodes(
                 .orElseGet(() -> new Link.NoLeader(leadership.withoutSinceNanos(), claimed));
     }
 
-    /** The leader that the live node of the highest term names, if that is none of the live ones itself. */
-    private String claimedLeader() {
+    /** Why no leader is seen; present exactly while {@link #link} is {@link Link.NoLeader}. */
+    public Optional<MissingLeader> missingLeader() {
+        if (!(link() instanceof Link.NoLeader none)) {
+            return Optional.empty();
+        }
+        return Optional.of(none.claimed().isEmpty() ? withoutClaim() : withClaim(none.claimed()));
+    }
+
+    private MissingLeader withClaim(String claimed) {
+        String witness = witness().map(NodeState::name).orElse("");
+        Optional<NodeState> leader =
+                all.stream().filter(node -> node.name().equals(claimed)).findFirst();
+        if (leader.filter(NodeState::isBeingReached).isPresent()) {
+            return new MissingLeader.Undecided();
+        }
+        return leader.filter(NodeState::lacksHistory).isPresent()
+                ? new MissingLeader.Unrecorded(witness, claimed)
+                : new MissingLeader.Unreachable(witness, claimed);
+    }
+
+    /** A node that refuses the console runs, and one that has kept no history may have run. */
+    private MissingLeader withoutClaim() {
+        if (all.stream().anyMatch(node -> node.isBeingReached() && !node.hasFigures())) {
+            return new MissingLeader.Undecided();
+        }
+        int members =
+                witness().map(node -> node.facts().welcome().getNodesCount()).orElse(0);
+        int answering = (int) all.stream()
+                .filter(node -> node.isLive() || node.link().isReading() || node.isRefused() || node.lacksHistory())
+                .count();
+        return 2 * answering <= members
+                ? new MissingLeader.NoMajority(answering, members)
+                : new MissingLeader.NoneElected();
+    }
+
+    /** Of the live nodes, the one with the newest knowledge of who leads. */
+    private Optional<NodeState> witness() {
         return all.stream()
                 .filter(NodeState::isLive)
-                .max((one, other) -> Long.compare(one.term(), other.term()))
+                .max(Comparator.comparingLong(NodeState::term).thenComparing(node -> node.claimedLeader() >= 0));
+    }
+
+    /** The leader that the live node of the highest term names, if that is none of the live ones itself. */
+    private String claimedLeader() {
+        return witness()
                 .map(NodeState::claimedLeader)
                 .filter(slot -> slot >= 0 && all.stream().noneMatch(node -> node.slot() == slot && node.isLive()))
                 .map(NodeState::nameOf)

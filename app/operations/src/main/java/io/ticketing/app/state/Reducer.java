@@ -12,6 +12,8 @@ final class Reducer {
     private final KeyMirror keys = new KeyMirror();
     private final ReplicaComparison replica = new ReplicaComparison(keys);
     private NodeReducer nodeReducer = new NodeReducer();
+    private OutageDetector outages = new OutageDetector();
+    private InheritedHolders inherited = new InheritedHolders();
     private final LongSupplier nanoTime;
     private String serverId = "";
     private boolean serverKeepsLocks;
@@ -40,11 +42,8 @@ final class Reducer {
                     case Action.SandboxFailed failed -> unchanged(state.withProblem(failed.problem()));
                     case Action.Observed observed -> observed(state, observed);
                     case Action.PastRead read ->
-                        unchanged(
-                                read.isWanted().getAsBoolean()
-                                        ? state.withEarlier(read.events())
-                                                .withNodes(state.nodes().withEarlier(read.leaderChanges()))
-                                        : state);
+                        unchanged(read.isWanted().getAsBoolean() ? withPast(state, read) : state);
+                    case Action.PortsDiffer differ -> portsDiffer(state, differ);
                     case Action.ClientChanged changed -> clientChanged(state, changed);
                     case Action.RequestStarted started ->
                         requests(state, RequestReducer.started(state.requests(), started.entry()));
@@ -60,8 +59,41 @@ final class Reducer {
                         unchanged(state.withNodes(state.nodes()
                                 .withDivergences(state.nodes().divergences().acknowledge())));
                 };
-        keys.apply(step.changes());
+        apply(step.changes());
         return action instanceof Action.Observed observed ? reconciled(comparedWithReplica(step, observed)) : step;
+    }
+
+    private void apply(Changes changes) {
+        if (changes.newServer() && !serverKeepsLocks) {
+            inherited.serverLostItsLocks();
+        }
+        inherited.accept(changes, keys);
+        keys.apply(changes);
+        if (changes.replaceAll()) {
+            inherited.retain(keys);
+        }
+    }
+
+    private ConsoleState withPast(ConsoleState state, Action.PastRead read) {
+        read.events().batches().forEach(batch -> inherited.learn(batch.events(), keys));
+        return state.withEarlier(read.events()).withNodes(state.nodes().withEarlier(read.leaderChanges()));
+    }
+
+    /** What was shown belongs to another server, so all of it goes, and no session stays open. */
+    private Step portsDiffer(ConsoleState state, Action.PortsDiffer differ) {
+        if (state.target().filter(differ.target()::equals).isEmpty()) {
+            return unchanged(state);
+        }
+        Nodes named = Nodes.of(differ.target());
+        Nodes refused = named.withAll(named.all().stream()
+                .map(node -> node.withLink(new Link.Refused(differ.problem())))
+                .toList());
+        return new Step(
+                state.withNodes(refused)
+                        .withEarlier(EarlierEvents.NONE)
+                        .withReplica(replica.choose(Optional.empty()))
+                        .addressed(),
+                Changes.allGone());
     }
 
     private Step comparedWithReplica(Step step, Action.Observed observed) {
@@ -94,6 +126,8 @@ final class Reducer {
         List<RequestEntry> ended = again ? state.requests() : RequestReducer.cleared(state.requests());
         serverId = again ? serverId : "";
         nodeReducer = new NodeReducer();
+        outages = new OutageDetector();
+        inherited = new InheritedHolders();
         return new Step(
                 new ConsoleState(
                         Optional.of(chosen.target()),
@@ -104,7 +138,9 @@ final class Reducer {
                         new ConnectionState.Connecting(chosen.target().client(), 1),
                         chosen.target().clients(),
                         RequestReducer.left(ended),
-                        EarlierEvents.NONE),
+                        EarlierEvents.NONE,
+                        OutageLog.NONE,
+                        inherited),
                 Changes.allGone());
     }
 
@@ -148,7 +184,8 @@ final class Reducer {
         Changes changes = nodes.isSource(node.id())
                 ? state.earlier().newIn(changes(settled, signal), node.facts())
                 : Changes.NONE;
-        ConsoleState after = state.withNodes(settled);
+        ConsoleState after = state.withNodes(settled)
+                .withOutages(outages.find(state.nodes(), settled, node, signal, nanoTime.getAsLong()));
         return new Step(
                 signal instanceof ObserverSignal.Connected ? after.addressed() : after,
                 changes.from(newSource(state.nodes(), settled)));

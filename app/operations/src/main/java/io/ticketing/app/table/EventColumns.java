@@ -7,6 +7,7 @@ import io.ticketing.app.export.Instants;
 import io.ticketing.app.insight.Subjects;
 import io.ticketing.app.names.NameTable;
 import io.ticketing.app.names.Names;
+import io.ticketing.app.state.Outage;
 import io.ticketing.app.words.Formats;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.protocol.MatrixRow;
@@ -27,7 +28,10 @@ public final class EventColumns extends Columns<EventLine> {
         EventWords words = new EventWords();
         LongFunction<String> time = isArchived ? Formats::dayAndTime : Formats::timeOfDay;
         field("time", line -> isUndated(line) ? Cell.NOTHING : new Cell.Time(line.wallMillis()))
-                .shown("time", isArchived ? 205 : 116, text(event -> time.apply(event.wallMillis())))
+                .shown(
+                        "time",
+                        isArchived ? 205 : 116,
+                        (line, _) -> hasOwnTime(line) ? time.apply(line.wallMillis()) : "")
                 .styled("mono");
         field("event", line -> new Cell.Text(name(line)))
                 .shown("what", 300, (line, _) -> what(line, words))
@@ -95,6 +99,7 @@ public final class EventColumns extends Columns<EventLine> {
     private static String name(EventLine line) {
         return switch (line) {
             case EventLine.Happened(ObservedEvent event, var _) -> event.kind().name();
+            case EventLine.OfOutage(Outage outage) -> outage.kind().name();
             case EventLine.Gap _ -> "NOT_SEEN";
             case EventLine.Source _ -> "ANOTHER_NODE";
             case EventLine.Began _ -> "WATCH_BEGAN";
@@ -105,8 +110,12 @@ public final class EventColumns extends Columns<EventLine> {
         return switch (line) {
             case EventLine.Happened(var _, String node) -> Cell.text(node);
             case EventLine.Source source -> Cell.text(source.node());
-            case EventLine.Gap _, EventLine.Began _ -> Cell.NOTHING;
+            case EventLine.Gap _, EventLine.Began _, EventLine.OfOutage _ -> Cell.NOTHING;
         };
+    }
+
+    private static boolean hasOwnTime(EventLine line) {
+        return line instanceof EventLine.Happened || (line instanceof EventLine.OfOutage && !isUndated(line));
     }
 
     private static boolean isUndated(EventLine line) {

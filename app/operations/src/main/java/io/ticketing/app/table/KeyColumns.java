@@ -3,6 +3,7 @@ package io.ticketing.app.table;
 import io.ticketing.app.export.Cell;
 import io.ticketing.app.export.Instants;
 import io.ticketing.app.insight.Subjects;
+import io.ticketing.app.names.Names;
 import io.ticketing.app.words.Formats;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
@@ -111,6 +112,11 @@ public final class KeyColumns extends Columns<ObservedKey> {
         return holder.presence() == ObservedHolder.Presence.NOT_SEEN
                 ? texts().text("address.unseen")
                 : holder.address();
+    }
+
+    /** An address that the server no longer knows, marked as such in the language of the screen. */
+    public String lastKnown(String address, Names names) {
+        return texts().text("address.last", names.client(address));
     }
 
     private static Cell longestWait(ObservedKey key, Instants now) {

@@ -9,10 +9,23 @@ import java.util.Optional;
  * @param end when it was passed no more; empty while it stands
  * @param worst the highest figure since the start: waiters, nanoseconds, percent, refusals a second or a count, as the
  *     threshold has it; of a node that is down for how many nanoseconds
+ * @param isHeardByOthers of a node that is not seen: whether other nodes have heard it all the while, so that it is not down
  */
 public record Alarm(
-        long number, Threshold threshold, AlarmSubject about, Moment start, Optional<Moment> end, double worst) {
+        long number,
+        Threshold threshold,
+        AlarmSubject about,
+        Moment start,
+        Optional<Moment> end,
+        double worst,
+        boolean isHeardByOthers) {
     private static final double NANOS_PER_SECOND = 1e9;
+
+    /** An alarm that is not about a node which others hear. */
+    public Alarm(
+            long number, Threshold threshold, AlarmSubject about, Moment start, Optional<Moment> end, double worst) {
+        this(number, threshold, about, start, end, worst, false);
+    }
 
     /** Whether it goes on. */
     public boolean stands() {
@@ -32,14 +45,14 @@ public record Alarm(
     }
 
     Alarm numberedAfter(long taken) {
-        return new Alarm(number + taken, threshold, about, start, end, worst);
+        return new Alarm(number + taken, threshold, about, start, end, worst, isHeardByOthers);
     }
 
-    Alarm worsened(double figure) {
-        return new Alarm(number, threshold, about, start, end, Math.max(worst, figure));
+    Alarm worsened(double figure, boolean isHeardNow) {
+        return new Alarm(number, threshold, about, start, end, Math.max(worst, figure), isHeardByOthers && isHeardNow);
     }
 
     Alarm ended(Moment when) {
-        return new Alarm(number, threshold, about, start, Optional.of(when), worst);
+        return new Alarm(number, threshold, about, start, Optional.of(when), worst, isHeardByOthers);
     }
 }

@@ -28,6 +28,13 @@ final class AlarmTracker {
     /** Which threshold, and of what. */
     record Cause(Threshold threshold, AlarmSubject about) {}
 
+    /**
+     * How far a threshold is passed.
+     *
+     * @param isHeardByOthers of a node that is not seen: whether other nodes hear it
+     */
+    record Excess(double figure, boolean isHeardByOthers) {}
+
     /** An alarm that stands. */
     private static final class Standing {
         private Alarm alarm;
@@ -42,28 +49,30 @@ final class AlarmTracker {
      * Takes what an evaluation found, and says which alarms started and ended by it.
      *
      * @param passed the thresholds that are passed, with their figures
-     * @param judged which thresholds could be judged; the alarms of others stand as they are
+     * @param judged which causes could be judged; the alarms of others stand as they are
      * @param startOf since when a threshold is passed that is found so for the first time
      */
     List<Alarm> evaluate(
-            Map<Cause, Double> passed, Predicate<Threshold> judged, Function<Cause, Moment> startOf, Moment now) {
+            Map<Cause, Excess> passed, Predicate<Cause> judged, Function<Cause, Moment> startOf, Moment now) {
         List<Alarm> news = new ArrayList<>();
-        current.forEach((cause, standing) -> note(standing, Optional.ofNullable(passed.get(cause)), judged, now));
+        current.forEach(
+                (cause, standing) -> note(standing, Optional.ofNullable(passed.get(cause)), judged.test(cause), now));
         List<Cause> over = current.entrySet().stream()
                 .filter(entry -> isOver(entry.getValue(), now))
                 .map(Map.Entry::getKey)
                 .toList();
         over.forEach(cause -> news.add(end(cause, now)));
         more = 0;
-        passed.forEach((cause, figure) -> start(cause, figure, startOf).ifPresent(news::add));
+        passed.forEach((cause, excess) -> start(cause, excess, startOf).ifPresent(news::add));
         return news;
     }
 
-    private static void note(Standing standing, Optional<Double> figure, Predicate<Threshold> judged, Moment now) {
-        if (figure.isPresent()) {
-            standing.alarm = standing.alarm.worsened(figure.get());
+    private static void note(Standing standing, Optional<Excess> excess, boolean isJudged, Moment now) {
+        if (excess.isPresent()) {
+            standing.alarm =
+                    standing.alarm.worsened(excess.get().figure(), excess.get().isHeardByOthers());
             standing.quietSince = null;
-        } else if (!judged.test(standing.alarm.threshold())) {
+        } else if (!isJudged) {
             standing.quietSince = null;
         } else if (standing.quietSince == null) {
             standing.quietSince = now;
@@ -75,7 +84,7 @@ final class AlarmTracker {
         return since != null && now.nanos() - since.nanos() >= QUIET_NANOS;
     }
 
-    private Optional<Alarm> start(Cause cause, double figure, Function<Cause, Moment> startOf) {
+    private Optional<Alarm> start(Cause cause, Excess excess, Function<Cause, Moment> startOf) {
         if (current.containsKey(cause)) {
             return Optional.empty();
         }
@@ -85,7 +94,13 @@ final class AlarmTracker {
             return Optional.empty();
         }
         Alarm alarm = new Alarm(
-                ++lastNumber, cause.threshold(), cause.about(), startOf.apply(cause), Optional.empty(), figure);
+                ++lastNumber,
+                cause.threshold(),
+                cause.about(),
+                startOf.apply(cause),
+                Optional.empty(),
+                excess.figure(),
+                excess.isHeardByOthers());
         current.put(cause, new Standing(alarm));
         return Optional.of(alarm);
     }

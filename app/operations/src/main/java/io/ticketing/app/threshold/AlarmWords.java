@@ -36,7 +36,10 @@ public final class AlarmWords {
             case Threshold.Rate _ -> texts.text("figure.rate", decimal(alarm.worst()));
             case Threshold.Expiries _ -> texts.text("figure.expiries", count(alarm));
             case Threshold.LeaderChanges _ -> texts.text("figure.changes", count(alarm));
-            case Threshold.NodeDown _ -> texts.text("figure.unseen", Formats.seconds(Math.round(alarm.worst())));
+            case Threshold.NodeDown _ ->
+                texts.text(
+                        alarm.isHeardByOthers() ? "figure.unreached" : "figure.unseen",
+                        Formats.seconds(Math.round(alarm.worst())));
         };
     }
 

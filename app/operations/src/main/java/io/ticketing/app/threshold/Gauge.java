@@ -68,8 +68,11 @@ final class Gauge {
             case Threshold.Expiries expiries -> note(SERVER, count, expiries.limit());
             case Threshold.LeaderChanges changes -> note(SERVER, count, changes.limit());
             case Threshold.NodeDown _ ->
-                watched.forEachUnseen((node, since) -> note(
-                        new AlarmSubject.OfNode(node), (double) (nowNanos - since), Threshold.NodeDown.GRACE_NANOS));
+                watched.unseen()
+                        .forEach((node, since) -> note(
+                                new AlarmSubject.OfNode(node),
+                                (double) (nowNanos - since),
+                                Threshold.NodeDown.GRACE_NANOS));
         }
         Map<AlarmSubject, Double> passed = peaks;
         peaks = new HashMap<>();
@@ -89,7 +92,7 @@ final class Gauge {
                 found.mapToLong(key -> key.oldestWaiterSinceNanos() + limit).findAny();
             case Threshold.NodeDown _ ->
                 about instanceof AlarmSubject.OfNode(HostPort client)
-                        ? OptionalLong.of(watched.unseenSince(client) + Threshold.NodeDown.GRACE_NANOS)
+                        ? OptionalLong.of(watched.unseen().sinceNanos(client) + Threshold.NodeDown.GRACE_NANOS)
                         : OptionalLong.empty();
             case Threshold.Share _, Threshold.Rate _, Threshold.Expiries _, Threshold.LeaderChanges _ ->
                 OptionalLong.empty();

@@ -3,18 +3,13 @@ package io.ticketing.app.threshold;
 import io.ticketing.app.state.Changes;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.LeaderChange;
-import io.ticketing.app.state.Link;
-import io.ticketing.app.state.NodeState;
+import io.ticketing.app.state.WaitContinuity;
 import io.ticketing.observer.ObservedKey;
-import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -22,21 +17,27 @@ import java.util.function.Predicate;
 final class ThresholdInputs {
     private final Predicate<Key> passes;
     private final Map<Key, ObservedKey> contended = new HashMap<>();
-    private final Map<HostPort, Long> unseenSince = new HashMap<>();
+    private final WaitContinuity waits = new WaitContinuity();
+    private final UnseenNodes unseen = new UnseenNodes();
     private List<LeaderChange> leaderChanges = List.of();
-    private List<NodeState> nodes = List.of();
+
     private boolean isLive;
 
     ThresholdInputs(Predicate<Key> passes) {
         this.passes = passes;
     }
 
-    void apply(Changes changes) {
+    /** Takes a step, and returns its changes with the waits counted across restarts and failovers. */
+    Changes apply(ConsoleState state, Changes step, long nowNanos) {
+        isLive = state.link().isLive();
+        unseen.accept(state.nodes(), nowNanos);
+        Changes changes = waits.correct(state, step);
         if (changes.replaceAll()) {
             contended.clear();
         }
         changes.keys().forEach(this::put);
         changes.gone().forEach(contended::remove);
+        return changes;
     }
 
     private void put(ObservedKey key) {
@@ -45,40 +46,6 @@ final class ThresholdInputs {
         } else {
             contended.remove(key.key());
         }
-    }
-
-    void apply(ConsoleState state, long nowNanos) {
-        isLive = state.link().isLive();
-        nodes = state.nodes().all();
-        nodes.forEach(node -> {
-            HostPort client = node.endpoint().client();
-            if (node.isLive()) {
-                unseenSince.remove(client);
-            } else if (node.link() instanceof Link.Lost lost && lost.reason().equals(Link.NO_PAST)) {
-                unseenSince.put(client, lastContact(state, node).orElse(nowNanos));
-            } else {
-                unseenSince.merge(client, lastContact(state, node).orElse(nowNanos), Math::min);
-            }
-        });
-        unseenSince.keySet().removeIf(client -> nodes.stream()
-                .noneMatch(node -> node.endpoint().client().equals(client)));
-    }
-
-    /** When the leader last heard of this node, which may be long before anybody looked. */
-    private static Optional<Long> lastContact(ConsoleState state, NodeState node) {
-        return state.nodes()
-                .leader()
-                .map(NodeState::facts)
-                .flatMap(leader -> leader.figures().getFollowersList().stream()
-                        .filter(follower -> follower.getSlot() == node.slot())
-                        .findAny()
-                        .map(follower -> leader.figuresNanos()
-                                - TimeUnit.MILLISECONDS.toNanos(follower.getSinceContactMillis())));
-    }
-
-    /** Of a node that is not seen. */
-    long unseenSince(HostPort client) {
-        return Objects.requireNonNull(unseenSince.get(client));
     }
 
     Optional<ObservedKey> contended(Key key) {
@@ -109,12 +76,11 @@ final class ThresholdInputs {
         contended.values().forEach(visitor);
     }
 
-    /** The client address of each, and since when it is not seen. One that is being read is left out, but its time runs on: it may be lost each time. */
-    void forEachUnseen(BiConsumer<HostPort, Long> visitor) {
-        nodes.stream()
-                .filter(node -> !node.link().isReading())
-                .map(node -> node.endpoint().client())
-                .filter(unseenSince::containsKey)
-                .forEach(client -> visitor.accept(client, unseenSince(client)));
+    boolean mayWaitLonger(Key key) {
+        return waits.mayWaitLonger(key);
+    }
+
+    UnseenNodes unseen() {
+        return unseen;
     }
 }

@@ -48,13 +48,12 @@ public final class ThresholdMonitor {
     }
 
     /** Takes a step of a store. */
-    public synchronized void accept(ConsoleState state, Changes changes, long nowNanos) {
+    public synchronized void accept(ConsoleState state, Changes step, long nowNanos) {
         if (!state.target().equals(target)) {
             target = state.target();
             beginAnew(nowNanos);
         }
-        watched.apply(changes);
-        watched.apply(state, nowNanos);
+        Changes changes = watched.apply(state, step, nowNanos);
         List<Long> leaderChanges = watched.newLeaderChanges(state).stream()
                 .filter(atNanos -> atNanos - sinceNanos >= 0)
                 .toList();
@@ -88,14 +87,16 @@ public final class ThresholdMonitor {
 
     /** Judges, some times a second, and says which alarms started or ended since the last time. */
     public synchronized List<Alarm> evaluate(Moment now) {
-        Map<AlarmTracker.Cause, Double> passed = new HashMap<>();
+        Map<AlarmTracker.Cause, AlarmTracker.Excess> passed = new HashMap<>();
         gauges.forEach((threshold, gauge) -> {
             if (canJudge(threshold)) {
                 gauge.measure(watched, now.nanos())
-                        .forEach((about, figure) -> passed.put(new AlarmTracker.Cause(threshold, about), figure));
+                        .forEach((about, figure) -> passed.put(
+                                new AlarmTracker.Cause(threshold, about),
+                                new AlarmTracker.Excess(figure, watched.unseen().isHeardByOthers(about))));
             }
         });
-        return alarms.evaluate(passed, this::canJudge, cause -> startOf(cause, now), now);
+        return alarms.evaluate(passed, this::canEnd, cause -> startOf(cause, now), now);
     }
 
     private Moment startOf(AlarmTracker.Cause cause, Moment now) {
@@ -111,6 +112,13 @@ public final class ThresholdMonitor {
 
     synchronized void numberAfter(long taken) {
         alarms.numberAfter(taken);
+    }
+
+    private boolean canEnd(AlarmTracker.Cause cause) {
+        boolean mayWaitLonger = cause.threshold() instanceof Threshold.WaitTime
+                && cause.about() instanceof AlarmSubject.OfKey(Key key)
+                && watched.mayWaitLonger(key);
+        return canJudge(cause.threshold()) && !mayWaitLonger;
     }
 
     private boolean canJudge(Threshold threshold) {

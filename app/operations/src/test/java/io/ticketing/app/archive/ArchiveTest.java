@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.ticketing.app.Observed;
 import io.ticketing.app.recording.Recorder;
+import io.ticketing.app.state.Outage;
+import io.ticketing.app.words.AppProblem;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObserverSignal;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -95,6 +98,7 @@ class ArchiveTest {
                     case EventLine.Gap gap -> "gap of " + gap.missed();
                     case EventLine.Source source -> "from " + source.node();
                     case EventLine.Began _ -> "began";
+                    case EventLine.OfOutage(Outage outage) -> outage.kind().name();
                 })
                 .toList();
     }
@@ -288,5 +292,37 @@ class ArchiveTest {
         folder.shrink(100);
 
         assertThat(folder.newestFirst()).containsExactly(running);
+    }
+
+    @Test
+    void outagesAreKeptInTheirPlacesAndARestartBeginsTheNumbersAnew() throws IOException {
+        ArchiveWriter files = files(LIMIT);
+        report(files, NODE, 1, 2);
+        report(files, AppProblem.of("outage.lost", "n1"));
+        report(files, AppProblem.of("outage.back", "n1"));
+        report(files, NODE, 5);
+        report(files, AppProblem.of("outage.restart"));
+        report(files, NODE, 9);
+        report(files, AppProblem.of("outage.majority", 1, 3));
+        files.end();
+
+        assertThat(told())
+                .containsExactly(
+                        "began",
+                        "1",
+                        "2",
+                        "CONNECTION_LOST",
+                        "CONNECTION_BACK",
+                        "gap of 2",
+                        "5",
+                        "RESTART",
+                        "gap of 8",
+                        "9",
+                        "NO_MAJORITY");
+        assertThat(read(_ -> true)).isEqualTo(find(_ -> true, 1_000).lines());
+    }
+
+    private void report(ArchiveWriter files, Problem outage) {
+        StoredOutages.signals(NODE, new Outage(outage, 0)).forEach(signal -> files.accept(NODE, signal));
     }
 }

@@ -60,8 +60,8 @@ final class LanesPane extends VBox {
         timeline = shown;
         lab = status;
         Optional<Outage> ongoing = timeline.ongoing(nowNanos);
-        headline.setText(ongoing.map(outage ->
-                        texts.text("ongoing." + outage.kind(), Formats.seconds(nowNanos - outage.fromNanos())))
+        headline.setText(ongoing.map(outage -> explained(
+                        texts.text("ongoing." + outage.kind(), Formats.seconds(nowNanos - outage.fromNanos()))))
                 .orElseGet(() -> calm(nowNanos)));
         ShownLists.update(
                 headline.getStyleClass(),
@@ -77,12 +77,20 @@ final class LanesPane extends VBox {
         chart.draw();
     }
 
+    private String explained(String outage) {
+        return timeline.nodes()
+                .missingLeader()
+                .map(missing -> texts.text("ongoing.explained", outage, missing.problem()))
+                .orElse(outage);
+    }
+
     private String calm(long nowNanos) {
         List<NodeState> all = timeline.nodes().all();
         long heard = all.stream().filter(NodeState::isLive).count();
         String leader = timeline.nodes()
                 .leader()
                 .map(node -> texts.text("calm", node.name(), heard, all.size()))
+                .or(() -> timeline.nodes().missingLeader().map(missing -> Texts.said(missing.problem())))
                 .orElseGet(() -> texts.text("calm.leaderless", heard, all.size()));
         List<Outage> outages = timeline.outages(nowNanos);
         return outages.isEmpty()

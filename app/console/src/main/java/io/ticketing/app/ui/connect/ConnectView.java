@@ -129,6 +129,6 @@ public final class ConnectView extends ScrollPane implements View {
     /** Counts down to the next attempt. */
     @Override
     public void tick(long nowNanos) {
-        link.setText(words.link(state.link(), nowNanos));
+        link.setText(words.link(state, nowNanos));
     }
 }

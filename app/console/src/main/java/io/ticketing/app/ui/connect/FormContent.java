@@ -32,6 +32,19 @@ final class FormContent {
                 null);
     }
 
+    /** The form with an empty field for the observer port. */
+    static Profile withoutObserver(Profile form) {
+        Access access = form.access();
+        return new Profile(
+                form.name(),
+                form.folder(),
+                new Access(access.client(), "", access.tls(), access.wire()),
+                form.marks(),
+                form.tokens(),
+                null,
+                null);
+    }
+
     /** The form without what it was filled with; its address, and what somebody has typed since, stay. */
     static Profile without(Profile filled, Profile now) {
         Typed typed = new Typed(filled, now);

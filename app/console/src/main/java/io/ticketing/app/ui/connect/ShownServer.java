@@ -3,6 +3,7 @@ package io.ticketing.app.ui.connect;
 import io.ticketing.app.settings.ConnectForm;
 import io.ticketing.app.settings.Profile;
 import io.ticketing.app.settings.Profiles;
+import io.ticketing.app.state.Target;
 import io.ticketing.protocol.HostPort;
 import java.util.List;
 import java.util.Optional;
@@ -94,12 +95,28 @@ final class ShownServer {
     }
 
     private Optional<Profile> clear(Profile form) {
+        Profile typed = hasObserverOfAnother(form) ? FormContent.withoutObserver(form) : form;
         Profile known = recognized;
         if (known == null) {
-            return Optional.empty();
+            return typed.equals(form) ? Optional.empty() : Optional.of(typed);
         }
         select(null);
         lookedUp = form.client();
-        return Optional.of(FormContent.without(known, form));
+        return Optional.of(FormContent.without(known, typed));
+    }
+
+    /** Whether the address is a new one, while the observer field still says what it said for the server that was shown before. */
+    private boolean hasObserverOfAnother(Profile form) {
+        Profile before = filled;
+        String observer = form.access().observer();
+        if (before == null
+                || observer.isBlank()
+                || before.hasAnyOf(new ConnectForm(form.client(), "", "").addresses())) {
+            return false;
+        }
+        return new ConnectForm(before.client(), observer, "")
+                .target()
+                .map(Target::observers)
+                .equals(before.target().map(Target::observers));
     }
 }

@@ -108,12 +108,13 @@ public final class DetailsView extends StackPane {
             showHolder(state, holder);
             events.show(details.lastEvents());
         }
+        Optional<String> lastAddress = holder == null ? Optional.empty() : model.lastAddress(details.key(), holder);
         if (holder != null) {
-            facts.tick(holder, details.status(), now);
+            facts.tick(holder, lastAddress, details.status(), now);
         }
         int waiters = state == null ? 0 : state.waiters();
-        contact.show(holder == null ? "" : holder.address(), details.key());
-        chart.show(model.queueOf(details.key()), waiters, now);
+        contact.show(lastAddress.orElse(holder == null ? "" : holder.address()), details.key());
+        chart.show(model.queueOf(details.key()), waiters, model.isLive(), now);
         queue.show(state == null ? List.of() : state.queue(), waiters, now);
     }
 

@@ -7,6 +7,7 @@ import io.ticketing.app.table.KeyStatus;
 import io.ticketing.app.ui.events.EventsViewModel;
 import io.ticketing.app.ui.keys.KeyRow;
 import io.ticketing.app.ui.keys.KeysViewModel;
+import io.ticketing.observer.ObservedHolder;
 import io.ticketing.protocol.Key;
 import java.util.Optional;
 import java.util.Set;
@@ -46,6 +47,16 @@ public final class DetailsViewModel {
         return Optional.of(keys.row(selected)
                 .map(row -> ofRow(row, nowNanos))
                 .orElseGet(() -> new KeyDetails(selected, null, KeyStatus.RELEASED, events.lastOf(selected))));
+    }
+
+    /** Whether the keys are those of now. Otherwise nobody knows who waits. */
+    boolean isLive() {
+        return keys.state().link().isLive();
+    }
+
+    /** The address at which the holder was last known, if the server no longer knows it. */
+    Optional<String> lastAddress(Key key, ObservedHolder holder) {
+        return keys.state().inherited().lastAddress(key, holder);
     }
 
     /** The length of this key's queue over time; nothing while it is still being counted. */

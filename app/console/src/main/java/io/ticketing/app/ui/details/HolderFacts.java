@@ -2,6 +2,7 @@ package io.ticketing.app.ui.details;
 
 import io.ticketing.app.export.Instants;
 import io.ticketing.app.names.Names;
+import io.ticketing.app.table.KeyColumns;
 import io.ticketing.app.table.KeyStatus;
 import io.ticketing.app.ui.kit.CopyLabel;
 import io.ticketing.app.ui.kit.Labels;
@@ -11,6 +12,7 @@ import io.ticketing.app.words.Texts;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.protocol.KeyText;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
@@ -68,20 +70,29 @@ final class HolderFacts extends GridPane {
         owner.show(Formats.unsigned(holder.owner()), Formats.unsigned(holder.owner()));
         token.show(Formats.unsigned(holder.fencingToken()), Formats.unsigned(holder.fencingToken()));
 
-        connection.setText(
-                switch (holder.presence()) {
-                    case CONNECTED -> Formats.unsigned(holder.connection());
-                    case GONE -> texts.text("connection.gone");
-                    case NOT_SEEN -> texts.text("connection.unseen");
-                });
         set.setText(
                 state.setKeys().isEmpty()
                         ? "–"
                         : state.setKeys().stream().map(KeyText::escaped).collect(Collectors.joining(", ")));
     }
 
-    void tick(ObservedHolder holder, KeyStatus status, Instants now) {
-        address.setText(holder.address().isEmpty() ? "–" : names.client(holder.address()));
+    private String connection(ObservedHolder holder, boolean isAddressInDoubt) {
+        if (isAddressInDoubt && !holder.address().isEmpty()) {
+            return texts.text("connection.other", holder.address());
+        }
+        return switch (holder.presence()) {
+            case CONNECTED -> Formats.unsigned(holder.connection());
+            case GONE -> texts.text("connection.gone");
+            case NOT_SEEN -> texts.text("connection.unseen");
+        };
+    }
+
+    /** @param lastAddress where the holder was last known, if the server no longer knows that */
+    void tick(ObservedHolder holder, Optional<String> lastAddress, KeyStatus status, Instants now) {
+        address.setText(lastAddress
+                .map(last -> KeyColumns.ALL.lastKnown(last, names))
+                .orElseGet(() -> holder.address().isEmpty() ? "–" : names.client(holder.address())));
+        connection.setText(connection(holder, lastAddress.isPresent()));
         long leftNanos = holder.leaseEndsNanos() - now.nowNanos();
         boolean expired = status == KeyStatus.EXPIRED;
         leaseBar.setShare(expired ? 0 : leftNanos / (holder.leaseMillis() * 1e6));

@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.details;
 
+import io.ticketing.app.archive.EventLine;
 import io.ticketing.app.table.KeyStatus;
-import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.protocol.Key;
 import java.util.List;
@@ -13,4 +13,4 @@ import org.jspecify.annotations.Nullable;
  * @param state as last observed; null when the server has dropped it
  * @param lastEvents newest first
  */
-public record KeyDetails(Key key, @Nullable ObservedKey state, KeyStatus status, List<ObservedEvent> lastEvents) {}
+public record KeyDetails(Key key, @Nullable ObservedKey state, KeyStatus status, List<EventLine> lastEvents) {}

@@ -1,5 +1,6 @@
 package io.ticketing.app.ui.details;
 
+import io.ticketing.app.archive.EventLine;
 import io.ticketing.app.archive.EventWords;
 import io.ticketing.app.names.Names;
 import io.ticketing.app.ui.kit.Labels;
@@ -27,7 +28,7 @@ final class LastEvents extends VBox {
         getStyleClass().add("key-events");
     }
 
-    void show(List<ObservedEvent> events) {
+    void show(List<EventLine> events) {
         if (events.isEmpty()) {
             getChildren().setAll(Labels.wrapped(texts.text("events.none"), "muted"));
         } else {
@@ -35,7 +36,15 @@ final class LastEvents extends VBox {
         }
     }
 
-    private Node row(ObservedEvent event) {
+    private Node row(EventLine line) {
+        if (line instanceof EventLine.Happened happened) {
+            return eventRow(happened.event());
+        }
+        String when = line.wallMillis() == 0 ? "" : Formats.timeOfDay(line.wallMillis()) + "  ";
+        return Labels.wrapped(when + words.line(line, names), "muted");
+    }
+
+    private Node eventRow(ObservedEvent event) {
         Label time = Labels.of(Formats.timeOfDay(event.wallMillis()), "event-time");
         Label what = new Label(words.what(event));
         what.setMinWidth(0);

@@ -37,16 +37,20 @@ final class QueueChart extends VBox {
         getChildren().addAll(colours.node(), verdict, canvas);
     }
 
-    void show(Series next, int waiters, Instants nextNow) {
+    void show(Series next, int waiters, boolean isLive, Instants nextNow) {
         queue = next;
         now = nextNow;
-        verdict.setText(verdict(waiters));
+        verdict.setText(isLive ? verdict(waiters) : lastSeen(waiters));
         canvas.setVisible(queue.highest() > 0);
         List<?> wanted = List.of(queue, colours.of(Ink.SURFACE));
         if (!wanted.equals(drawn)) {
             drawn = wanted;
             canvas.draw();
         }
+    }
+
+    private String lastSeen(int waiters) {
+        return waiters == 0 ? texts.text("queue.unknown") : texts.text("queue.unknown.waited", Formats.count(waiters));
     }
 
     private String verdict(int waiters) {

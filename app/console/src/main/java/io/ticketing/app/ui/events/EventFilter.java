@@ -17,7 +17,7 @@ import java.util.OptionalLong;
 import java.util.function.Predicate;
 
 /**
- * Which events are wanted: those that pass every part. Gaps pass wherever their time does, so that nothing looks complete that
+ * Which events are wanted: those that pass every part. Gaps and outages pass wherever their time does, so that nothing looks complete that
  * is not. Immutable but for the names; any thread.
  *
  * @param words each somewhere in the event, in lower case
@@ -62,7 +62,7 @@ record EventFilter(
     public boolean test(EventLine line) {
         return times.contain(line.wallMillis())
                 && switch (line) {
-                    case EventLine.Gap _, EventLine.Source _, EventLine.Began _ -> true;
+                    case EventLine.Gap _, EventLine.Source _, EventLine.Began _, EventLine.OfOutage _ -> true;
                     case EventLine.Happened(ObservedEvent event, String teller) ->
                         passes(event)
                                 && within(node, teller)

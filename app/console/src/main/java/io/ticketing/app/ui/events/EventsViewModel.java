@@ -9,7 +9,6 @@ import io.ticketing.app.settings.Settings.EventLimits;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.EarlierEvents;
 import io.ticketing.app.table.EventColumns;
-import io.ticketing.observer.ObservedEvent;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import java.time.InstantSource;
@@ -196,8 +195,8 @@ public final class EventsViewModel {
         search();
     }
 
-    /** The newest events of a key, newest first; of one key at a time. */
-    public List<ObservedEvent> lastOf(Key key) {
+    /** The newest events of a key, with the restarts and new leaders among them; newest first, and for one key at a time. */
+    public List<EventLine> lastOf(Key key) {
         return last.of(key, recent);
     }
 }

@@ -1,33 +1,35 @@
 package io.ticketing.app.ui.events;
 
 import io.ticketing.app.archive.EventLine;
-import io.ticketing.observer.ObservedEvent;
+import io.ticketing.app.state.Outage;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The newest events of the key that was asked for last: all lines are looked through once, then only those that come. */
+/**
+ * The newest events of the key that was asked for last, with the restarts and new leaders after the oldest of them. All lines are
+ * looked through once, then only those that come.
+ */
 final class LastOfKey {
     private static final int SHOWN = 12;
 
     private @Nullable Key key;
-    private List<ObservedEvent> newestFirst = List.of();
+    private List<EventLine> newestFirst = List.of();
 
-    List<ObservedEvent> of(Key wanted, RecentEvents recent) {
+    List<EventLine> of(Key wanted, RecentEvents recent) {
         if (!wanted.equals(key)) {
             key = wanted;
-            newestFirst = eventsOf(wanted, recent.all());
+            newestFirst = shown(linesOf(wanted, recent.all()));
         }
         return newestFirst;
     }
 
     void add(List<EventLine> fresh) {
-        List<ObservedEvent> more = key == null ? List.of() : eventsOf(key, fresh);
-        if (!more.isEmpty()) {
-            List<ObservedEvent> all = new ArrayList<>(more);
-            all.addAll(newestFirst);
-            newestFirst = List.copyOf(all.subList(0, Math.min(SHOWN, all.size())));
+        Key wanted = key;
+        if (wanted != null && !fresh.isEmpty()) {
+            newestFirst = shown(Stream.concat(linesOf(wanted, fresh), newestFirst.stream()));
         }
     }
 
@@ -36,14 +38,19 @@ final class LastOfKey {
         newestFirst = List.of();
     }
 
-    private static List<ObservedEvent> eventsOf(Key wanted, List<EventLine> lines) {
-        List<ObservedEvent> found = new ArrayList<>();
-        for (int i = lines.size() - 1; i >= 0 && found.size() < SHOWN; i--) {
-            if (lines.get(i) instanceof EventLine.Happened(ObservedEvent event, var _)
-                    && event.keys().contains(wanted)) {
-                found.add(event);
-            }
+    private static Stream<EventLine> linesOf(Key wanted, List<EventLine> lines) {
+        return lines.reversed().stream().filter(line -> switch (line) {
+            case EventLine.Happened happened -> happened.event().keys().contains(wanted);
+            case EventLine.OfOutage(Outage outage) -> line.isRestart() || outage.kind() == Outage.Kind.NEW_LEADER;
+            case EventLine.Source _, EventLine.Gap _, EventLine.Began _ -> false;
+        });
+    }
+
+    private static List<EventLine> shown(Stream<EventLine> newestFirst) {
+        List<EventLine> shown = new ArrayList<>(newestFirst.limit(SHOWN).toList());
+        while (!shown.isEmpty() && shown.getLast() instanceof EventLine.OfOutage) {
+            shown.removeLast();
         }
-        return List.copyOf(found);
+        return List.copyOf(shown);
     }
 }

@@ -7,10 +7,9 @@ import io.ticketing.observer.ObservedEvent;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
+import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Predicate;
 
 /** The newest lines, as many as its limit allows. On one thread. */
@@ -60,36 +59,10 @@ final class RecentEvents {
 
     /** Puts the events of the servers' past before those seen live, and in place of those that are among both. */
     void addEarlier(ConsoleState state) {
-        Map<String, Long> lastSequences = new HashMap<>();
-        state.nodes()
-                .all()
-                .forEach(one -> lastSequences.put(one.name(), state.earlier().lastSequence(one.facts())));
-        List<EventLine> live = lines.stream()
-                .filter(line -> !(line instanceof EventLine.Happened one
-                        && one.event().sequence() <= lastSequences.getOrDefault(one.node(), 0L)))
-                .dropWhile(line -> !(line instanceof EventLine.Happened))
-                .toList();
+        List<EventLine> joined = EarlierLines.joined(state, all());
         clear();
-        state.earlier().batches().forEach(batch -> batch.events()
-                .forEach(event -> join(new EventLine.Happened(event, batch.node()))));
-        if (!live.isEmpty() && live.getFirst() instanceof EventLine.Happened first) {
-            join(first);
-            lines.addAll(live.subList(1, live.size()));
-        }
+        lines.addAll(joined);
         shed();
-    }
-
-    /** Adds an event, and says so where it does not follow the one before. */
-    private void join(EventLine.Happened next) {
-        if (lines.peekLast() instanceof EventLine.Happened before) {
-            long missed = next.event().sequence() - before.event().sequence() - 1;
-            if (missed < 0 || !before.node().equals(next.node())) {
-                lines.add(new EventLine.Source(next.node(), next.wallMillis()));
-            } else if (missed > 0) {
-                lines.add(new EventLine.Gap(missed, next.wallMillis()));
-            }
-        }
-        lines.add(next);
     }
 
     private void shed() {
@@ -101,20 +74,28 @@ final class RecentEvents {
 
     private List<EventLine> linesOf(Frame frame) {
         List<ObservedEvent> events = frame.events();
-        List<EventLine> fresh = new ArrayList<>(events.size() + 2);
-        if (frame.missedEvents() > 0) {
-            fresh.add(new EventLine.Gap(frame.missedEvents(), timeAt(events, 0)));
+        List<EventLine> fresh = new ArrayList<>(events.size() + frame.outages().size() + 2);
+        Deque<Frame.PlacedOutage> outages = new ArrayDeque<>(frame.outages());
+        int sourceFrom = frame.newSource().map(Frame.NewSource::eventsBefore).orElse(0);
+        for (int place = 0; place <= events.size(); place++) {
+            while (!outages.isEmpty() && outages.getFirst().eventsBefore() <= place) {
+                fresh.add(new EventLine.OfOutage(outages.removeFirst().outage()));
+            }
+            if (place == 0 && frame.missedEvents() > 0) {
+                fresh.add(new EventLine.Gap(frame.missedEvents(), timeAt(events, 0)));
+            }
+            if (place == sourceFrom) {
+                node = frame.newSource()
+                        .map(Frame.NewSource::name)
+                        .orElseGet(frame.state().nodes()::sourceName);
+                if (frame.newSource().isPresent() && !(lines.isEmpty() && place == 0)) {
+                    fresh.add(new EventLine.Source(node, timeAt(events, place)));
+                }
+            }
+            if (place < events.size()) {
+                fresh.add(new EventLine.Happened(events.get(place), node));
+            }
         }
-        int before = frame.newSource().map(Frame.NewSource::eventsBefore).orElse(0);
-        events.subList(0, before).forEach(event -> fresh.add(new EventLine.Happened(event, node)));
-        boolean isFirst = lines.isEmpty() && before == 0;
-        node = frame.newSource()
-                .map(Frame.NewSource::name)
-                .orElseGet(frame.state().nodes()::sourceName);
-        if (frame.newSource().isPresent() && !isFirst) {
-            fresh.add(new EventLine.Source(node, timeAt(events, before)));
-        }
-        events.subList(before, events.size()).forEach(event -> fresh.add(new EventLine.Happened(event, node)));
         return fresh;
     }
 

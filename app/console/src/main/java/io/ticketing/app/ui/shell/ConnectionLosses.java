@@ -2,6 +2,7 @@ package io.ticketing.app.ui.shell;
 
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Link;
+import io.ticketing.app.state.MissingLeader;
 import io.ticketing.app.state.NodeState;
 import io.ticketing.app.state.Nodes;
 import io.ticketing.app.state.Target;
@@ -25,6 +26,7 @@ final class ConnectionLosses {
     private final Map<Object, Open> open = new LinkedHashMap<>();
     private final Set<HostPort> seen = new HashSet<>();
     private Optional<Target> target = Optional.empty();
+    private boolean isMajorityLost;
 
     /** What is not as it should be. */
     sealed interface Loss {
@@ -32,7 +34,7 @@ final class ConnectionLosses {
         record LinkLost(Problem reason) implements Loss {}
 
         /** Nodes are seen, and none of them leads. */
-        record NoLeader() implements Loss {}
+        record NoLeader(MissingLeader why) implements Loss {}
 
         /** A node is not seen any more, while others are. */
         record NodeLost(String name, Problem reason) implements Loss {}
@@ -46,6 +48,7 @@ final class ConnectionLosses {
             target = state.target();
             open.clear();
             seen.clear();
+            isMajorityLost = false;
         }
         lookAtLink(state, nowNanos);
         lookAtNodes(state.nodes(), nowNanos);
@@ -55,6 +58,7 @@ final class ConnectionLosses {
     private void lookAtLink(ConsoleState state, long nowNanos) {
         switch (state.link()) {
             case Link.Live _ -> {
+                isMajorityLost = false;
                 open.remove(Loss.LinkLost.class);
                 open.remove(Loss.NoLeader.class);
             }
@@ -66,10 +70,19 @@ final class ConnectionLosses {
             case Link.NoLeader _
             when state.nodes().leadership().slot() != NodeState.NO_SLOT -> {
                 open.remove(Loss.LinkLost.class);
-                note(Loss.NoLeader.class, new Loss.NoLeader(), nowNanos);
+                noteNoLeader(new Loss.NoLeader(state.nodes().missingLeader().orElseThrow()), nowNanos);
             }
             case Link.None _, Link.Connecting _, Link.Silent _, Link.Refused _, Link.Reading _, Link.NoLeader _ -> {}
         }
+    }
+
+    /** A lost majority is told even if something milder was told before, but only once. */
+    private void noteNoLeader(Loss.NoLeader loss, long nowNanos) {
+        if (loss.why() instanceof MissingLeader.NoMajority && !isMajorityLost) {
+            isMajorityLost = true;
+            open.computeIfPresent(Loss.NoLeader.class, (_, known) -> new Open(loss, known.sinceNanos(), false));
+        }
+        note(Loss.NoLeader.class, loss, nowNanos);
     }
 
     private void lookAtNodes(Nodes nodes, long nowNanos) {

@@ -103,19 +103,22 @@ public final class ConnectionBar extends VBox {
         arrange(state.target().isPresent());
         who.setText(words.who(state));
         insecure.setVisible(state.target().filter(Target::isInsecure).isPresent());
-        link.setText(state.target().isEmpty() ? "" : words(state.link(), nowNanos));
+        link.setText(state.target().isEmpty() ? "" : words(state, nowNanos));
         showSign(state.link());
         figures.show(state.facts().asOfNanos() == 0 ? List.of() : figuresOf(state, nowNanos));
     }
 
-    private String words(Link now, long nowNanos) {
-        return isPast && now.isLive() ? texts.text("link.past") : words.link(now, nowNanos);
+    private String words(ConsoleState state, long nowNanos) {
+        return isPast && state.link().isLive() ? texts.text("link.past") : words.link(state, nowNanos);
     }
 
     private List<String> figuresOf(ConsoleState state, long nowNanos) {
         return List.of(
                 texts.text("keys", Formats.count(state.facts().keysInAll())),
-                texts.text("waiters", Formats.count(state.facts().figures().getWaiters())),
+                state.link().isLive()
+                        ? texts.text(
+                                "waiters", Formats.count(state.facts().figures().getWaiters()))
+                        : texts.text("waiters.unknown"),
                 texts.text("changes", Formats.count(Math.round(state.facts().changesPerSecond()))),
                 texts.text("age", age(state, nowNanos)));
     }

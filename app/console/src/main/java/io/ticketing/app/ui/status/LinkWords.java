@@ -30,15 +30,9 @@ public final class LinkWords {
                 .orElseGet(() -> texts.text("target.leaderless", name, nodes));
     }
 
-    private String noLeader(Link.NoLeader none, String since) {
-        return none.claimed().isEmpty()
-                ? texts.text("link.leaderless", since)
-                : texts.text("link.leaderless.claimed", none.claimed(), since);
-    }
-
     /** How the observer link stands. */
-    public String link(Link link, long nowNanos) {
-        return switch (link) {
+    public String link(ConsoleState state, long nowNanos) {
+        return switch (state.link()) {
             case Link.None _ -> texts.text("none");
             case Link.Connecting connecting -> texts.text("link.connecting", connecting.attempt());
             case Link.Live _ -> texts.text("link.live");
@@ -48,7 +42,11 @@ public final class LinkWords {
                 texts.text("link.lost", lost.reason(), Formats.seconds(lost.nextTryNanos() - nowNanos));
             case Link.Refused refused -> texts.text("link.refused", refused.problem());
             case Link.Reading reading -> texts.text("link.reading", reading.leader());
-            case Link.NoLeader none -> noLeader(none, Formats.seconds(nowNanos - none.sinceNanos()));
+            case Link.NoLeader none ->
+                texts.text(
+                        "link.leaderless",
+                        state.nodes().missingLeader().orElseThrow().problem(),
+                        Formats.seconds(nowNanos - none.sinceNanos()));
         };
     }
 

@@ -92,4 +92,36 @@ class ShownServerTest {
         assertThat(shown.recognize(server("prod-eu", "s:1", "system"), SAVED)).contains(server("stock", "s:1", "off"));
         assertThat(shown.edited()).isEmpty();
     }
+
+    @Test
+    void aNewAddressDoesNotKeepTheObserverPortOfTheSelectedServer() {
+        shown.select(observedAt("db7:5225", "db7:7000"));
+
+        assertThat(shown.recognize(observedAt("db8:5225", "db7:7000"), SAVED)).contains(observedAt("db8:5225", ""));
+    }
+
+    @Test
+    void aNewAddressDoesNotKeepThePortThatWasTypedForTheLastConnection() {
+        shown.saved(observedAt("db7:5225", "db7:7000"));
+
+        assertThat(shown.recognize(observedAt("db7:6225", "7000"), SAVED)).contains(observedAt("db7:6225", ""));
+    }
+
+    @Test
+    void anObserverPortThatWasTypedForTheNewAddressStays() {
+        shown.select(observedAt("db7:5225", "db7:7000"));
+
+        assertThat(shown.recognize(observedAt("db8:5225", "db8:7000"), SAVED)).isEmpty();
+    }
+
+    private static Profile observedAt(String client, String observer) {
+        return new Profile(
+                "",
+                "",
+                new Access(client, observer, "off", Access.DETECT),
+                ProfileMarks.NONE,
+                TokenPlace.NONE,
+                null,
+                null);
+    }
 }

@@ -118,15 +118,15 @@ class EventsViewModelTest {
     void theLastEventsOfAKeyComeNewestFirstAndGoOn() {
         script(0, Observed.granted(1, "a", 1), Observed.granted(2, "b", 2), Observed.granted(3, "a", 3));
         assertThat(model.lastOf(Key.of("a")))
-                .extracting(ObservedEvent::sequence)
+                .extracting(line -> ((EventLine.Happened) line).event().sequence())
                 .containsExactly(3L, 1L);
 
         script(0, Observed.granted(4, "b", 4), Observed.granted(5, "a", 5));
         assertThat(model.lastOf(Key.of("a")))
-                .extracting(ObservedEvent::sequence)
+                .extracting(line -> ((EventLine.Happened) line).event().sequence())
                 .containsExactly(5L, 3L, 1L);
         assertThat(model.lastOf(Key.of("b")))
-                .extracting(ObservedEvent::sequence)
+                .extracting(line -> ((EventLine.Happened) line).event().sequence())
                 .containsExactly(4L, 2L);
     }
 
@@ -152,7 +152,8 @@ class EventsViewModelTest {
                 Map.of(),
                 List.of(before, after),
                 0,
-                Optional.of(new Frame.NewSource("n2", 1))));
+                Optional.of(new Frame.NewSource("n2", 1)),
+                List.of()));
 
         assertThat(model.shown())
                 .endsWith(

@@ -81,7 +81,8 @@ class FailoverUiTest {
         robot.clickOn("#fault-sigkill-0");
         assertThat(drills.lab.asked).containsExactly("sigkill 0");
         long killed = killLeader();
-        assertThat(text("#cluster-headline")).isEqualTo("No grant seen for 1.2 s");
+        assertThat(text("#cluster-headline"))
+                .isEqualTo("No grant seen for 1.2 s. No leader is known to the nodes that answer.");
         assertThat(robot.lookup("#fault-pause-0").query().isDisabled()).isTrue();
 
         pass(40, 2, 5, 1, 2);
@@ -120,7 +121,7 @@ class FailoverUiTest {
         say(0, new ObserverSignal.Silent(now.get()));
         pass(9, NOBODY, 0, 1, 2);
         pass(1, 1, 0, 1, 2);
-        assertThat(text("#cluster-headline")).endsWith("1,000 ms without a leader.");
+        assertThat(text("#cluster-headline")).endsWith("no leader seen for 1,000 ms.");
         assertThat(robot.lookup("#cluster-lanes").query().getAccessibleText()).startsWith("n0 unseen");
     }
 

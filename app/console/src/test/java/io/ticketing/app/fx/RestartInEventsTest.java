@@ -1,0 +1,92 @@
+package io.ticketing.app.fx;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.Observed;
+import io.ticketing.app.archive.EventLine;
+import io.ticketing.app.names.NameTable;
+import io.ticketing.app.state.Action;
+import io.ticketing.app.state.EarlierEvents;
+import io.ticketing.app.state.Observations;
+import io.ticketing.app.state.Outage;
+import io.ticketing.app.state.Store;
+import io.ticketing.app.state.Target;
+import io.ticketing.app.ui.events.EventsViewModel;
+import io.ticketing.app.words.AppProblem;
+import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.proto.Welcome;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.Key;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class RestartInEventsTest {
+    private static final Target SERVER = Target.at(new HostPort("db7", 5225));
+
+    private long nowNanos;
+    private final Store store = Store.ofCaller(() -> nowNanos++);
+    private final FrameCollector collector = new FrameCollector(100);
+    private final EventsViewModel events =
+            new EventsViewModel(InstantSource.system(), NameTable.EMPTY, Runnable::run, Runnable::run);
+
+    RestartInEventsTest() {
+        var _ = store.listen(collector::add);
+        store.dispatch(new Action.TargetChosen(SERVER, false));
+    }
+
+    @Test
+    void theEventsOfBeforeARestartStayAlthoughTheirNumbersComeAgain() {
+        start("first");
+        tell(Observations.tells(Observed.granted(1, "a", 1)));
+        events.accept(collector.take());
+        assertThat(events.lastOf(Key.of("a"))).hasSize(1);
+        tell(Observations.tells(Observed.granted(2, "b", 2)));
+        tell(new ObserverSignal.Lost(SERVER.observer(), "Closed.", 0));
+        start("second");
+        tell(Observations.tells(Observed.granted(1, "a", 1)));
+        events.accept(collector.take());
+
+        assertThat(names(events.shown()))
+                .containsExactly("1", "2", "CONNECTION_LOST", "CONNECTION_BACK", "RESTART", "1");
+        assertThat(names(events.lastOf(Key.of("a")))).containsExactly("1", "RESTART", "1");
+    }
+
+    @Test
+    void aRestartInTheHistoryHasItsLineAndIsNoChangeOfLeader() {
+        start("second");
+        tell(Observations.tells(Observed.granted(1, "a", 1), Observed.granted(2, "a", 2)));
+        events.accept(collector.take());
+        Outage restart = new Outage(AppProblem.of("outage.restart"), 5);
+        EarlierEvents history = new EarlierEvents(
+                List.of(
+                        new EarlierEvents.Batch("db7:5225", List.of(Observed.granted(40, "a", 40))),
+                        new EarlierEvents.Batch("db7:5225", List.of(Observed.granted(1, "a", 1)), List.of(restart))),
+                Map.of("first", 40L, "second", 1L));
+        store.dispatch(new Action.PastRead(() -> true, history, List.of()));
+        events.accept(collector.take());
+
+        assertThat(names(events.shown())).containsExactly("40", "RESTART", "1", "2");
+    }
+
+    private static List<String> names(List<EventLine> lines) {
+        return lines.stream()
+                .map(line -> switch (line) {
+                    case EventLine.Happened happened ->
+                        Long.toString(happened.event().sequence());
+                    case EventLine.OfOutage(Outage outage) -> outage.kind().name();
+                    case EventLine.Gap _, EventLine.Source _, EventLine.Began _ -> line.toString();
+                })
+                .toList();
+    }
+
+    private void start(String serverId) {
+        tell(new ObserverSignal.Connected(
+                SERVER.observer(), Welcome.newBuilder().setServerId(serverId).build()));
+    }
+
+    private void tell(ObserverSignal signal) {
+        store.dispatch(new Action.Observed(SERVER, signal));
+    }
+}

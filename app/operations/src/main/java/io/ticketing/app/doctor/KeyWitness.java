@@ -1,0 +1,117 @@
+package io.ticketing.app.doctor;
+
+import io.ticketing.observer.ObserverClient;
+import io.ticketing.observer.ObserverOptions;
+import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.observer.proto.KeyOrder;
+import io.ticketing.observer.proto.Listener;
+import io.ticketing.observer.proto.NodeFigures;
+import io.ticketing.observer.proto.Role;
+import io.ticketing.observer.proto.Welcome;
+import io.ticketing.protocol.Key;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Watches an observer port for an event of one key, until it is closed. Its signals come on a thread of their own. */
+final class KeyWitness implements AutoCloseable {
+    private static final int FIGURES_EVERY_MILLIS = 100;
+
+    private final Key key;
+    private final CountDownLatch seen;
+    private final CountDownLatch settled = new CountDownLatch(1);
+    private final ObserverClient session;
+    private volatile @Nullable Welcome welcome;
+    private volatile @Nullable NodeFigures figures;
+    private volatile boolean hasGap;
+
+    /** @param seen counted down at the key's first event */
+    KeyWitness(ObserverOptions options, Key key, CountDownLatch seen) {
+        this.key = key;
+        this.seen = seen;
+        ObserverSubscription events = new ObserverSubscription(
+                key.text(),
+                false,
+                false,
+                0,
+                KeyOrder.KEY_ORDER_KEY,
+                Set.of(),
+                true,
+                false,
+                FIGURES_EVERY_MILLIS,
+                false);
+        this.session = ObserverClient.open(options, events, this::accept);
+    }
+
+    private void accept(ObserverSignal signal) {
+        switch (signal) {
+            case ObserverSignal.Connected connected -> welcome = connected.welcome();
+            case ObserverSignal.Figures told -> {
+                NodeFigures before = figures;
+                NodeFigures now = told.figures();
+                if (before != null && (before.getTerm() != now.getTerm() || before.getRole() != now.getRole())) {
+                    hasGap = true;
+                }
+                figures = now;
+                settled.countDown();
+            }
+            case ObserverSignal.Events batch -> {
+                if (batch.missed() > 0) {
+                    hasGap = true;
+                }
+                if (batch.events().stream().anyMatch(event -> event.keys().contains(key))) {
+                    seen.countDown();
+                }
+            }
+            case ObserverSignal.Refused _, ObserverSignal.Lost _, ObserverSignal.Silent _ -> {
+                hasGap = true;
+                settled.countDown();
+            }
+            case ObserverSignal.Connecting _,
+                    ObserverSignal.Heard _,
+                    ObserverSignal.Snapshot _,
+                    ObserverSignal.Delta _,
+                    ObserverSignal.RoundTrip _ -> {}
+        }
+    }
+
+    /** Waits for the first figures, which show that the subscription stands; empty if they do not come in time. */
+    Optional<Welcome> awaitWelcome(Duration patience) throws InterruptedException {
+        if (!settled.await(patience.toMillis(), TimeUnit.MILLISECONDS)) {
+            hasGap = true;
+        }
+        return hasGap ? Optional.empty() : Optional.ofNullable(welcome);
+    }
+
+    NodeFigures figures() {
+        return Objects.requireNonNullElse(figures, NodeFigures.getDefaultInstance());
+    }
+
+    /** Whether the server has served the requests all the while, and has reported every event. */
+    boolean hasSeenEverything() {
+        return !hasGap && (figures().getRole() == Role.ROLE_SINGLE || figures().getRole() == Role.ROLE_LEADER);
+    }
+
+    /** Behind a tunnel, the address that a follower gives for its leader may lead to some other server. */
+    boolean isOfClusterOf(Welcome other) {
+        Welcome own = welcome;
+        return own != null && listeners(own).equals(listeners(other));
+    }
+
+    private static List<Listener> listeners(Welcome welcome) {
+        return welcome.getNodesList().stream()
+                .flatMap(node -> node.getListenersList().stream())
+                .toList();
+    }
+
+    @Override
+    public void close() {
+        session.close();
+    }
+}

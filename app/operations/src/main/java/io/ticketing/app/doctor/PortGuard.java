@@ -1,0 +1,86 @@
+package io.ticketing.app.doctor;
+
+import io.ticketing.app.state.Action;
+import io.ticketing.app.state.Changes;
+import io.ticketing.app.state.ConsoleState;
+import io.ticketing.app.state.Endpoint;
+import io.ticketing.app.state.NodeState;
+import io.ticketing.app.state.Store;
+import io.ticketing.app.state.Target;
+import io.ticketing.observer.proto.Welcome;
+import io.ticketing.problem.Problem;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+/**
+ * Keeps the console from showing one server's locks under another's name. Whenever a node that the operator named welcomes the
+ * console and does not name both of its ports, {@link PortPairing} checks them. If they differ, the store drops what it has shown.
+ * Listens on the state thread.
+ */
+public final class PortGuard implements Store.Listener {
+    private final Store store;
+    private final Check check;
+    private final Executor worker;
+    private final Consumer<Problem> notices;
+
+    /** By endpoint, the id of the server that was checked there last. */
+    private final Map<Endpoint, String> checked = new HashMap<>();
+
+    /** Sends the request that shows whether both ports are of one server. It may block. */
+    @FunctionalInterface
+    public interface Check {
+        PortPairing.Verdict of(Target target, Endpoint endpoint) throws InterruptedException;
+    }
+
+    /**
+     * @param worker runs the checks
+     * @param notices told, on the state thread, of a read-only server whose ports are in doubt
+     */
+    public PortGuard(Store store, Check check, Executor worker, Consumer<Problem> notices) {
+        this.store = store;
+        this.check = check;
+        this.worker = worker;
+        this.notices = notices;
+    }
+
+    @Override
+    public void onStep(ConsoleState state, Changes changes) {
+        if (changes.newServer() && changes.replaceAll()) {
+            checked.clear();
+        }
+        // Once the keys are live, the marks of a cluster's other nodes are on the target, too.
+        if (state.target().isPresent() && !state.sandbox() && state.link().isLive()) {
+            for (NodeState node : state.nodes().all()) {
+                if (!node.told() && node.isLive()) {
+                    examine(state.target().get(), node.endpoint(), node.facts().welcome());
+                }
+            }
+        }
+    }
+
+    private void examine(Target target, Endpoint endpoint, Welcome welcome) {
+        String before = checked.put(endpoint, welcome.getServerId());
+        if (welcome.getServerId().equals(before) || PortPairing.isNamedIn(welcome, endpoint)) {
+            return;
+        }
+        if (!target.safeguards().readOnly()) {
+            worker.execute(() -> ask(target, endpoint));
+        } else if (before == null && !endpoint.isByConvention()) {
+            notices.accept(PortPairing.doubt(endpoint));
+        }
+    }
+
+    private void ask(Target target, Endpoint endpoint) {
+        try {
+            boolean isStillShown = store.state().target().equals(Optional.of(target));
+            if (isStillShown && check.of(target, endpoint) == PortPairing.Verdict.DIFFERENT) {
+                store.dispatch(new Action.PortsDiffer(target, PortPairing.difference(endpoint)));
+            }
+        } catch (InterruptedException ending) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,169 @@
+package io.ticketing.app.doctor;
+
+import io.ticketing.app.state.Endpoint;
+import io.ticketing.app.state.NodeDiscovery;
+import io.ticketing.app.state.Target;
+import io.ticketing.app.words.AppProblem;
+import io.ticketing.client.ClientOptions;
+import io.ticketing.client.NettyTicketingClient;
+import io.ticketing.client.ReleaseOutcome;
+import io.ticketing.observer.ObserverOptions;
+import io.ticketing.observer.proto.Mode;
+import io.ticketing.observer.proto.NodeAddress;
+import io.ticketing.observer.proto.NodeFigures;
+import io.ticketing.observer.proto.Role;
+import io.ticketing.observer.proto.Welcome;
+import io.ticketing.problem.Problem;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.IdentityFingerprint;
+import io.ticketing.protocol.Key;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/**
+ * Finds out whether a client port and an observer port belong to one server, or to one cluster. Addresses cannot tell, because
+ * tunnels and containers change them. So a release that changes nothing is sent to the client port, and must appear among the
+ * observer's events. Servers of every release answer it. Any thread; {@link #check} blocks for some seconds at most.
+ */
+public final class PortPairing {
+
+    /** Longer than a busy server's events can lag behind before they are reported as missed. */
+    private static final Duration EVENT_PATIENCE = Duration.ofSeconds(3);
+
+    private final ClientOptions client;
+    private final Function<HostPort, ObserverOptions> observers;
+    private final Duration patience;
+
+    /** What the check showed. */
+    public enum Verdict {
+        SAME,
+        DIFFERENT,
+        /** A port did not answer as needed, so that nothing is known. */
+        UNKNOWN
+    }
+
+    /**
+     * @param client how the client port is reached; its addresses are not used
+     * @param observers how an observer port is reached
+     * @param patience for each answer
+     */
+    public PortPairing(ClientOptions client, Function<HostPort, ObserverOptions> observers, Duration patience) {
+        this.client = client;
+        this.observers = observers;
+        this.patience = patience;
+    }
+
+    /** A check with the tokens and the TLS of this target. */
+    public static PortPairing of(Target target, Optional<IdentityFingerprint> identity) {
+        return new PortPairing(
+                target.clientOptions().withIdentity(identity),
+                node -> target.observerOptions(node, "ticketing, check of the ports"),
+                Duration.ofSeconds(2));
+    }
+
+    /** Whether the server's welcome names both ports as they were given, on one host, so that no request is needed. */
+    public static boolean isNamedIn(Welcome welcome, Endpoint endpoint) {
+        if (!endpoint.isOnOneHost() || welcome.getSlot() >= welcome.getNodesCount()) {
+            return false;
+        }
+        NodeAddress own = welcome.getNodes(welcome.getSlot());
+        return own.getObserverAddress().endsWith(":" + endpoint.observer().port())
+                && own.getListenersList().stream().anyMatch(listener -> listener.getAddress()
+                        .endsWith(":" + endpoint.client().port()));
+    }
+
+    /** Says that these ports are of two servers, and what to do. */
+    public static Problem difference(Endpoint endpoint) {
+        return AppProblem.of("ports.differ", endpoint.observer(), endpoint.client());
+    }
+
+    /** Says that these ports of a read-only server could not be checked. */
+    public static Problem doubt(Endpoint endpoint) {
+        return AppProblem.of("ports.unchecked", endpoint.observer(), endpoint.client());
+    }
+
+    /** What the observer port says of its server; empty if it does not answer. Sends nothing to the client port. */
+    public Optional<Welcome> welcome(Endpoint endpoint) throws InterruptedException {
+        try (KeyWitness witness = new KeyWitness(
+                observers.apply(endpoint.observer()), HarmlessRequests.newKey(), new CountDownLatch(1))) {
+            return witness.awaitWelcome(patience);
+        }
+    }
+
+    /** Sends one request to the client port. The caller must know that the server is not read-only. */
+    public Verdict check(Endpoint endpoint) throws InterruptedException {
+        Key key = HarmlessRequests.newKey();
+        CountDownLatch seen = new CountDownLatch(1);
+        List<KeyWitness> witnesses = new ArrayList<>();
+        try {
+            witnesses.add(new KeyWitness(observers.apply(endpoint.observer()), key, seen));
+            Optional<Welcome> welcome = witnesses.getFirst().awaitWelcome(patience);
+            if (welcome.isEmpty()) {
+                return Verdict.UNKNOWN;
+            }
+            // Only the leader has events, and the observer port may be that of any node.
+            Optional<HostPort> leader =
+                    otherLeader(welcome.get(), witnesses.getFirst().figures());
+            if (leader.isPresent()) {
+                witnesses.add(new KeyWitness(observers.apply(leader.get()), key, seen));
+                var _ = witnesses.getLast().awaitWelcome(patience);
+            }
+            return judge(release(endpoint.client(), key), welcome.get(), witnesses.getLast(), seen);
+        } finally {
+            witnesses.forEach(KeyWitness::close);
+        }
+    }
+
+    private static Optional<HostPort> otherLeader(Welcome welcome, NodeFigures figures) {
+        int slot = figures.getLeaderSlot();
+        if (figures.getRole() != Role.ROLE_FOLLOWER || slot < 0 || slot >= welcome.getNodesCount()) {
+            return Optional.empty();
+        }
+        return NodeDiscovery.read(welcome.getNodes(slot).getObserverAddress(), 0);
+    }
+
+    private ReleaseOutcome release(HostPort address, Key key) throws InterruptedException {
+        try (NettyTicketingClient asked =
+                NettyTicketingClient.open(client.withAddresses(List.of(address)).withoutRetry())) {
+            return HarmlessRequests.release(asked, key, patience);
+        }
+    }
+
+    private Verdict judge(ReleaseOutcome outcome, Welcome welcome, KeyWitness witness, CountDownLatch seen)
+            throws InterruptedException {
+        return switch (outcome) {
+            case ReleaseOutcome.NotCurrent _ -> {
+                if (seen.await(EVENT_PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
+                    yield Verdict.SAME;
+                }
+                yield witness.hasSeenEverything() && witness.isOfClusterOf(welcome)
+                        ? Verdict.DIFFERENT
+                        : Verdict.UNKNOWN;
+            }
+            case ReleaseOutcome.Moved(HostPort leader) -> hasNode(welcome, leader) ? Verdict.SAME : Verdict.DIFFERENT;
+            case ReleaseOutcome.Released _,
+                    ReleaseOutcome.OtherKeySet _,
+                    ReleaseOutcome.Refused _,
+                    ReleaseOutcome.Unknown _ -> Verdict.UNKNOWN;
+        };
+    }
+
+    /** A follower and a welcome both name a node by the address in the cluster's configuration, whatever tunnels lead there. */
+    private static boolean hasNode(Welcome welcome, HostPort client) {
+        return welcome.getMode() == Mode.MODE_CLUSTER
+                && clientAddresses(welcome).contains(client);
+    }
+
+    /** The client addresses of all nodes, as a welcome gives them. */
+    public static List<HostPort> clientAddresses(Welcome welcome) {
+        return welcome.getNodesList().stream()
+                .flatMap(node -> node.getListenersList().stream())
+                .flatMap(listener -> NodeDiscovery.read(listener.getAddress(), 0).stream())
+                .toList();
+    }
+}

@@ -1,0 +1,99 @@
+package io.ticketing.app.state;
+
+import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ObservedKey;
+import io.ticketing.protocol.Key;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Remembers the addresses of holders that a new leader, or a restarted server, has inherited. Such a server knows no address, or
+ * takes the first connection with similar owner numbers for the holder, although forked workers on other hosts share those numbers.
+ * The state thread writes it, and any thread may read it. It keeps at most {@value #MAX_HOLDERS} addresses.
+ */
+public final class InheritedHolders {
+    /** Knows no address. It is never written. */
+    static final InheritedHolders NONE = new InheritedHolders();
+
+    private static final int MAX_HOLDERS = 250_000;
+
+    private final Map<Key, Grant> grants = new ConcurrentHashMap<>();
+
+    /** Set from a restart that lost the locks until the next snapshot: earlier releases then give the same tokens out again. */
+    private boolean areKeysVoid;
+
+    private record Grant(long fencingToken, String address) {}
+
+    InheritedHolders() {}
+
+    /** The address at which this holder was last known, if the server now gives no address for it or one of another host. */
+    public Optional<String> lastAddress(Key key, ObservedHolder holder) {
+        Grant grant = grants.get(key);
+        return grant != null
+                        && grant.fencingToken() == holder.fencingToken()
+                        && !isSameHost(grant.address(), holder.address())
+                ? Optional.of(grant.address())
+                : Optional.empty();
+    }
+
+    void serverLostItsLocks() {
+        areKeysVoid = true;
+        grants.clear();
+    }
+
+    /** Takes a step's changes while {@code before} does not have them yet. */
+    void accept(Changes changes, KeyMirror before) {
+        if (!areKeysVoid) {
+            changes.keys().forEach(key -> compare(key, before));
+        }
+        if (changes.replaceAll()) {
+            areKeysVoid = false;
+        }
+        changes.gone().forEach(grants::remove);
+    }
+
+    private void compare(ObservedKey key, KeyMirror keys) {
+        ObservedHolder now = key.holder();
+        ObservedHolder before = keys.holder(key.key());
+        if (now == null || before == null || before.fencingToken() != now.fencingToken()) {
+            grants.remove(key.key());
+        } else if (!grants.containsKey(key.key())) {
+            remember(key.key(), now, before.address());
+        }
+    }
+
+    /** Forgets the keys that a snapshot no longer has. */
+    void retain(KeyMirror keys) {
+        grants.keySet().removeIf(key -> keys.holder(key) == null);
+    }
+
+    /** Takes addresses from the grants among the history's events, for a console that was opened after the failover. */
+    void learn(List<ObservedEvent> events, KeyMirror keys) {
+        for (ObservedEvent event : events) {
+            if (event.kind() == ObservedEvent.Kind.GRANTED) {
+                event.keys().forEach(key -> learn(key, event, keys.holder(key)));
+            }
+        }
+    }
+
+    private void learn(Key key, ObservedEvent grant, @Nullable ObservedHolder holder) {
+        if (holder != null && holder.fencingToken() == grant.fencingToken() && holder.owner() == grant.owner()) {
+            remember(key, holder, grant.address());
+        }
+    }
+
+    private void remember(Key key, ObservedHolder holder, String address) {
+        if (!address.isEmpty() && !isSameHost(address, holder.address()) && grants.size() < MAX_HOLDERS) {
+            grants.put(key, new Grant(holder.fencingToken(), address));
+        }
+    }
+
+    private static boolean isSameHost(String one, String other) {
+        int colon = one.lastIndexOf(':');
+        return colon == other.lastIndexOf(':') && one.regionMatches(0, other, 0, colon);
+    }
+}

@@ -1,0 +1,49 @@
+package io.ticketing.app.state;
+
+import io.ticketing.app.words.StoredProblems;
+import io.ticketing.problem.Problem;
+import java.util.Arrays;
+import java.util.Optional;
+
+/**
+ * One step of an outage, such as a lost connection or a new leader. It is shown as a line among the events. Immutable.
+ *
+ * @param what says it in a sentence; its code begins with the prefix of one {@link Kind}
+ * @param wallMillis when it was noticed, in milliseconds since 1970; 0 if no clock was known
+ */
+public record Outage(Problem what, long wallMillis) {
+    /** What happened. The names are exported. */
+    public enum Kind {
+        CONNECTION_LOST("outage.lost"),
+        CONNECTION_BACK("outage.back"),
+        NO_HISTORY("outage.unrecorded"),
+        /** A single server has started again, and numbers its events from 1. */
+        RESTART("outage.restart"),
+        NODE_RESTART("outage.node.restart"),
+        NO_LEADER("outage.leaderless"),
+        NO_MAJORITY("outage.majority"),
+        NEW_LEADER("outage.elected");
+
+        private final String codePrefix;
+
+        Kind(String codePrefix) {
+            this.codePrefix = codePrefix;
+        }
+
+        private static Optional<Kind> of(Problem what) {
+            return Arrays.stream(values())
+                    .filter(kind -> what.code().startsWith(kind.codePrefix))
+                    .findFirst();
+        }
+    }
+
+    /** Reads the English sentence that a file keeps of an outage; empty if this release has no such sentence. */
+    public static Optional<Outage> read(String sentence, long wallMillis) {
+        Problem what = StoredProblems.read(sentence);
+        return Kind.of(what).map(_ -> new Outage(what, wallMillis));
+    }
+
+    public Kind kind() {
+        return Kind.of(what).orElseThrow();
+    }
+}

@@ -1,0 +1,131 @@
+package io.ticketing.app.state;
+
+import io.ticketing.app.words.AppProblem;
+import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.proto.Mode;
+import io.ticketing.observer.proto.Welcome;
+import io.ticketing.problem.Problem;
+import io.ticketing.protocol.HostPort;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/** Finds the outages in the signals of one target, each once however often connecting fails again. On the state thread only. */
+final class OutageDetector {
+    private final Set<HostPort> connected = new HashSet<>();
+    private final Set<HostPort> lost = new HashSet<>();
+    private Optional<MissingLeader> announced = Optional.empty();
+
+    /** A recording begins by telling at one instant how each node stands. A connection that it tells as lost was lost earlier. */
+    private long firstNanos = Long.MAX_VALUE;
+
+    /**
+     * The outages that one signal shows.
+     *
+     * @param node the node that sent the signal, as it was before
+     */
+    List<Outage> find(Nodes before, Nodes after, NodeState node, ObserverSignal signal, long nowNanos) {
+        firstNanos = Math.min(firstNanos, nowNanos);
+        List<Problem> found = new ArrayList<>();
+        Problem name = after.isCluster()
+                ? Problem.verbatim(after.node(node.id()).orElse(node).name())
+                : AppProblem.of("outage.server");
+        switch (signal) {
+            case ObserverSignal.Connected welcomed -> {
+                back(node, name).ifPresent(found::add);
+                restart(node, welcomed.welcome()).ifPresent(found::add);
+            }
+            case ObserverSignal.Heard _ -> back(node, name).ifPresent(found::add);
+            case ObserverSignal.Silent _, ObserverSignal.Lost _, ObserverSignal.Refused _ ->
+                after.node(node.id())
+                        .flatMap(now -> loss(now, name))
+                        .filter(_ -> nowNanos != firstNanos)
+                        .ifPresent(found::add);
+            case ObserverSignal.Connecting _,
+                    ObserverSignal.Snapshot _,
+                    ObserverSignal.Delta _,
+                    ObserverSignal.Events _,
+                    ObserverSignal.Figures _,
+                    ObserverSignal.RoundTrip _ -> {}
+        }
+        leadership(before.leadership(), after).ifPresent(found::add);
+        return found.stream()
+                .map(what -> new Outage(what, wallMillis(after, signal, nowNanos)))
+                .toList();
+    }
+
+    private Optional<Problem> back(NodeState node, Problem name) {
+        connected.add(node.id());
+        return lost.remove(node.id()) ? Optional.of(AppProblem.of("outage.back", name)) : Optional.empty();
+    }
+
+    private Optional<Problem> loss(NodeState node, Problem name) {
+        if (!connected.remove(node.id())) {
+            return Optional.empty();
+        }
+        if (node.lacksHistory()) {
+            return Optional.of(AppProblem.of("outage.unrecorded", name));
+        }
+        lost.add(node.id());
+        return Optional.of(
+                node.link() instanceof Link.Silent
+                        ? AppProblem.of("outage.lost.silent", name)
+                        : AppProblem.of("outage.lost", name));
+    }
+
+    private static Optional<Problem> restart(NodeState node, Welcome now) {
+        Welcome before = node.facts().welcome();
+        if (!node.facts().isWelcomed() || before.getServerId().equals(now.getServerId())) {
+            return Optional.empty();
+        }
+        if (now.getMode() == Mode.MODE_CLUSTER) {
+            return Optional.of(AppProblem.of("outage.node.restart", node.name()));
+        }
+        boolean keepsLocks = before.getKeepsLocks() && now.getKeepsLocks();
+        return Optional.of(keepsLocks ? AppProblem.of("outage.restart.kept") : AppProblem.of("outage.restart"));
+    }
+
+    private Optional<Problem> leadership(ObservedLeadership before, Nodes after) {
+        ObservedLeadership now = after.leadership();
+        if (!now.hasLeader()) {
+            Optional<MissingLeader> news = after.missingLeader().filter(this::isNews);
+            announced = news.or(() -> announced);
+            return news.map(MissingLeader::problem);
+        }
+        boolean isOther =
+                before.slot() != NodeState.NO_SLOT && (before.slot() != now.slot() || before.term() != now.term());
+        boolean isNews = isOther || announced.isPresent();
+        announced = Optional.empty();
+        return isNews
+                ? Optional.of(AppProblem.of(
+                        "outage.elected", NodeState.nameOf(now.slot()), Long.toUnsignedString(now.term())))
+                : Optional.empty();
+    }
+
+    /** A leader that is out of reach has its line already: the lost connection. */
+    private boolean isNews(MissingLeader missing) {
+        return switch (missing) {
+            case MissingLeader.NoneElected _ -> announced.isEmpty();
+            case MissingLeader.NoMajority _ -> !(announced.orElse(null) instanceof MissingLeader.NoMajority);
+            case MissingLeader.Undecided _, MissingLeader.Unreachable _, MissingLeader.Unrecorded _ -> false;
+        };
+    }
+
+    /** By the server's clock, as the events around it are. */
+    private static long wallMillis(Nodes nodes, ObserverSignal signal, long nowNanos) {
+        if (signal instanceof ObserverSignal.Figures told) {
+            return told.figures().getClock().getWallMillis();
+        }
+        return nodes.all().stream()
+                .map(NodeState::facts)
+                .filter(facts -> facts.figures().getClock().getWallMillis() != 0)
+                .max(Comparator.comparingLong(ServerFacts::figuresNanos))
+                .map(facts -> facts.figures().getClock().getWallMillis()
+                        + TimeUnit.NANOSECONDS.toMillis(nowNanos - facts.figuresNanos()))
+                .orElse(0L);
+    }
+}

@@ -1,0 +1,28 @@
+package io.ticketing.app.state;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The newest outages of the chosen target. Immutable.
+ *
+ * @param newest oldest first, at most {@value #MAX_KEPT}
+ * @param total how many there were since the target was chosen
+ */
+public record OutageLog(List<Outage> newest, long total) {
+    public static final OutageLog NONE = new OutageLog(List.of(), 0);
+
+    private static final int MAX_KEPT = 200;
+
+    /** The outages that were added after {@code earlier}, a log of the same target; oldest first. */
+    public List<Outage> since(OutageLog earlier) {
+        return newest.subList(newest.size() - Math.clamp(total - earlier.total, 0, newest.size()), newest.size());
+    }
+
+    OutageLog with(List<Outage> more) {
+        List<Outage> all = Stream.concat(newest.stream(), more.stream())
+                .skip(Math.max(0, newest.size() + more.size() - MAX_KEPT))
+                .toList();
+        return new OutageLog(all, total + more.size());
+    }
+}

@@ -1,0 +1,192 @@
+package io.ticketing.app.state;
+
+import static io.ticketing.app.Observed.SECOND;
+import static io.ticketing.app.state.ClusterObservations.cluster;
+import static io.ticketing.app.state.ClusterObservations.connected;
+import static io.ticketing.app.state.ClusterObservations.figures;
+import static io.ticketing.app.state.ClusterObservations.follows;
+import static io.ticketing.app.state.ClusterObservations.leads;
+import static io.ticketing.app.state.ClusterObservations.lost;
+import static io.ticketing.app.state.ClusterObservations.observer;
+import static io.ticketing.app.state.ClusterObservations.says;
+import static io.ticketing.app.state.ClusterObservations.welcome;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.proto.Role;
+import io.ticketing.observer.proto.Welcome;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.Key;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class OutagesTest {
+    private static final Target SINGLE = Target.at(new HostPort("db7", 5225));
+    private static final Key KEY = Key.of("invoice:7");
+
+    private long now = 100 * SECOND;
+    private final Store store = Store.ofCaller(() -> now);
+
+    @Test
+    void aRestartIsToldOnceHoweverOftenConnectingFailed() {
+        single("first", false);
+        single(new ObserverSignal.Lost(SINGLE.observer(), "Closed.", now));
+        single(new ObserverSignal.Connecting(SINGLE.observer(), 1));
+        single(new ObserverSignal.Lost(SINGLE.observer(), "Nothing listens.", now));
+        single("second", false);
+
+        assertThat(lines())
+                .containsExactly(
+                        "The connection to the server was lost.",
+                        "The connection to the server is back.",
+                        "The server restarted and did not keep its locks.");
+    }
+
+    @Test
+    void aServerThatKeepsItsLocksIsNotSaidToHaveLostThem() {
+        single("first", true);
+        single("second", true);
+
+        assertThat(lines()).containsExactly("The server restarted. It keeps its locks on disk.");
+    }
+
+    @Test
+    void aGapInTheHistoryIsNoLostConnection() {
+        single("first", false);
+        single(new ObserverSignal.Lost(SINGLE.observer(), Link.NO_PAST, now));
+        single("first", false);
+
+        assertThat(lines()).containsExactly("The history of the server has a gap here.");
+    }
+
+    @Test
+    void aLeaderThatOnlyThisConsoleCannotReachIsNotSaidToBeMissing() {
+        ledByTheFirstNode();
+        node(0, lost(0, now));
+        node(2, lost(2, now));
+
+        assertThat(store.state().nodes().missingLeader()).contains(new MissingLeader.Unreachable("n1", "n0"));
+        assertThat(lines()).containsExactly("The connection to n0 was lost.", "The connection to n2 was lost.");
+    }
+
+    @Test
+    void anElectionALostMajorityAndTheNextLeaderEachGetOneLine() {
+        ledByTheFirstNode();
+        node(0, lost(0, now));
+        node(1, says(figures(Role.ROLE_CANDIDATE, -1, 6, 10), now));
+        node(2, lost(2, now));
+        node(1, says(figures(Role.ROLE_CANDIDATE, -1, 7, 10), now));
+        assertThat(store.state().nodes().missingLeader()).contains(new MissingLeader.NoMajority(1, 3));
+        node(2, new ObserverSignal.Connected(observer(2), welcome(2, "again")));
+        node(1, says(leads(1, 8, 10), now));
+
+        assertThat(lines())
+                .containsExactly(
+                        "The connection to n0 was lost.",
+                        "No leader is known to the nodes that answer.",
+                        "The connection to n2 was lost.",
+                        "The majority is lost, as seen from here: only 1 of 3 nodes answers.",
+                        "The connection to n2 is back.",
+                        "The node n2 restarted.",
+                        "n1 is the leader now, in term 8.");
+        assertThat(store.state().outages().newest())
+                .allSatisfy(outage -> assertThat(Outage.read(outage.what().toString(), outage.wallMillis()))
+                        .contains(outage));
+    }
+
+    @Test
+    void nodesThatHaveNotBeenTriedYetAreNoLostMajority() {
+        store.dispatch(new Action.TargetChosen(cluster(), false));
+        node(1, connected(1));
+        node(1, says(figures(Role.ROLE_CANDIDATE, -1, 6, 10), now));
+
+        assertThat(store.state().nodes().missingLeader()).contains(new MissingLeader.Undecided());
+        assertThat(lines()).isEmpty();
+    }
+
+    @Test
+    void anInheritedHolderKeepsTheAddressOfItsGrantEvenIfTheLeaderNamesAnotherHost() {
+        ledByTheFirstNode();
+        node(0, Observations.snapshot(heldFrom(5, "10.0.4.10:4000")));
+        node(1, says(leads(1, 6, 10), now));
+
+        node(1, Observations.snapshot(heldFrom(5, "")));
+        assertThat(lastAddress()).contains("10.0.4.10:4000");
+        node(1, Observations.shows(heldFrom(5, "10.0.4.11:4711")));
+        assertThat(lastAddress()).contains("10.0.4.10:4000");
+        node(1, Observations.shows(heldFrom(5, "10.0.4.10:4002")));
+        assertThat(lastAddress()).as("its own host is connected again").isEmpty();
+        node(1, Observations.shows(heldFrom(6, "10.0.4.11:4711")));
+        assertThat(lastAddress()).as("the next grant").isEmpty();
+    }
+
+    @Test
+    void aConsoleOpenedAfterTheFailoverTakesTheAddressFromTheHistory() {
+        ledByTheFirstNode();
+        node(0, Observations.snapshot(heldFrom(5, "")));
+        EarlierEvents.Batch grant = new EarlierEvents.Batch("n1", List.of(Observations.granted(KEY, 5, 0, 77, 0)));
+        store.dispatch(new Action.PastRead(() -> true, new EarlierEvents(List.of(grant), Map.of()), List.of()));
+
+        assertThat(lastAddress()).contains("10.0.3.8:40000");
+    }
+
+    @Test
+    void aTokenThatARestartedServerGivesOutAgainIsAnotherGrant() {
+        single("first", false);
+        single(Observations.snapshot(heldFrom(1, "10.0.4.10:4000")));
+        single("second", false);
+        single(Observations.snapshot(heldFrom(1, "10.0.4.11:4711")));
+
+        assertThat(lastAddress()).isEmpty();
+    }
+
+    private static ObservedKey heldFrom(long token, String address) {
+        return Observations.held(KEY, token, 77, address);
+    }
+
+    private Optional<String> lastAddress() {
+        return store.state()
+                .inherited()
+                .lastAddress(KEY, Objects.requireNonNull(store.keys().holder(KEY)));
+    }
+
+    private List<String> lines() {
+        return store.state().outages().newest().stream()
+                .map(outage -> outage.what().toString())
+                .toList();
+    }
+
+    private void single(String serverId, boolean keepsLocks) {
+        if (store.state().target().isEmpty()) {
+            store.dispatch(new Action.TargetChosen(SINGLE, false));
+        }
+        single(new ObserverSignal.Connected(
+                SINGLE.observer(),
+                Welcome.newBuilder()
+                        .setServerId(serverId)
+                        .setKeepsLocks(keepsLocks)
+                        .build()));
+    }
+
+    private void single(ObserverSignal signal) {
+        now += SECOND;
+        store.dispatch(new Action.Observed(SINGLE, signal));
+    }
+
+    private void ledByTheFirstNode() {
+        store.dispatch(new Action.TargetChosen(cluster(), false));
+        for (int slot = 0; slot < 3; slot++) {
+            node(slot, connected(slot));
+            node(slot, says(slot == 0 ? leads(0, 5, 10) : follows(0, 5, 10), now));
+        }
+    }
+
+    private void node(int slot, ObserverSignal signal) {
+        now += SECOND;
+        store.dispatch(new Action.Observed(cluster(), observer(slot), signal));
+    }
+}
