@@ -39,6 +39,19 @@ final class KnownAccess {
         }
     }
 
+    /** False where the settings may hold a mark that cannot be read. */
+    static boolean areMarksKnown() {
+        Optional<SettingsFile> settings = SettingsFile.standard();
+        try {
+            if (settings.isPresent()) {
+                var _ = settings.get().profiles();
+            }
+            return true;
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
     /** Before anything is sent: fails where the settings may hold a mark that cannot be read. */
     static void requireMarks(Function<String, RuntimeException> wrong) {
         SettingsFile.standard().ifPresent(settings -> profiles(settings, wrong));

@@ -1,5 +1,6 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.doctor.PortPairing;
 import io.ticketing.app.keyring.TokenStore;
 import io.ticketing.app.names.Names;
 import io.ticketing.app.settings.Profile;
@@ -12,6 +13,7 @@ import io.ticketing.app.state.Tokens;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.observer.ObserverToken;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.AddressText;
 import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.HostPort;
@@ -166,16 +168,37 @@ final class ServerOption extends CommandPart {
         return given.isNone() ? saved().map(SavedServer::observerToken).orElse(given) : given;
     }
 
-    /** To be looked at and nothing else: with the observer token, and no client token is read. */
+    /** To be looked at, with the observer token. Refuses an observer port that belongs to another server than the client port. */
     Target observedTarget() {
         Target target = target();
         List<Endpoint> endpoints = observer == null ? target.endpoints() : List.of(observedAt(observer));
-        return new Target(
+        Target observed = new Target(
                 target.name(),
                 endpoints,
                 new Tokens(ClientToken.NONE, observerToken()),
                 target.tls(),
                 target.wire(),
                 target.safeguards());
+        checkPorts(observed);
+        return observed;
+    }
+
+    /** With {@code --observer} alone no client port is meant, except by the command that also sends to one. */
+    private void checkPorts(Target observed) {
+        boolean isObserverAlone = observer != null && profile == null && !isGiven("--server");
+        if (isObserverAlone && !(spec.commandLine().getCommand() instanceof ForceReleaseCommand)) {
+            return;
+        }
+        Optional<Problem> mismatch = PortCheck.mismatch(
+                observed,
+                () -> PortPairing.of(
+                        observed.with(new Tokens(
+                                tokens.clientToken(), observed.tokens().observer())),
+                        tokens.identity()),
+                nodes -> KnownAccess.areMarksKnown() && !safeguardsOf(nodes).readOnly(),
+                this::warn);
+        if (mismatch.isPresent()) {
+            throw wrong(mismatch.get().toString());
+        }
     }
 }

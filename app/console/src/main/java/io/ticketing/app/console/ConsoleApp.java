@@ -5,6 +5,8 @@ import io.ticketing.app.audit.AuditFile;
 import io.ticketing.app.audit.AuditTrail;
 import io.ticketing.app.demo.Story;
 import io.ticketing.app.desktop.NotifySend;
+import io.ticketing.app.doctor.PortGuard;
+import io.ticketing.app.doctor.PortPairing;
 import io.ticketing.app.drill.DrillResults;
 import io.ticketing.app.drill.DrillRunner;
 import io.ticketing.app.drill.Drills;
@@ -100,6 +102,11 @@ public final class ConsoleApp extends Application {
     public void init() {
         LOG.info("The console begins, on Java {}, {}.", Runtime.version(), System.getProperty("os.name"));
         store.listen(new ConnectionJournal());
+        store.listen(new PortGuard(
+                store,
+                (target, endpoint) -> PortPairing.of(target, secrets.identity()).check(endpoint),
+                Thread.ofPlatform().name("console-ports").daemon()::start,
+                this::complainLater));
         SettingsFile file = Optional.ofNullable(named().get("settings"))
                 .map(Path::of)
                 .map(SettingsFile::new)

@@ -3,6 +3,8 @@ package io.ticketing.app.past;
 import io.ticketing.app.state.Changes;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.EarlierEvents;
+import io.ticketing.app.state.Outage;
+import io.ticketing.app.state.OutageLog;
 import io.ticketing.observer.ObservedEvent;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -22,6 +24,7 @@ final class JoinedSteps {
     private final Map<String, Long> lastSequences = new HashMap<>();
     private final ArrayDeque<EarlierEvents.Batch> listed = new ArrayDeque<>();
     private int listedEvents;
+    private OutageLog listedOutages = OutageLog.NONE;
     private String serverId = "";
 
     /** A step of a store, at a local monotonic instant. */
@@ -33,8 +36,10 @@ final class JoinedSteps {
 
     void addEarlier(Step step) {
         Changes changes = add(step);
-        if (!changes.events().isEmpty()) {
-            listed.add(new EarlierEvents.Batch(step.state().nodes().sourceName(), changes.events()));
+        List<Outage> outages = step.state().outages().since(listedOutages);
+        listedOutages = step.state().outages();
+        if (!changes.events().isEmpty() || !outages.isEmpty()) {
+            listed.add(new EarlierEvents.Batch(step.state().nodes().sourceName(), changes.events(), outages));
             listedEvents += changes.events().size();
             while (listedEvents > MOST_LISTED) {
                 listedEvents -= listed.removeFirst().events().size();

@@ -2,6 +2,9 @@ package io.ticketing.app.ui.keys;
 
 import io.ticketing.app.export.Cell;
 import io.ticketing.app.export.Instants;
+import io.ticketing.app.names.Names;
+import io.ticketing.app.state.ConsoleState;
+import io.ticketing.app.table.KeyColumns;
 import io.ticketing.app.table.KeyStatus;
 import io.ticketing.app.ui.kit.Clipboards;
 import io.ticketing.app.ui.kit.Ems;
@@ -17,6 +20,7 @@ import java.time.Instant;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.Optional;
 import java.util.function.Supplier;
 import javafx.geometry.Pos;
 import javafx.scene.control.Label;
@@ -34,9 +38,13 @@ final class KeyCells {
     private final Texts texts = Texts.beside(KeyCells.class);
 
     private final Supplier<Instants> now;
+    private final Supplier<ConsoleState> state;
+    private final Supplier<Names> names;
 
-    KeyCells(Supplier<Instants> now) {
+    KeyCells(Supplier<Instants> now, Supplier<ConsoleState> state, Supplier<Names> names) {
         this.now = now;
+        this.state = state;
+        this.names = names;
     }
 
     void addTo(LiveTable<KeyRow> table) {
@@ -67,7 +75,10 @@ final class KeyCells {
 
     private void markHolder(LiveCell<KeyRow> cell, KeyRow row) {
         ObservedHolder holder = row.holder();
-        boolean isGone = holder != null && holder.presence() == ObservedHolder.Presence.GONE;
+        Optional<String> last =
+                holder == null ? Optional.empty() : state.get().inherited().lastAddress(row.key(), holder);
+        last.ifPresent(address -> cell.setText(KeyColumns.ALL.lastKnown(address, names.get())));
+        boolean isGone = last.isEmpty() && holder != null && holder.presence() == ObservedHolder.Presence.GONE;
         cell.icon(isGone ? MaterialDesignL.LINK_VARIANT_OFF : null, "mark-alarm");
         cell.hint(isGone, () -> isGone ? texts.text("gone.hint") : "");
     }

@@ -32,7 +32,7 @@ final class KeysTable extends LiveTable<KeyRow> {
                 .nowNanos());
         this.model = model;
         setTableMenuButtonVisible(true);
-        new KeyCells(now).addTo(this);
+        new KeyCells(now, model::state, this::names).addTo(this);
         arrange(choice, 1);
         getColumns().forEach(column -> saveChanges(column, choice));
         sortBy(model::sortBy, KeysViewModel.CONTENDED_FIRST, true);

@@ -224,20 +224,25 @@ public final class KeysView extends BorderPane {
             empty.offer(texts.text("empty.filtered.button"), () -> narrow(KeyFilter.NONE));
         } else {
             empty.offer("", connect);
-            explainNoKeys(state.link());
+            explainNoKeys(state);
         }
     }
 
     /** Only a live link can tell that no key is held, and not before those that came stand in order. */
-    private void explainNoKeys(Link link) {
-        switch (link) {
+    private void explainNoKeys(ConsoleState state) {
+        switch (state.link()) {
             case Link.Live _ when !model.isEmpty() -> empty.say("empty.wait");
             case Link.Live _ -> empty.say("empty.calm");
             case Link.Refused refused ->
                 empty.say(texts.text("empty.blind.title"), texts.text("empty.blind.text", refused.problem()));
             case Link.Lost lost ->
                 empty.say(texts.text("empty.unseen.title"), texts.text("empty.unseen.text", lost.reason()));
-            case Link.NoLeader _ -> empty.say("empty.leaderless");
+            case Link.NoLeader _ ->
+                empty.say(
+                        texts.text("empty.leaderless.title"),
+                        texts.text(
+                                "empty.leaderless.text",
+                                state.nodes().missingLeader().orElseThrow().problem()));
             case Link.None _, Link.Connecting _, Link.Silent _, Link.Reading _ -> empty.say("empty.wait");
         }
     }

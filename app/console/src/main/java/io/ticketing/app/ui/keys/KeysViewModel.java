@@ -2,6 +2,7 @@ package io.ticketing.app.ui.keys;
 
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.names.Names;
+import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.table.KeyColumns;
 import io.ticketing.app.ui.kit.WindowClocks;
 import io.ticketing.observer.ObservedKey;
@@ -62,6 +63,7 @@ public final class KeysViewModel {
     private boolean ordering;
     private boolean isNewColumn;
     private int framesAtWorker;
+    private ConsoleState state = ConsoleState.EMPTY;
     /** The operator asked for another order, or another server is shown: no row stays. */
     private boolean startsAfresh;
 
@@ -226,8 +228,14 @@ public final class KeysViewModel {
         return rows.find(key);
     }
 
+    /** The state that came with the newest frame. */
+    public ConsoleState state() {
+        return state;
+    }
+
     /** Takes what happened since the last frame. */
     public void accept(Frame frame) {
+        state = frame.state();
         ourTokens = frame.state().ourTokens();
         int cost = rows.cost(frame);
         if (cost == 0 && !frame.replaceAll()) {

@@ -1,6 +1,7 @@
 package io.ticketing.app.ui.learn;
 
 import io.ticketing.app.fx.Frame;
+import io.ticketing.app.state.Outage;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.protocol.MatrixRow;
 import java.util.EnumMap;
@@ -25,6 +26,10 @@ final class MatrixViewModel {
     void accept(Frame frame) {
         if (frame.newServer()) {
             clear();
+        }
+        if (frame.outages().stream().anyMatch(placed -> placed.outage().kind() == Outage.Kind.RESTART)) {
+            // The numbers of connections start again, so an old request could be taken for that of a new outcome.
+            exchanges.clear();
         }
         missed += frame.missedEvents();
         fired = EnumSet.noneOf(MatrixRow.class);

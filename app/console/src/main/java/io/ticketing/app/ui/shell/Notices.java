@@ -98,7 +98,8 @@ final class Notices {
     private String wordsOf(ConnectionLosses.Loss loss) {
         return switch (loss) {
             case ConnectionLosses.Loss.LinkLost lost -> texts.text("notice.link.lost", lost.reason());
-            case ConnectionLosses.Loss.NoLeader _ -> texts.text("notice.leaderless");
+            case ConnectionLosses.Loss.NoLeader none ->
+                texts.text("notice.leaderless", none.why().problem());
             case ConnectionLosses.Loss.NodeLost lost -> texts.text("notice.node.lost", lost.name(), lost.reason());
         };
     }
