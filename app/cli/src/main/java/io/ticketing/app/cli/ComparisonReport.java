@@ -4,7 +4,7 @@ import io.ticketing.app.compare.AlignedMoment;
 import io.ticketing.app.compare.KeyFigures;
 import io.ticketing.app.compare.KeyPair;
 import io.ticketing.app.compare.RecordingTotals;
-import io.ticketing.app.insight.Totals;
+import io.ticketing.app.insight.contention.Totals;
 import io.ticketing.app.names.NamedFields;
 import io.ticketing.app.names.Names;
 import io.ticketing.app.table.KeyColumns;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.insight.InsightFeed;
-import io.ticketing.app.insight.Marker;
+import io.ticketing.app.insight.activity.Marker;
 import io.ticketing.app.intent.ObserveOnlyConnections;
 import io.ticketing.app.localcluster.ClusterPlan;
 import io.ticketing.app.localcluster.LeadershipTransfers;

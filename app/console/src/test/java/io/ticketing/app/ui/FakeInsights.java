@@ -1,11 +1,11 @@
 package io.ticketing.app.ui;
 
-import io.ticketing.app.insight.Figures;
-import io.ticketing.app.insight.Grouping;
 import io.ticketing.app.insight.InsightQuery;
 import io.ticketing.app.insight.InsightSnapshot;
 import io.ticketing.app.insight.Insights;
-import io.ticketing.app.insight.TimeWindow;
+import io.ticketing.app.insight.client.Grouping;
+import io.ticketing.app.insight.contention.Figures;
+import io.ticketing.app.insight.series.TimeWindow;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -49,6 +49,8 @@ public final class FakeInsights implements Insights {
                 none.blockers(),
                 none.activity(),
                 none.heatMap(),
-                none.queue());
+                none.queue(),
+                none.patterns(),
+                none.diagnosis());
     }
 }

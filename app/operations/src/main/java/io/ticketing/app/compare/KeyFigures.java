@@ -1,6 +1,6 @@
 package io.ticketing.app.compare;
 
-import io.ticketing.app.insight.Totals;
+import io.ticketing.app.insight.contention.Totals;
 import io.ticketing.protocol.Key;
 import java.util.Comparator;
 import java.util.List;

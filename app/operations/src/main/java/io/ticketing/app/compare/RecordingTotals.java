@@ -1,7 +1,7 @@
 package io.ticketing.app.compare;
 
-import io.ticketing.app.insight.EventCounts;
-import io.ticketing.app.insight.Totals;
+import io.ticketing.app.insight.contention.EventCounts;
+import io.ticketing.app.insight.contention.Totals;
 import io.ticketing.app.recording.Recording;
 import io.ticketing.app.replay.StoreSeeker;
 import io.ticketing.app.state.Changes;

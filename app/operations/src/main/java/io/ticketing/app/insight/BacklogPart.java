@@ -1,6 +1,7 @@
 package io.ticketing.app.insight;
 
 import io.ticketing.app.state.Changes;
+import io.ticketing.app.state.ConsoleState;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.protocol.Key;
@@ -13,8 +14,8 @@ import java.util.stream.Stream;
 
 /** Steps put together, with at most one entry for each key after the last snapshot. */
 final class BacklogPart {
-    private final boolean newServer;
-    private String newSource;
+    private final boolean isOtherServer;
+    private ConsoleState state;
     private long missed;
     private boolean replaceAll;
     private List<ObservedKey> snapshot = List.of();
@@ -22,13 +23,14 @@ final class BacklogPart {
     private final List<ObservedEvent> events = new ArrayList<>();
 
     /** Begins with the marks of this step; what it brings is to be added. */
-    BacklogPart(Changes first) {
-        this.newServer = first.newServer();
-        this.newSource = first.newSource();
+    BacklogPart(ConsoleState state, Changes first) {
+        this.isOtherServer = first.newServer() && first.replaceAll();
+        this.state = state;
         this.missed = first.missedEvents();
     }
 
-    void add(Changes changes) {
+    void add(ConsoleState after, Changes changes) {
+        state = after;
         if (changes.replaceAll()) {
             replaceAll = true;
             snapshot = changes.keys();
@@ -42,9 +44,12 @@ final class BacklogPart {
 
     /** Adds a later part. */
     void merge(BacklogPart later) {
-        add(later.changes());
+        add(later.state, later.changes());
         missed += later.missed;
-        newSource = later.newSource.isEmpty() ? newSource : later.newSource;
+    }
+
+    ConsoleState state() {
+        return state;
     }
 
     void dropEvents() {
@@ -60,6 +65,6 @@ final class BacklogPart {
                 .filter(entry -> entry.getValue().isEmpty())
                 .map(Map.Entry::getKey)
                 .toList();
-        return new Changes(replaceAll, newServer, there, gone, List.copyOf(events), missed, newSource);
+        return new Changes(replaceAll, isOtherServer, there, gone, List.copyOf(events), missed, "");
     }
 }

@@ -1,15 +1,15 @@
 package io.ticketing.app.insight;
 
 import io.ticketing.app.state.Changes;
+import io.ticketing.app.state.ConsoleState;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What waits to be looked at, between the state's thread and the one that works it out. Bounded: where more events wait
- * than that, all of those are dropped and counted as missed; what is known of keys is kept, once for each. Safe for any
- * thread.
+ * The steps that wait between the store's thread and the one that works out the insight. It is bounded: where too many events wait, all of
+ * them are dropped and counted as missed, and what is known of keys is kept once for each key. Safe for any thread.
  */
 final class EventBacklog {
     private static final int MAX_PARTS = 64;
@@ -18,22 +18,25 @@ final class EventBacklog {
     private final ArrayDeque<BacklogPart> parts = new ArrayDeque<>();
     private int events;
 
+    /** Several steps of a store as one, with the state after the last. */
+    record Step(ConsoleState state, Changes changes) {}
+
     EventBacklog(int maxEvents) {
         this.maxEvents = maxEvents;
     }
 
-    synchronized void add(Changes changes) {
-        if (changes.newServer()) {
+    synchronized void add(ConsoleState state, Changes changes) {
+        if (changes.newServer() && changes.replaceAll()) {
             parts.clear();
             events = 0;
         }
-        boolean beginsAnew = changes.newServer()
+        if (parts.isEmpty()
+                || changes.newServer()
                 || changes.missedEvents() > 0
-                || !changes.newSource().isEmpty();
-        if (beginsAnew || parts.isEmpty()) {
-            parts.addLast(new BacklogPart(changes));
+                || isOtherSource(parts.getLast().state(), state)) {
+            parts.addLast(new BacklogPart(state, changes));
         }
-        parts.getLast().add(changes);
+        parts.getLast().add(state, changes);
         events += changes.events().size();
         if (events > maxEvents || parts.size() > MAX_PARTS) {
             shed();
@@ -41,7 +44,16 @@ final class EventBacklog {
         notifyAll();
     }
 
-    /** A new source among what is shed has a gap before it either way, and the newest one counts. */
+    /** What came before a change of leader or process must not be taken for what came after it. */
+    private static boolean isOtherSource(ConsoleState before, ConsoleState now) {
+        return before.link().isLive() != now.link().isLive()
+                || before.facts().figures().getTerm() != now.facts().figures().getTerm()
+                || !before.facts()
+                        .welcome()
+                        .getServerId()
+                        .equals(now.facts().welcome().getServerId());
+    }
+
     private void shed() {
         BacklogPart all = parts.removeFirst();
         parts.forEach(all::merge);
@@ -51,16 +63,16 @@ final class EventBacklog {
         events = 0;
     }
 
-    /** What has come, in order; waits up to this time for something. */
-    synchronized List<Changes> take(long millis) throws InterruptedException {
+    /** Returns what has come, in order. It waits up to this time for something. */
+    synchronized List<Step> take(long millis) throws InterruptedException {
         long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
         long leftNanos = endNanos - System.nanoTime();
         while (parts.isEmpty() && leftNanos > 0) {
             TimeUnit.NANOSECONDS.timedWait(this, leftNanos);
             leftNanos = endNanos - System.nanoTime();
         }
-        List<Changes> taken = new ArrayList<>(parts.size());
-        parts.forEach(part -> taken.add(part.changes()));
+        List<Step> taken = new ArrayList<>(parts.size());
+        parts.forEach(part -> taken.add(new Step(part.state(), part.changes())));
         parts.clear();
         events = 0;
         return taken;

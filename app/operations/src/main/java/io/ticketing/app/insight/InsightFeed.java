@@ -2,9 +2,7 @@ package io.ticketing.app.insight;
 
 import io.ticketing.app.state.Changes;
 import io.ticketing.app.state.ConsoleState;
-import io.ticketing.app.state.RequestEntry;
 import io.ticketing.app.state.Store;
-import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 
@@ -25,8 +23,7 @@ public final class InsightFeed implements Insights, AutoCloseable {
     private final Thread thread;
     private volatile InsightSnapshot newest = InsightSnapshot.NONE;
     private volatile InsightQuery query = InsightQuery.FIRST;
-    private volatile boolean isHeard;
-    private volatile List<RequestEntry> requests = List.of();
+    private volatile boolean isLoadingHistory;
 
     /** An insight, and what it has not been told yet. */
     private record InsightAndBacklog(Insight insight, EventBacklog backlog) {}
@@ -43,11 +40,12 @@ public final class InsightFeed implements Insights, AutoCloseable {
     }
 
     private void onStep(ConsoleState state, Changes changes) {
-        isHeard = state.link().isLive();
-        requests = state.requests();
-        if (!changes.equals(Changes.NONE)) {
-            fed.backlog().add(changes);
-        }
+        fed.backlog().add(state, changes);
+    }
+
+    /** Says whether the server's history is being read. Any thread. */
+    public void setLoadingHistory(boolean isLoading) {
+        isLoadingHistory = isLoading;
     }
 
     /** Goes on with an insight that has seen every step so far, and a longer past. On the store's thread. */
@@ -63,9 +61,9 @@ public final class InsightFeed implements Insights, AutoCloseable {
                 Insight insight = current.insight();
                 long leftMillis = (nextNanos - nanoTime.getAsLong()) / NANOS_PER_MILLI;
                 if (leftMillis > 0) {
-                    List<Changes> taken = current.backlog().take(leftMillis);
-                    insight.ownRequests(requests);
-                    taken.forEach(changes -> insight.accept(changes, nanoTime.getAsLong()));
+                    current.backlog()
+                            .take(leftMillis)
+                            .forEach(step -> insight.accept(step.state(), step.changes(), nanoTime.getAsLong()));
                 } else {
                     nextNanos = publish(insight);
                 }
@@ -78,7 +76,7 @@ public final class InsightFeed implements Insights, AutoCloseable {
     /** Returns when the next is due. Where a large table makes them slow they are rarer, and leave time for the events. */
     private long publish(Insight insight) {
         long startNanos = nanoTime.getAsLong();
-        insight.link(isHeard, startNanos);
+        insight.setLoadingHistory(isLoadingHistory);
         newest = insight.snapshot(query, startNanos);
         long endNanos = nanoTime.getAsLong();
         return endNanos

@@ -1,5 +1,17 @@
 package io.ticketing.app.insight;
 
+import io.ticketing.app.diagnosis.Diagnosis;
+import io.ticketing.app.diagnosis.ThresholdFindings;
+import io.ticketing.app.insight.activity.Activity;
+import io.ticketing.app.insight.blocking.Blockers;
+import io.ticketing.app.insight.blocking.FairnessReport;
+import io.ticketing.app.insight.blocking.WaitGraph;
+import io.ticketing.app.insight.contention.Figures;
+import io.ticketing.app.insight.contention.HeatMap;
+import io.ticketing.app.insight.pattern.PatternFigures;
+import io.ticketing.app.insight.series.Series;
+import io.ticketing.app.insight.timeline.TimeLineSnapshot;
+import io.ticketing.app.threshold.AlarmsSnapshot;
 import java.util.List;
 
 /**
@@ -14,6 +26,8 @@ import java.util.List;
  * @param leftOut what was given up for lack of room
  * @param heatMap over the window of the query
  * @param queue the average length of the selected key's queue over the last five minutes
+ * @param patterns over the query's window for patterns, in no order
+ * @param diagnosis what is wrong, without the user's thresholds
  */
 public record InsightSnapshot(
         long atNanos,
@@ -29,7 +43,9 @@ public record InsightSnapshot(
         Blockers blockers,
         Activity activity,
         HeatMap heatMap,
-        Series queue) {
+        Series queue,
+        List<PatternFigures> patterns,
+        Diagnosis diagnosis) {
     /** Before anything was seen. */
     public static final InsightSnapshot NONE = new InsightSnapshot(
             0,
@@ -45,7 +61,14 @@ public record InsightSnapshot(
             Blockers.NONE,
             Activity.NONE,
             HeatMap.NONE,
-            Series.NONE);
+            Series.NONE,
+            List.of(),
+            Diagnosis.NONE);
+
+    /** Returns the findings together with the alarms that none of them explains. Whatever shows findings takes them from here. */
+    public Diagnosis diagnosisWith(AlarmsSnapshot alarms) {
+        return ThresholdFindings.add(diagnosis, alarms, activity);
+    }
 
     /**
      * What was given up for lack of room.

@@ -17,6 +17,7 @@ public final class NameTable implements Names {
     private static final int MAX_REMEMBERED = 20_000;
 
     private final Map<String, Service> byPrefix = new HashMap<>();
+    private final List<String> prefixes;
     private final List<Integer> longestFirst;
     private final List<Map.Entry<AddressRange, Service>> narrowestFirst = new ArrayList<>();
     /** A filter asks for the same few clients once for each key. */
@@ -31,6 +32,7 @@ public final class NameTable implements Names {
             AddressRange.parse(row.addresses()).ifPresent(range -> narrowestFirst.add(Map.entry(range, row.service())));
         }
         narrowestFirst.sort(Comparator.comparing(entry -> entry.getKey().width()));
+        prefixes = byPrefix.keySet().stream().sorted().toList();
         longestFirst = byPrefix.keySet().stream()
                 .map(String::length)
                 .distinct()
@@ -72,6 +74,11 @@ public final class NameTable implements Names {
     @Override
     public Optional<String> hostName(String address) {
         return Optional.empty();
+    }
+
+    @Override
+    public List<String> prefixes() {
+        return prefixes;
     }
 
     @Override

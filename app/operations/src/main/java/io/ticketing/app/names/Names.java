@@ -2,6 +2,7 @@ package io.ticketing.app.names;
 
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
+import java.util.List;
 import java.util.Optional;
 
 /** Who is behind keys and addresses. Answers at once, on any thread; an answer may change, so views ask at each tick. */
@@ -14,6 +15,9 @@ public interface Names {
 
     /** The reverse name of this {@code host:port} or host, where that is allowed and known by now. */
     Optional<String> hostName(String address);
+
+    /** Returns the key prefixes that have a name. */
+    List<String> prefixes();
 
     /** Whether nothing can have a name. */
     boolean isEmpty();

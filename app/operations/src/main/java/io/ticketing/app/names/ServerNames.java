@@ -1,5 +1,6 @@
 package io.ticketing.app.names;
 
+import java.util.List;
 import java.util.Optional;
 
 /** The names of whichever server a window shows: none at first. One thread changes them, any may ask. */
@@ -36,6 +37,11 @@ public final class ServerNames implements Names {
     @Override
     public Optional<String> hostName(String address) {
         return isLookupAllowed ? AddressRange.address(address).flatMap(reverse::of) : Optional.empty();
+    }
+
+    @Override
+    public List<String> prefixes() {
+        return table.prefixes();
     }
 
     @Override

@@ -75,6 +75,7 @@ public final class Backfill implements AutoCloseable {
         } else if (current != null) {
             current.onStep(new Step(state, changes, System.nanoTime()));
         }
+        insights.setLoadingHistory(run != null);
     }
 
     private void cancel() {

@@ -6,7 +6,6 @@ import io.ticketing.app.insight.InsightQuery;
 import io.ticketing.app.insight.InsightSnapshot;
 import io.ticketing.app.state.Changes;
 import io.ticketing.app.state.ConsoleState;
-import io.ticketing.app.state.Link;
 import io.ticketing.app.threshold.AlarmFeed;
 import io.ticketing.app.threshold.AlarmsSnapshot;
 import io.ticketing.app.threshold.Moment;
@@ -29,8 +28,6 @@ public final class ReplayInsights {
     private final ReplayQueries queries;
     private final LongUnaryOperator wallMillis;
     private ThresholdMonitor monitor = new ThresholdMonitor(_ -> true);
-    private boolean lacksPast;
-    private long begunNanos;
     private long judgedNanos;
     private volatile InsightSnapshot snapshot = InsightSnapshot.NONE;
     private volatile AlarmsSnapshot alarms = AlarmsSnapshot.NONE;
@@ -59,25 +56,12 @@ public final class ReplayInsights {
     /** Takes what a step changed, at this instant. Where everything is gone, another time begins. */
     public void accept(ConsoleState state, Changes changes, long nowNanos) {
         if (changes.newServer() && changes.replaceAll()) {
-            begunNanos = nowNanos;
             judgedNanos = nowNanos;
             monitor = new ThresholdMonitor(_ -> true);
             monitor.watch(queries.thresholds(), moment(nowNanos));
         }
-        if (lacksPast && state.link().isLive()) {
-            insight.resumeAfterGap(nowNanos);
-        }
-        // Of a cluster the change of the source tells that.
-        lacksPast = !state.nodes().isCluster()
-                && state.link() instanceof Link.Lost lost
-                && lost.reason().equals(Link.NO_PAST);
-        insight.accept(changes, nowNanos);
-        insight.acceptTotals(state.facts(), state.link().isLive(), nowNanos);
-        insight.pass(nowNanos);
-        // What a recording begins with comes at one instant, and the server was heard before: no new connection.
-        if (nowNanos != begunNanos || state.link().isLive()) {
-            insight.link(state.link().isLive(), nowNanos);
-        }
+        insight.usePrefixes(queries.query().prefixes());
+        insight.accept(state, changes, nowNanos);
         monitor.accept(state, changes, nowNanos);
         if (nowNanos - judgedNanos >= JUDGE_EVERY_NANOS) {
             judge(nowNanos);

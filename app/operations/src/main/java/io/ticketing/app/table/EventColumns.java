@@ -4,7 +4,7 @@ import io.ticketing.app.archive.EventLine;
 import io.ticketing.app.archive.EventWords;
 import io.ticketing.app.export.Cell;
 import io.ticketing.app.export.Instants;
-import io.ticketing.app.insight.Subjects;
+import io.ticketing.app.insight.client.Subjects;
 import io.ticketing.app.names.NameTable;
 import io.ticketing.app.names.Names;
 import io.ticketing.app.state.Outage;

@@ -2,7 +2,7 @@ package io.ticketing.app.table;
 
 import io.ticketing.app.export.Cell;
 import io.ticketing.app.export.Instants;
-import io.ticketing.app.insight.Subjects;
+import io.ticketing.app.insight.client.Subjects;
 import io.ticketing.app.names.Names;
 import io.ticketing.app.words.Formats;
 import io.ticketing.observer.ObservedHolder;

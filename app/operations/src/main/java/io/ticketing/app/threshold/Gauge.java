@@ -1,6 +1,6 @@
 package io.ticketing.app.threshold;
 
-import io.ticketing.app.insight.SlidingWindow;
+import io.ticketing.app.insight.series.SlidingWindow;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.protocol.HostPort;

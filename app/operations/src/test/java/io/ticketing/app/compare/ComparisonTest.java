@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.ticketing.app.EventScript;
 import io.ticketing.app.Observed;
-import io.ticketing.app.insight.Totals;
+import io.ticketing.app.insight.contention.Totals;
 import io.ticketing.app.recording.Recorder;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObserverSignal;

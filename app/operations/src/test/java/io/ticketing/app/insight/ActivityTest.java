@@ -5,6 +5,9 @@ import static java.lang.Double.NaN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.ScriptedLocks;
+import io.ticketing.app.insight.activity.Activity;
+import io.ticketing.app.insight.activity.Marker;
+import io.ticketing.app.insight.series.Series;
 import io.ticketing.app.state.RequestEntry;
 import io.ticketing.protocol.Key;
 import java.util.List;
@@ -17,7 +20,7 @@ class ActivityTest {
     private static final long START = 7_200 * SECOND;
 
     private final ScriptedLocks locks = new ScriptedLocks(START);
-    private final Insight insight = new Insight();
+    private final FedInsight insight = new FedInsight();
 
     @Test
     void eventsThatArriveLateFillTheirOwnTimeAndEarlierTimeIsUnknown() {
@@ -90,37 +93,40 @@ class ActivityTest {
 
     @Test
     void aChangeOfLeaderIsMarkedAndTheFirstLeaderIsNot() {
-        insight.accept(TestChanges.newSource("n1"), START);
-        insight.accept(TestChanges.newSource("n2"), locks.after(9).script.now);
+        insight.leads(1, 1, START);
+        insight.leads(2, 2, locks.after(9).script.now);
         assertThat(see().activity().markers()).containsExactly(new Marker.NewLeader(START + 9 * SECOND, "n2"));
     }
 
     @Test
-    void aReleaseByAnotherClientIsForcedAndOneOverASecondConnectionIsNot() {
+    void aReleaseOverASecondConnectionIsNeverMarkedAndOneFromAnotherHostIsNotCalledForced() {
         locks.hold(1, "far")
                 .hold(1, "near")
                 .hold(1, "own")
-                .hold(1, "pooled")
                 .queue(2, "near")
                 .queue(2, "own")
-                .queue(2, "pooled");
-        locks.hold(1, "quick").releaseFrom("10.0.3.1:4001", "quick").after(5);
-        locks.releaseFrom("10.9.9.9:1", "far")
-                .releaseFrom("10.0.3.1:9", "near")
-                .release("own")
-                .releaseFrom("10.0.3.1:4001", "pooled");
+                .after(5);
+
+        locks.releaseFrom("10.9.9.9:1", "far").releaseFrom("10.0.3.1:9", "near").release("own");
+
         assertThat(see().activity().markers())
-                .extracting(marker -> ((Marker.ForcedRelease) marker).key().text())
-                .containsExactly("far", "near");
+                .containsExactly(
+                        new Marker.ForcedRelease(START + 5 * SECOND, Key.of("far"), 5_001, "10.9.9.9:1", false));
+    }
+
+    @Test
+    void theLongestWaitGrowsWhileItGoesOnAndStaysOnRecord() {
+        locks.hold(1, "k").queue(2, "k").after(12).release("k").after(5);
+
+        assertThat(see().activity().waitSeconds().values()).endsWith(NaN, 5.0, 10.0, 12.0, 0.0);
     }
 
     @Test
     void aForcedReleaseOfThisConsoleIsAlwaysMarked() {
-        insight.ownRequests(
-                List.of(RequestEntry.release(1, RequestEntry.Kind.FORCE_RELEASE, Key.of("k"), 5_001, "", START)));
+        insight.started(RequestEntry.release(1, RequestEntry.Kind.FORCE_RELEASE, Key.of("k"), 5_001, "", START));
         locks.hold(1, "k").releaseFrom("10.0.3.1:9", "k");
         assertThat(see().activity().markers())
-                .containsExactly(new Marker.ForcedRelease(START, Key.of("k"), 5_001, "10.0.3.1:9"));
+                .containsExactly(new Marker.ForcedRelease(START, Key.of("k"), 5_001, "10.0.3.1:9", true));
     }
 
     private InsightSnapshot see() {

@@ -4,6 +4,8 @@ import static io.ticketing.app.Observed.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.ScriptedLocks;
+import io.ticketing.app.insight.blocking.Blocker;
+import io.ticketing.app.insight.blocking.Blockers;
 import io.ticketing.observer.ObservedHolder;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.EventScript;
 import io.ticketing.app.state.Changes;
+import io.ticketing.app.state.ConsoleState;
 import io.ticketing.protocol.Key;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -16,11 +17,12 @@ class EventBacklogTest {
 
     @Test
     void stepsAreTakenTogetherWithEachKeyOnce() throws InterruptedException {
-        backlog.add(TestChanges.delta(held("a", 1, 0)));
-        backlog.add(TestChanges.delta(held("a", 2, 0), held("b", 3, 0)));
-        backlog.add(TestChanges.gone("b"));
-        backlog.add(TestChanges.events(script.granted(1, 5, "a").take()));
-        assertThat(backlog.take(0)).singleElement().satisfies(changes -> {
+        backlog.add(ConsoleState.EMPTY, TestChanges.delta(held("a", 1, 0)));
+        backlog.add(ConsoleState.EMPTY, TestChanges.delta(held("a", 2, 0), held("b", 3, 0)));
+        backlog.add(ConsoleState.EMPTY, TestChanges.gone("b"));
+        backlog.add(
+                ConsoleState.EMPTY, TestChanges.events(script.granted(1, 5, "a").take()));
+        assertThat(take()).singleElement().satisfies(changes -> {
             assertThat(changes.keys()).containsExactly(held("a", 2, 0));
             assertThat(changes.gone()).containsExactly(Key.of("b"));
             assertThat(changes.events()).hasSize(1);
@@ -29,12 +31,15 @@ class EventBacklogTest {
 
     @Test
     void whereTooManyEventsWaitTheyAreCountedAsMissedAndKeysAreKept() throws InterruptedException {
-        backlog.add(TestChanges.delta(held("a", 1, 0)));
+        backlog.add(ConsoleState.EMPTY, TestChanges.delta(held("a", 1, 0)));
         for (int i = 0; i < 11; i++) {
-            backlog.add(TestChanges.events(script.granted(1, 5, "a").take()));
+            backlog.add(
+                    ConsoleState.EMPTY,
+                    TestChanges.events(script.granted(1, 5, "a").take()));
         }
-        backlog.add(TestChanges.events(script.granted(1, 5, "a").take()));
-        List<Changes> taken = backlog.take(0);
+        backlog.add(
+                ConsoleState.EMPTY, TestChanges.events(script.granted(1, 5, "a").take()));
+        List<Changes> taken = take();
         assertThat(taken).singleElement().satisfies(changes -> {
             assertThat(changes.keys()).hasSize(1);
             assertThat(changes.missedEvents()).isEqualTo(11);
@@ -44,26 +49,39 @@ class EventBacklogTest {
 
     @Test
     void aGapStaysInItsPlace() throws InterruptedException {
-        backlog.add(TestChanges.events(script.granted(1, 5, "a").take()));
-        backlog.add(TestChanges.events(3, script.granted(1, 6, "a").take()));
-        assertThat(backlog.take(0)).extracting(Changes::missedEvents).containsExactly(0L, 3L);
+        backlog.add(
+                ConsoleState.EMPTY, TestChanges.events(script.granted(1, 5, "a").take()));
+        backlog.add(
+                ConsoleState.EMPTY,
+                TestChanges.events(3, script.granted(1, 6, "a").take()));
+        assertThat(take()).extracting(Changes::missedEvents).containsExactly(0L, 3L);
     }
 
     @Test
     void aNewServerMakesWhatWaitsWorthless() throws InterruptedException {
-        backlog.add(TestChanges.events(script.granted(1, 5, "a").take()));
-        backlog.add(TestChanges.newServer());
-        backlog.add(TestChanges.events(script.granted(1, 1, "a").take()));
-        assertThat(backlog.take(0)).singleElement().satisfies(changes -> {
+        backlog.add(
+                ConsoleState.EMPTY, TestChanges.events(script.granted(1, 5, "a").take()));
+        backlog.add(ConsoleState.EMPTY, TestChanges.newServer());
+        backlog.add(
+                ConsoleState.EMPTY, TestChanges.events(script.granted(1, 1, "a").take()));
+        assertThat(take()).singleElement().satisfies(changes -> {
             assertThat(changes.newServer()).isTrue();
             assertThat(changes.events()).hasSize(1);
         });
     }
 
     @Test
-    void anotherSourceBeginsAPartOfItsOwn() throws InterruptedException {
-        backlog.add(TestChanges.events(script.granted(1, 5, "a").take()));
-        backlog.add(TestChanges.newSource("n1"));
-        assertThat(backlog.take(0)).extracting(Changes::newSource).containsExactly("", "n1");
+    void whatCameBeforeARestartIsKeptApartFromWhatCameAfterIt() throws InterruptedException {
+        backlog.add(
+                ConsoleState.EMPTY, TestChanges.events(script.granted(1, 5, "a").take()));
+        backlog.add(ConsoleState.EMPTY, new Changes(false, true, List.of(), List.of(), List.of(), 0, ""));
+        backlog.add(
+                ConsoleState.EMPTY, TestChanges.events(script.granted(1, 1, "a").take()));
+
+        assertThat(take()).extracting(changes -> changes.events().size()).containsExactly(1, 1);
+    }
+
+    private List<Changes> take() throws InterruptedException {
+        return backlog.take(0).stream().map(EventBacklog.Step::changes).toList();
     }
 }

@@ -5,6 +5,7 @@ import static io.ticketing.testing.Interleavings.together;
 
 import io.ticketing.app.Observed;
 import io.ticketing.app.state.Changes;
+import io.ticketing.app.state.ConsoleState;
 import io.ticketing.testing.Interleavings;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -21,8 +22,8 @@ class EventBacklogThreadsTest {
             AtomicLong first = new AtomicLong();
             together(
                     () -> {
-                        backlog.add(event);
-                        backlog.add(event);
+                        backlog.add(ConsoleState.EMPTY, event);
+                        backlog.add(ConsoleState.EMPTY, event);
                     },
                     () -> first.set(take(backlog)));
             require(first.get() + take(backlog) == 2, "both events count");
@@ -32,7 +33,8 @@ class EventBacklogThreadsTest {
     private static long take(EventBacklog backlog) {
         try {
             long count = 0;
-            for (Changes changes : backlog.take(0)) {
+            for (EventBacklog.Step step : backlog.take(0)) {
+                Changes changes = step.changes();
                 count += changes.events().size() + changes.missedEvents();
             }
             return count;

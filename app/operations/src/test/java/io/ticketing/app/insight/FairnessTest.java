@@ -6,6 +6,9 @@ import static io.ticketing.app.Observed.waiter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.EventScript;
+import io.ticketing.app.insight.blocking.FairnessReport;
+import io.ticketing.app.insight.blocking.Overtaking;
+import io.ticketing.app.insight.locks.Limits;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import java.util.List;
@@ -15,7 +18,7 @@ class FairnessTest {
     private static final long START = 1_000 * SECOND;
 
     private final EventScript script = new EventScript(START);
-    private final Insight insight = new Insight(Limits.USUAL);
+    private final FedInsight insight = new FedInsight(Limits.USUAL);
 
     @Test
     void queuesServedInTheirOrderAreFair() {
@@ -85,7 +88,7 @@ class FairnessTest {
     void theQueueOfALeaderEndsWithItsTerm() {
         script.granted(1, 5, "k").queued(2, "k");
         see();
-        insight.accept(TestChanges.newSource("n2"), script.now);
+        insight.leads(2, 2, script.now);
         script.queued(3, "k").released(MatrixRow.R1, 1, 5, 0, "k").handed(MatrixRow.R1, 3, 6, 5, 0, "k");
         assertThat(fairness().errorsInAll()).isZero();
     }

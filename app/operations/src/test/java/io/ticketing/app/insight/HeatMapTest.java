@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.ticketing.app.ScriptedLocks;
+import io.ticketing.app.insight.contention.HeatCounter;
+import io.ticketing.app.insight.contention.HeatMap;
+import io.ticketing.app.insight.series.TimeWindow;
 import io.ticketing.protocol.Key;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -2,20 +2,21 @@ package io.ticketing.app.insight;
 
 import io.ticketing.app.EventScript;
 import io.ticketing.app.ScriptedLocks;
+import io.ticketing.app.insight.locks.Limits;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedKey;
 import java.util.List;
 
 /** What the whole core says of a few events and keys, for tests of the views. */
 public final class InsightFixture {
-    private final Insight insight;
+    private final FedInsight insight;
 
     public InsightFixture() {
         this(Limits.USUAL);
     }
 
     private InsightFixture(Limits limits) {
-        insight = new Insight(limits);
+        insight = new FedInsight(limits);
     }
 
     /** One that is soon full. */

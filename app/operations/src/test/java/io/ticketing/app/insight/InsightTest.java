@@ -7,6 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.ticketing.app.EventScript;
+import io.ticketing.app.insight.client.Grouping;
+import io.ticketing.app.insight.client.Subject;
+import io.ticketing.app.insight.contention.Figures;
+import io.ticketing.app.insight.locks.Limits;
+import io.ticketing.app.insight.series.TimeWindow;
 import io.ticketing.observer.ObservedWaiter;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
@@ -19,7 +24,7 @@ class InsightTest {
     private static final long START = 1_000 * SECOND;
 
     private final EventScript script = new EventScript(START);
-    private final Insight insight = new Insight(Limits.USUAL);
+    private final FedInsight insight = new FedInsight(Limits.USUAL);
     private InsightQuery query = InsightQuery.FIRST;
 
     @Test
@@ -176,7 +181,7 @@ class InsightTest {
 
     @Test
     void moreKeysThanThereIsRoomForTakeThePlaceOfTheCalmestAndAreCounted() {
-        Insight small = new Insight(new Limits(10, 10, 100, 100, 100, 10));
+        FedInsight small = new FedInsight(new Limits(10, 10, 100, 100, 100, 10));
         for (int i = 0; i < 15; i++) {
             script.timedOut(2, 0, "k" + i);
         }

@@ -32,10 +32,6 @@ final class TestChanges {
                 false, false, List.of(), Arrays.stream(keys).map(Key::of).toList(), List.of(), 0, "");
     }
 
-    static Changes newSource(String name) {
-        return new Changes(false, false, List.of(), List.of(), List.of(), 0, name);
-    }
-
     static Changes newServer() {
         return new Changes(true, true, List.of(), List.of(), List.of(), 0, "");
     }

@@ -5,6 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.ticketing.app.EventScript;
+import io.ticketing.app.insight.client.Subject;
+import io.ticketing.app.insight.locks.Bar;
+import io.ticketing.app.insight.locks.Limits;
+import io.ticketing.app.insight.series.Gap;
+import io.ticketing.app.insight.timeline.ClockSet;
+import io.ticketing.app.insight.timeline.TimeLineSnapshot;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import java.util.List;
@@ -15,7 +21,7 @@ class TimeLineTest {
     private static final long START = 1_000 * SECOND;
 
     private final EventScript script = new EventScript(START);
-    private final Insight insight = new Insight(new Limits(10, 10, 100, 100, 50, 20));
+    private final FedInsight insight = new FedInsight(new Limits(10, 10, 100, 100, 50, 20));
     private Subject subject = new Subject.OfKey(Key.of("k"));
 
     @Test
@@ -65,7 +71,7 @@ class TimeLineTest {
     void anotherNodeHasAnotherClockThatNobodySet() {
         script.granted(1, 5, "k");
         see();
-        insight.accept(TestChanges.newSource("n2"), script.now);
+        insight.leads(2, 2, script.now);
         script.setClock(3_600_000).after(SECOND).released(MatrixRow.R2, 1, 5, 1_000, "k");
         assertThat(line().clockSet()).isEmpty();
     }
@@ -104,7 +110,7 @@ class TimeLineTest {
         script.granted(1, 5, "k").queued(2, "k");
         see();
         script.after(SECOND);
-        insight.accept(TestChanges.newSource("n2"), script.now);
+        insight.leads(2, 2, script.now);
         assertThat(line().bars())
                 .extracting(Bar::kind, Bar::outcome)
                 .containsExactly(tuple(Bar.Kind.WAIT, Bar.Ending.NOT_SEEN), tuple(Bar.Kind.HOLD, Bar.Ending.LASTS));

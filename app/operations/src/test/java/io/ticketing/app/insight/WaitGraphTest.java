@@ -5,6 +5,10 @@ import static io.ticketing.app.Observed.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.EventScript;
+import io.ticketing.app.insight.blocking.WaitCycle;
+import io.ticketing.app.insight.blocking.WaitGraph;
+import io.ticketing.app.insight.blocking.WaitLink;
+import io.ticketing.app.insight.locks.Limits;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.protocol.Key;
@@ -18,7 +22,7 @@ class WaitGraphTest {
     private static final long QUARTER = SECOND / 4;
 
     private final EventScript script = new EventScript(START);
-    private final Insight insight = new Insight(Limits.USUAL);
+    private final FedInsight insight = new FedInsight(Limits.USUAL);
 
     @Test
     void whoWaitsIsLinkedToWhoHolds() {

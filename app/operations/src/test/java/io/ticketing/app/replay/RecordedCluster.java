@@ -3,7 +3,7 @@ package io.ticketing.app.replay;
 import io.ticketing.app.EventScript;
 import io.ticketing.app.Observed;
 import io.ticketing.app.insight.InsightSnapshot;
-import io.ticketing.app.insight.Subject;
+import io.ticketing.app.insight.client.Subject;
 import io.ticketing.app.recording.Recorder;
 import io.ticketing.app.state.Action;
 import io.ticketing.app.state.Changes;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.EventScript;
 import io.ticketing.app.Observed;
-import io.ticketing.app.insight.Bar;
-import io.ticketing.app.insight.Series;
-import io.ticketing.app.insight.Subject;
+import io.ticketing.app.insight.client.Subject;
+import io.ticketing.app.insight.locks.Bar;
+import io.ticketing.app.insight.series.Series;
 import io.ticketing.app.state.Action;
 import io.ticketing.app.state.Link;
 import io.ticketing.app.state.Store;

@@ -2,7 +2,7 @@ package io.ticketing.app.ui.blocking;
 
 import io.ticketing.app.export.Cell;
 import io.ticketing.app.export.Instants;
-import io.ticketing.app.insight.Blocker;
+import io.ticketing.app.insight.blocking.Blocker;
 import io.ticketing.app.names.Names;
 import io.ticketing.app.table.Column;
 import io.ticketing.app.table.Columns;

@@ -1,8 +1,8 @@
 package io.ticketing.app.ui.blocking;
 
-import io.ticketing.app.insight.Blocker;
-import io.ticketing.app.insight.Party;
-import io.ticketing.app.insight.Subject;
+import io.ticketing.app.insight.blocking.Blocker;
+import io.ticketing.app.insight.client.Party;
+import io.ticketing.app.insight.client.Subject;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -3,7 +3,7 @@ package io.ticketing.app.ui.blocking;
 import io.ticketing.app.export.Exportable;
 import io.ticketing.app.export.Instants;
 import io.ticketing.app.fx.Frame;
-import io.ticketing.app.insight.Subject;
+import io.ticketing.app.insight.client.Subject;
 import io.ticketing.app.names.NameTable;
 import io.ticketing.app.names.Names;
 import io.ticketing.app.ui.kit.Buttons;

@@ -1,10 +1,10 @@
 package io.ticketing.app.ui.blocking;
 
-import io.ticketing.app.insight.Blocker;
-import io.ticketing.app.insight.Blockers;
 import io.ticketing.app.insight.InsightSnapshot;
 import io.ticketing.app.insight.Insights;
-import io.ticketing.app.insight.Subject;
+import io.ticketing.app.insight.blocking.Blocker;
+import io.ticketing.app.insight.blocking.Blockers;
+import io.ticketing.app.insight.client.Subject;
 import io.ticketing.app.ui.kit.LiveRow;
 import io.ticketing.app.ui.kit.RecentTouch;
 import io.ticketing.app.ui.kit.ShownLists;

@@ -1,6 +1,6 @@
 package io.ticketing.app.ui.blocking;
 
-import io.ticketing.app.insight.Subject;
+import io.ticketing.app.insight.client.Subject;
 import io.ticketing.protocol.Key;
 import java.util.Optional;
 import java.util.function.Consumer;

@@ -2,7 +2,7 @@ package io.ticketing.app.ui.contention;
 
 import io.ticketing.app.drawing.Ink;
 import io.ticketing.app.drawing.Sketch;
-import io.ticketing.app.insight.Figures;
+import io.ticketing.app.insight.contention.Figures;
 import io.ticketing.app.table.Column;
 import java.util.List;
 

@@ -2,10 +2,10 @@ package io.ticketing.app.ui.contention;
 
 import io.ticketing.app.export.Cell;
 import io.ticketing.app.export.Instants;
-import io.ticketing.app.insight.Figures;
-import io.ticketing.app.insight.Subject;
-import io.ticketing.app.insight.Subjects;
-import io.ticketing.app.insight.TimeWindow;
+import io.ticketing.app.insight.client.Subject;
+import io.ticketing.app.insight.client.Subjects;
+import io.ticketing.app.insight.contention.Figures;
+import io.ticketing.app.insight.series.TimeWindow;
 import io.ticketing.app.names.Names;
 import io.ticketing.app.table.Columns;
 import io.ticketing.app.words.Formats;

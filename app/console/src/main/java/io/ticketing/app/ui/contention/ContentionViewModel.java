@@ -1,12 +1,12 @@
 package io.ticketing.app.ui.contention;
 
-import io.ticketing.app.insight.Figures;
-import io.ticketing.app.insight.Grouping;
 import io.ticketing.app.insight.InsightSnapshot;
 import io.ticketing.app.insight.Insights;
-import io.ticketing.app.insight.Subject;
-import io.ticketing.app.insight.Subjects;
-import io.ticketing.app.insight.TimeWindow;
+import io.ticketing.app.insight.client.Grouping;
+import io.ticketing.app.insight.client.Subject;
+import io.ticketing.app.insight.client.Subjects;
+import io.ticketing.app.insight.contention.Figures;
+import io.ticketing.app.insight.series.TimeWindow;
 import io.ticketing.app.names.Names;
 import io.ticketing.app.ui.kit.LiveRow;
 import io.ticketing.app.ui.kit.RecentTouch;

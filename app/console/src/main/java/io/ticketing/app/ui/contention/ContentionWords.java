@@ -1,8 +1,8 @@
 package io.ticketing.app.ui.contention;
 
-import io.ticketing.app.insight.Figures;
 import io.ticketing.app.insight.InsightSnapshot;
-import io.ticketing.app.insight.TimeWindow;
+import io.ticketing.app.insight.contention.Figures;
+import io.ticketing.app.insight.series.TimeWindow;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import java.util.List;

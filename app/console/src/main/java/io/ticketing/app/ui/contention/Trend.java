@@ -2,7 +2,7 @@ package io.ticketing.app.ui.contention;
 
 import io.ticketing.app.drawing.Ink;
 import io.ticketing.app.drawing.Sketch;
-import io.ticketing.app.insight.TimeWindow;
+import io.ticketing.app.insight.series.TimeWindow;
 import java.util.List;
 
 /** How many waited at a time, slot by slot, as small columns; the highest fills the height. What was not seen is paler. */

@@ -2,7 +2,7 @@ package io.ticketing.app.ui.details;
 
 import io.ticketing.app.insight.InsightSnapshot;
 import io.ticketing.app.insight.Insights;
-import io.ticketing.app.insight.Series;
+import io.ticketing.app.insight.series.Series;
 import io.ticketing.app.table.KeyStatus;
 import io.ticketing.app.ui.events.EventsViewModel;
 import io.ticketing.app.ui.keys.KeyRow;

@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.details;
 
 import io.ticketing.app.export.Instants;
-import io.ticketing.app.insight.Party;
+import io.ticketing.app.insight.client.Party;
 import io.ticketing.app.names.Names;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;

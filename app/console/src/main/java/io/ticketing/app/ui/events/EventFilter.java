@@ -2,8 +2,8 @@ package io.ticketing.app.ui.events;
 
 import io.ticketing.app.archive.EventLine;
 import io.ticketing.app.archive.EventWords;
-import io.ticketing.app.insight.Subject;
-import io.ticketing.app.insight.Subjects;
+import io.ticketing.app.insight.client.Subject;
+import io.ticketing.app.insight.client.Subjects;
 import io.ticketing.app.names.Names;
 import io.ticketing.app.names.Service;
 import io.ticketing.observer.ObservedEvent;

@@ -5,9 +5,9 @@ import io.ticketing.app.drawing.Ink;
 import io.ticketing.app.drawing.LineChart;
 import io.ticketing.app.drawing.Sketch;
 import io.ticketing.app.export.Instants;
-import io.ticketing.app.insight.Activity;
-import io.ticketing.app.insight.Marker;
-import io.ticketing.app.insight.Series;
+import io.ticketing.app.insight.activity.Activity;
+import io.ticketing.app.insight.activity.Marker;
+import io.ticketing.app.insight.series.Series;
 import io.ticketing.app.state.ServerFacts;
 import io.ticketing.app.threshold.Alarm;
 import io.ticketing.app.threshold.AlarmSubject;
@@ -79,13 +79,20 @@ public final class ActivityCharts {
         return switch (marker) {
             case Marker.NewLeader leader ->
                 note(leader.atNanos(), "◆", Ink.ACCENT, texts.text("note.leader", leader.node()), Optional.empty());
+            case Marker.Restart restart ->
+                note(
+                        restart.atNanos(),
+                        "●",
+                        Ink.ALARM,
+                        texts.text(restart.keptLocks() ? "note.restart.kept" : "note.restart"),
+                        Optional.empty());
             case Marker.ForcedRelease forced ->
                 note(
                         forced.atNanos(),
                         "■",
                         Ink.TEXT,
                         texts.text(
-                                "note.forced",
+                                forced.isCertain() ? "note.forced" : "note.elsewhere",
                                 situation.names().key(forced.key()),
                                 situation.names().client(forced.address())),
                         Optional.of(forced.key()));

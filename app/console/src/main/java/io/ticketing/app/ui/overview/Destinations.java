@@ -1,6 +1,6 @@
 package io.ticketing.app.ui.overview;
 
-import io.ticketing.app.insight.Subject;
+import io.ticketing.app.insight.client.Subject;
 import io.ticketing.app.threshold.Alarm;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;

@@ -1,9 +1,9 @@
 package io.ticketing.app.ui.overview;
 
-import io.ticketing.app.insight.Blocker;
-import io.ticketing.app.insight.Subject;
-import io.ticketing.app.insight.WaitCycle;
-import io.ticketing.app.insight.WaitLink;
+import io.ticketing.app.insight.blocking.Blocker;
+import io.ticketing.app.insight.blocking.WaitCycle;
+import io.ticketing.app.insight.blocking.WaitLink;
+import io.ticketing.app.insight.client.Subject;
 import io.ticketing.app.state.Link;
 import io.ticketing.app.threshold.Alarm;
 import io.ticketing.app.threshold.AlarmSubject;

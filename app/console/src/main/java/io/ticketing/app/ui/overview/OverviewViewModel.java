@@ -3,7 +3,7 @@ package io.ticketing.app.ui.overview;
 import io.ticketing.app.export.Instants;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.insight.Insights;
-import io.ticketing.app.insight.Series;
+import io.ticketing.app.insight.series.Series;
 import io.ticketing.app.names.Names;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.threshold.Alarm;

@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.overview;
 
-import io.ticketing.app.insight.Blocker;
-import io.ticketing.app.insight.Subject;
+import io.ticketing.app.insight.blocking.Blocker;
+import io.ticketing.app.insight.client.Subject;
 import io.ticketing.app.table.Columns;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.LiveRow;

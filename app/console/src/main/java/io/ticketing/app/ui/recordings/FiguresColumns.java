@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.recordings;
 
 import io.ticketing.app.export.Cell;
-import io.ticketing.app.insight.Totals;
+import io.ticketing.app.insight.contention.Totals;
 import io.ticketing.app.table.Column;
 import io.ticketing.app.table.Columns;
 import io.ticketing.app.words.Formats;

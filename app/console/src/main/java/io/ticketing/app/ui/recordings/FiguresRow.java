@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.recordings;
 
 import io.ticketing.app.compare.Comparison;
-import io.ticketing.app.insight.Totals;
+import io.ticketing.app.insight.contention.Totals;
 import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package io.ticketing.app.ui.shell;
 
 import io.ticketing.app.desktop.DesktopNotices;
 import io.ticketing.app.fx.Frame;
-import io.ticketing.app.insight.Subject;
+import io.ticketing.app.insight.client.Subject;
 import io.ticketing.app.settings.Settings.Language;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Target;

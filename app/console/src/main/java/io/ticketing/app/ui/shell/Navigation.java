@@ -1,6 +1,6 @@
 package io.ticketing.app.ui.shell;
 
-import io.ticketing.app.insight.Subject;
+import io.ticketing.app.insight.client.Subject;
 import io.ticketing.app.intent.Intent;
 import io.ticketing.app.threshold.Alarm;
 import io.ticketing.app.threshold.AlarmSubject;

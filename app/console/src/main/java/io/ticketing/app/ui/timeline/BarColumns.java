@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.timeline;
 
 import io.ticketing.app.export.Cell;
-import io.ticketing.app.insight.Bar;
+import io.ticketing.app.insight.locks.Bar;
 import io.ticketing.app.names.Names;
 import io.ticketing.app.table.Columns;
 import java.util.function.LongUnaryOperator;
@@ -24,7 +24,10 @@ final class BarColumns extends Columns<Bar> {
         field(
                 "outcome",
                 bar -> new Cell.Text(
-                        (bar.outcome() == Bar.Ending.FORCED ? Bar.Ending.RELEASED : bar.outcome()).name()));
+                        (bar.outcome() == Bar.Ending.FORCED || bar.outcome() == Bar.Ending.RELEASED_ELSEWHERE
+                                        ? Bar.Ending.RELEASED
+                                        : bar.outcome())
+                                .name()));
         field("beginSeen", bar -> new Cell.Flag(bar.beginSeen()));
         field("forced", bar -> new Cell.Flag(bar.outcome() == Bar.Ending.FORCED));
         field("client", bar -> Cell.text(names.client(bar.address())));

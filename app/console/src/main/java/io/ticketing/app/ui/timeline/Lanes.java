@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.timeline;
 
-import io.ticketing.app.insight.Bar;
-import io.ticketing.app.insight.Subject;
+import io.ticketing.app.insight.client.Subject;
+import io.ticketing.app.insight.locks.Bar;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package io.ticketing.app.ui.timeline;
 
-import io.ticketing.app.insight.Bar;
+import io.ticketing.app.insight.locks.Bar;
 
 /**
  * A bar in its place.

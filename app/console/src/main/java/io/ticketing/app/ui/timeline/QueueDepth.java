@@ -2,8 +2,8 @@ package io.ticketing.app.ui.timeline;
 
 import io.ticketing.app.drawing.Ink;
 import io.ticketing.app.drawing.Sketch;
-import io.ticketing.app.insight.Bar;
-import io.ticketing.app.insight.Waiters;
+import io.ticketing.app.insight.locks.Bar;
+import io.ticketing.app.insight.locks.Waiters;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

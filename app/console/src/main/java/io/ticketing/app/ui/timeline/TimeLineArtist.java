@@ -3,9 +3,9 @@ package io.ticketing.app.ui.timeline;
 import io.ticketing.app.drawing.Ink;
 import io.ticketing.app.drawing.Sketch;
 import io.ticketing.app.drawing.Ticks;
-import io.ticketing.app.insight.Bar;
-import io.ticketing.app.insight.Gap;
-import io.ticketing.app.insight.Subject;
+import io.ticketing.app.insight.client.Subject;
+import io.ticketing.app.insight.locks.Bar;
+import io.ticketing.app.insight.series.Gap;
 import io.ticketing.app.words.Formats;
 import io.ticketing.protocol.Key;
 import java.util.HashMap;
@@ -226,7 +226,8 @@ final class TimeLineArtist {
             case EXPIRED -> Ink.EXPIRED;
             case TIMED_OUT, DROPPED, RETURNED -> Ink.ALARM;
             case NOT_SEEN -> Ink.MUTED;
-            case LASTS, RELEASED, FORCED, GRANTED -> bar.kind() == Bar.Kind.HOLD ? Ink.HELD : Ink.WAITING;
+            case LASTS, RELEASED, FORCED, RELEASED_ELSEWHERE, GRANTED ->
+                bar.kind() == Bar.Kind.HOLD ? Ink.HELD : Ink.WAITING;
         };
     }
 

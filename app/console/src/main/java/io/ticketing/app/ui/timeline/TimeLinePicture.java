@@ -3,7 +3,7 @@ package io.ticketing.app.ui.timeline;
 import io.ticketing.app.drawing.Drawing;
 import io.ticketing.app.export.Instants;
 import io.ticketing.app.insight.Insights;
-import io.ticketing.app.insight.Subject;
+import io.ticketing.app.insight.client.Subject;
 import io.ticketing.app.names.Names;
 import io.ticketing.app.ui.kit.Charts;
 import io.ticketing.app.words.Texts;

@@ -1,12 +1,12 @@
 package io.ticketing.app.ui.timeline;
 
 import io.ticketing.app.export.Instants;
-import io.ticketing.app.insight.Bar;
 import io.ticketing.app.insight.InsightSnapshot;
 import io.ticketing.app.insight.Insights;
-import io.ticketing.app.insight.Subject;
-import io.ticketing.app.insight.Subjects;
-import io.ticketing.app.insight.TimeLineSnapshot;
+import io.ticketing.app.insight.client.Subject;
+import io.ticketing.app.insight.client.Subjects;
+import io.ticketing.app.insight.locks.Bar;
+import io.ticketing.app.insight.timeline.TimeLineSnapshot;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.ticketing.app.ui.timeline;
 
-import io.ticketing.app.insight.Bar;
-import io.ticketing.app.insight.ClockSet;
-import io.ticketing.app.insight.Gap;
-import io.ticketing.app.insight.Subject;
-import io.ticketing.app.insight.Subjects;
-import io.ticketing.app.insight.TimeLineSnapshot;
+import io.ticketing.app.insight.client.Subject;
+import io.ticketing.app.insight.client.Subjects;
+import io.ticketing.app.insight.locks.Bar;
+import io.ticketing.app.insight.series.Gap;
+import io.ticketing.app.insight.timeline.ClockSet;
+import io.ticketing.app.insight.timeline.TimeLineSnapshot;
 import io.ticketing.app.names.NamedFields;
 import io.ticketing.app.names.Names;
 import io.ticketing.app.words.Formats;
@@ -47,6 +47,7 @@ final class TimeLineWords {
             case LASTS -> "";
             case RELEASED -> "R";
             case FORCED -> "F";
+            case RELEASED_ELSEWHERE -> "R*";
             case EXPIRED -> "✕";
             case RETURNED -> "↩";
             case GRANTED -> "↑";
@@ -73,7 +74,7 @@ final class TimeLineWords {
                         Formats.timeOfDay(model.wallAt(bar.fromNanos())),
                         Formats.timeOfDay(model.wallAt(end)),
                         Formats.duration(end - bar.fromNanos())),
-                texts.text("outcome." + bar.outcome()));
+                outcome(bar));
     }
 
     /** A line for the clipboard, its parts apart by tabs. */
@@ -89,8 +90,15 @@ final class TimeLineWords {
                         Formats.timeOfDay(model.wallAt(bar.fromNanos())),
                         Formats.timeOfDay(model.wallAt(end)),
                         Long.toString((end - bar.fromNanos()) / 1_000),
-                        texts.text("outcome." + bar.outcome()))
+                        outcome(bar))
                 + NamedFields.behindLine(bar.keys(), bar.address(), names);
+    }
+
+    private String outcome(Bar bar) {
+        return bar.lateReleaseNanos().isPresent()
+                ? texts.text(
+                        "outcome.late", Formats.duration(bar.lateReleaseNanos().getAsLong() - bar.toNanos()))
+                : texts.text("outcome." + bar.outcome());
     }
 
     String name(Subject subject) {

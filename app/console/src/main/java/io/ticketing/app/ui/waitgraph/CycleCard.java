@@ -1,9 +1,9 @@
 package io.ticketing.app.ui.waitgraph;
 
-import io.ticketing.app.insight.Party;
-import io.ticketing.app.insight.Subject;
-import io.ticketing.app.insight.WaitCycle;
-import io.ticketing.app.insight.WaitLink;
+import io.ticketing.app.insight.blocking.WaitCycle;
+import io.ticketing.app.insight.blocking.WaitLink;
+import io.ticketing.app.insight.client.Party;
+import io.ticketing.app.insight.client.Subject;
 import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.ui.kit.Labels;

@@ -2,9 +2,9 @@ package io.ticketing.app.ui.waitgraph;
 
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.insight.Insights;
-import io.ticketing.app.insight.Subject;
-import io.ticketing.app.insight.WaitCycle;
-import io.ticketing.app.insight.WaitLink;
+import io.ticketing.app.insight.blocking.WaitCycle;
+import io.ticketing.app.insight.blocking.WaitLink;
+import io.ticketing.app.insight.client.Subject;
 import io.ticketing.app.names.Names;
 import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.Retranslation;

@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.waitgraph;
 
-import io.ticketing.app.insight.FairnessReport;
-import io.ticketing.app.insight.Overtaking;
+import io.ticketing.app.insight.blocking.FairnessReport;
+import io.ticketing.app.insight.blocking.Overtaking;
 import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;

@@ -2,8 +2,8 @@ package io.ticketing.app.ui.waitgraph;
 
 import io.ticketing.app.drawing.Ink;
 import io.ticketing.app.drawing.Sketch;
-import io.ticketing.app.insight.Subject;
-import io.ticketing.app.insight.WaitLink;
+import io.ticketing.app.insight.blocking.WaitLink;
+import io.ticketing.app.insight.client.Subject;
 import io.ticketing.app.ui.waitgraph.GraphPlan.Arrow;
 import io.ticketing.app.ui.waitgraph.GraphPlan.Place;
 import io.ticketing.app.ui.waitgraph.GraphPlan.Spot;

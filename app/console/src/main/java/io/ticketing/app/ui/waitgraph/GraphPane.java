@@ -1,6 +1,6 @@
 package io.ticketing.app.ui.waitgraph;
 
-import io.ticketing.app.insight.Subject;
+import io.ticketing.app.insight.client.Subject;
 import io.ticketing.app.ui.kit.DrawingPane;
 import io.ticketing.app.ui.kit.ThemeColours;
 import java.util.List;

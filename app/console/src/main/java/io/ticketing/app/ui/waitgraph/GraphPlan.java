@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.waitgraph;
 
-import io.ticketing.app.insight.Party;
-import io.ticketing.app.insight.WaitLink;
+import io.ticketing.app.insight.blocking.WaitLink;
+import io.ticketing.app.insight.client.Party;
 import io.ticketing.protocol.Key;
 import java.util.Comparator;
 import java.util.HashMap;

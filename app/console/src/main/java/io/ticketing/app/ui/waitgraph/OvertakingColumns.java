@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.waitgraph;
 
 import io.ticketing.app.export.Cell;
-import io.ticketing.app.insight.Overtaking;
+import io.ticketing.app.insight.blocking.Overtaking;
 import io.ticketing.app.table.Columns;
 
 /** Who was overtaken, as it is exported. */

@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.waitgraph;
 
 import io.ticketing.app.export.Cell;
-import io.ticketing.app.insight.WaitLink;
+import io.ticketing.app.insight.blocking.WaitLink;
 import io.ticketing.app.names.Names;
 import io.ticketing.app.table.Columns;
 import java.util.function.Predicate;

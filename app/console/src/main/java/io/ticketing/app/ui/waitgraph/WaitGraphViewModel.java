@@ -1,12 +1,12 @@
 package io.ticketing.app.ui.waitgraph;
 
-import io.ticketing.app.insight.FairnessReport;
 import io.ticketing.app.insight.InsightSnapshot;
 import io.ticketing.app.insight.Insights;
-import io.ticketing.app.insight.Overtaking;
-import io.ticketing.app.insight.WaitCycle;
-import io.ticketing.app.insight.WaitGraph;
-import io.ticketing.app.insight.WaitLink;
+import io.ticketing.app.insight.blocking.FairnessReport;
+import io.ticketing.app.insight.blocking.Overtaking;
+import io.ticketing.app.insight.blocking.WaitCycle;
+import io.ticketing.app.insight.blocking.WaitGraph;
+import io.ticketing.app.insight.blocking.WaitLink;
 import io.ticketing.app.ui.kit.RecentTouch;
 import io.ticketing.app.ui.kit.ShownLists;
 import java.util.HashSet;

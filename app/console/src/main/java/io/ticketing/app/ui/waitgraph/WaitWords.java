@@ -1,11 +1,11 @@
 package io.ticketing.app.ui.waitgraph;
 
-import io.ticketing.app.insight.FairnessReport;
-import io.ticketing.app.insight.Overtaking;
-import io.ticketing.app.insight.Party;
-import io.ticketing.app.insight.WaitCycle;
-import io.ticketing.app.insight.WaitGraph;
-import io.ticketing.app.insight.WaitLink;
+import io.ticketing.app.insight.blocking.FairnessReport;
+import io.ticketing.app.insight.blocking.Overtaking;
+import io.ticketing.app.insight.blocking.WaitCycle;
+import io.ticketing.app.insight.blocking.WaitGraph;
+import io.ticketing.app.insight.blocking.WaitLink;
+import io.ticketing.app.insight.client.Party;
 import io.ticketing.app.names.Names;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;

@@ -8,12 +8,12 @@ import io.ticketing.app.drawing.Mark;
 import io.ticketing.app.drawing.Sketch;
 import io.ticketing.app.export.Instants;
 import io.ticketing.app.export.Written;
-import io.ticketing.app.insight.Figures;
-import io.ticketing.app.insight.Grouping;
 import io.ticketing.app.insight.InsightSnapshot;
-import io.ticketing.app.insight.Subject;
-import io.ticketing.app.insight.Subjects;
-import io.ticketing.app.insight.TimeWindow;
+import io.ticketing.app.insight.client.Grouping;
+import io.ticketing.app.insight.client.Subject;
+import io.ticketing.app.insight.client.Subjects;
+import io.ticketing.app.insight.contention.Figures;
+import io.ticketing.app.insight.series.TimeWindow;
 import io.ticketing.app.names.NameTable;
 import io.ticketing.app.ui.FakeInsights;
 import io.ticketing.app.ui.kit.LiveRow;
@@ -153,7 +153,9 @@ class ContentionViewModelTest {
                         of.blockers(),
                         of.activity(),
                         of.heatMap(),
-                        of.queue())))
+                        of.queue(),
+                        List.of(),
+                        InsightSnapshot.NONE.diagnosis())))
                 .isEqualTo(
                         "17 events not seen, 1,200 calmer ones left out, 30 waits not followed, 4 holds not followed");
     }

@@ -151,7 +151,7 @@ class OverviewViewModelTest {
     void aClusterWithoutALeaderIsWrongAndTheNextLeaderIsMarked() {
         Target cluster = ClusterObservations.cluster();
         Insight ofCluster = new Insight();
-        store.listen((_, changes) -> ofCluster.accept(changes, script.now));
+        store.listen((state, changes) -> ofCluster.accept(state, changes, script.now));
         store.dispatch(new Action.TargetChosen(cluster, false));
         BiConsumer<Integer, ObserverSignal> node = (slot, signal) ->
                 store.dispatch(new Action.Observed(cluster, ClusterObservations.observer(slot), signal));

@@ -9,7 +9,7 @@ import io.ticketing.app.drawing.Mark;
 import io.ticketing.app.drawing.Sketch;
 import io.ticketing.app.insight.InsightFixture;
 import io.ticketing.app.insight.InsightQuery;
-import io.ticketing.app.insight.WaitLink;
+import io.ticketing.app.insight.blocking.WaitLink;
 import io.ticketing.app.names.NameTable;
 import io.ticketing.app.ui.FakeInsights;
 import io.ticketing.app.words.Texts;

@@ -1,0 +1,229 @@
+package io.ticketing.app.diagnosis;
+
+import io.ticketing.app.insight.client.Client;
+import io.ticketing.app.insight.client.Subject;
+import io.ticketing.app.insight.locks.LockTracker;
+import io.ticketing.app.insight.series.Rate;
+import io.ticketing.app.state.BoundedMap;
+import io.ticketing.app.state.ServerFacts;
+import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ObservedKey;
+import io.ticketing.protocol.Key;
+import java.util.Collections;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/** Finds limits of the server that refuse requests or are nearly reached. An answer B does not say which limit it is, so the figures do. */
+final class CapacityCheck implements Check {
+    private static final long QUIET_NANOS = 10 * SECOND;
+    private static final double NEAR = 0.9;
+
+    /** The figures are a quarter of a second old, so a limit that refuses may look less than full. */
+    private static final double LIKELY = 0.7;
+
+    private static final int MAX_REMEMBERED = 200;
+
+    private final LockTracker tracker;
+    private final Map<Place, Refusals> refusals = new BoundedMap<>(MAX_REMEMBERED, false);
+    private ServerFacts facts = ServerFacts.NONE;
+
+    /** The names are those of the server's settings. */
+    private enum Limit {
+        WAITERS_PER_KEY,
+        WAITERS,
+        KEYS,
+        CONNECTIONS,
+        PIPELINED_PER_CONNECTION;
+
+        String setting() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
+    /** Only the limit of one queue has a key. */
+    private record Place(Limit limit, Optional<Key> key) {}
+
+    private static final class Refusals {
+        final long firstNanos;
+        final Rate rate = new Rate();
+        final Set<Client> clients = Collections.newSetFromMap(new BoundedMap<>(MAX_REMEMBERED, false));
+        long lastNanos;
+        long count;
+
+        Refusals(long firstNanos) {
+            this.firstNanos = firstNanos;
+        }
+    }
+
+    CapacityCheck(LockTracker tracker) {
+        this.tracker = tracker;
+    }
+
+    @Override
+    public FindingKind kind() {
+        return FindingKind.CAPACITY;
+    }
+
+    @Override
+    public long lingerNanos() {
+        return 5 * SECOND;
+    }
+
+    @Override
+    public void refused(ObservedEvent event, Client client) {
+        if (event.kind() == ObservedEvent.Kind.BUSY) {
+            count(placeOf(event), event.atNanos()).clients.add(client);
+        }
+    }
+
+    private Place placeOf(ObservedEvent busy) {
+        boolean isTaken = false;
+        for (Key key : busy.keys()) {
+            if (waiters(key) >= LIKELY * limit(Limit.WAITERS_PER_KEY) && limit(Limit.WAITERS_PER_KEY) > 0) {
+                return new Place(Limit.WAITERS_PER_KEY, Optional.of(key));
+            }
+            isTaken |= tracker.keys().all().containsKey(key);
+        }
+        Limit limit = Stream.of(isTaken ? Limit.WAITERS : Limit.KEYS, isTaken ? Limit.KEYS : Limit.WAITERS)
+                .filter(each -> isAbove(LIKELY, each))
+                .findFirst()
+                .orElse(Limit.PIPELINED_PER_CONNECTION);
+        return new Place(limit, Optional.empty());
+    }
+
+    private Refusals count(Place place, long atNanos) {
+        Refusals known = refusals.compute(
+                place, (_, old) -> old == null || atNanos - old.lastNanos > QUIET_NANOS ? new Refusals(atNanos) : old);
+        known.rate.count(atNanos);
+        known.lastNanos = atNanos;
+        known.count++;
+        return known;
+    }
+
+    private int waiters(Key key) {
+        ObservedKey state = tracker.keys().contended().get(key);
+        return Math.max(
+                state == null ? 0 : state.waiters(),
+                tracker.queues().of(new Subject.OfKey(key)).size());
+    }
+
+    private long limit(Limit limit) {
+        var limits = facts.welcome().getLimits();
+        return switch (limit) {
+            case WAITERS_PER_KEY -> limits.getWaitersPerKey();
+            case WAITERS -> limits.getWaiters();
+            case KEYS -> limits.getKeys();
+            case CONNECTIONS -> limits.getConnections();
+            case PIPELINED_PER_CONNECTION -> limits.getPipelinedPerConnection();
+        };
+    }
+
+    private long used(Limit limit) {
+        return switch (limit) {
+            case WAITERS ->
+                Math.max(facts.figures().getWaiters(), tracker.queues().all().size());
+            case KEYS ->
+                Math.max(facts.figures().getKeys(), tracker.keys().all().size());
+            case CONNECTIONS -> facts.figures().getConnections();
+            case WAITERS_PER_KEY, PIPELINED_PER_CONNECTION -> 0;
+        };
+    }
+
+    private boolean isAbove(double share, Limit limit) {
+        return limit(limit) > 0 && used(limit) >= share * limit(limit);
+    }
+
+    @Override
+    public void examine(Examination now) {
+        ServerFacts before = facts;
+        facts = now.state().facts();
+        if (before.welcome().getServerId().equals(facts.welcome().getServerId())
+                && isAbove(LIKELY, Limit.CONNECTIONS)) {
+            long more =
+                    facts.figures().getConnectionsRefused() - before.figures().getConnectionsRefused();
+            LongStream.range(0, Math.min(more, 100_000))
+                    .forEach(_ -> count(new Place(Limit.CONNECTIONS, Optional.empty()), now.nanos()));
+        }
+        refusals.values().removeIf(known -> !now.isWithin(QUIET_NANOS, known.lastNanos));
+        if (refusals.size() > 1) {
+            // The first answers B can come before the figures show which limit was reached.
+            refusals.remove(new Place(Limit.PIPELINED_PER_CONNECTION, Optional.empty()));
+        }
+        refusals.forEach((place, known) -> {
+            if (place.key().flatMap(now::causeAt).isEmpty()) {
+                reportRefusals(place, known, now);
+            }
+        });
+        Stream.concat(
+                        Stream.of(Limit.WAITERS, Limit.KEYS, Limit.CONNECTIONS)
+                                .filter(limit -> isAbove(NEAR, limit))
+                                .map(limit -> new Place(limit, Optional.empty())),
+                        tracker.keys().contended().values().stream()
+                                .filter(state -> limit(Limit.WAITERS_PER_KEY) > 0
+                                        && state.waiters() >= NEAR * limit(Limit.WAITERS_PER_KEY))
+                                .map(state -> new Place(Limit.WAITERS_PER_KEY, Optional.of(state.key()))))
+                .filter(place -> !refusals.containsKey(place)
+                        && place.key().flatMap(now::causeAt).isEmpty())
+                .forEach(place -> reportNear(place, now));
+    }
+
+    private void reportRefusals(Place place, Refusals known, Examination now) {
+        double perSecond = known.rate.perSecond(known.firstNanos, now.nanos());
+        Symptom symptom = symptom(place, known.firstNanos)
+                .clients(known.clients)
+                .lost(known.clients.size() * (known.lastNanos - known.firstNanos))
+                .says(
+                        "capacity.full." + place.limit().setting(),
+                        limit(place.limit()),
+                        place.key().<Object>map(key -> key).orElse(""))
+                .says(
+                        place.limit() == Limit.CONNECTIONS
+                                ? "capacity.closed"
+                                : perSecond >= 1 ? "capacity.rate" : "capacity.count",
+                        place.limit() != Limit.CONNECTIONS && perSecond >= 1 ? Math.round(perSecond) : known.count)
+                .count("refused", known.count)
+                .rate("refusedPerSecond", perSecond)
+                .chart(() -> new EvidenceChart(
+                        EvidenceChart.Metric.REFUSALS, known.rate.series(tracker.coverage(), now.nanos())));
+        now.reportCause(symptom);
+    }
+
+    private void reportNear(Place place, Examination now) {
+        long used = place.key().map(key -> (long) waiters(key)).orElseGet(() -> used(place.limit()));
+        OptionalDouble limit = OptionalDouble.of((double) limit(place.limit()));
+        Symptom symptom = symptom(place, now.nanos())
+                .says(
+                        "capacity.near." + place.limit().setting(),
+                        used,
+                        limit(place.limit()),
+                        place.key().<Object>map(key -> key).orElse(""))
+                .count("used", used);
+        if (place.limit() != Limit.CONNECTIONS) {
+            symptom.chart(() -> place.limit() == Limit.KEYS
+                    ? new EvidenceChart(
+                            EvidenceChart.Metric.HELD_KEYS, now.activity().held(), limit)
+                    : new EvidenceChart(
+                            EvidenceChart.Metric.WAITERS,
+                            place.key().map(now::queue).orElseGet(() -> now.activity()
+                                    .waiting()),
+                            limit));
+        }
+        now.reportCause(symptom);
+    }
+
+    private Symptom symptom(Place place, long sinceNanos) {
+        return new Symptom(kind(), place, Severity.WARNING, sinceNanos)
+                .about(place.key().<Object>map(key -> key).orElse(place.limit().setting()))
+                .keys(place.key().stream().toList())
+                .count("limit", limit(place.limit()))
+                .advises(
+                        place.key().<NextStep>map(NextStep.ShowTimeLine::new).orElseGet(NextStep.ShowEvents::new),
+                        "capacity.advice",
+                        place.limit().setting());
+    }
+}

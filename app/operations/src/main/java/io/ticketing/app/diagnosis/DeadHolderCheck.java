@@ -1,0 +1,128 @@
+package io.ticketing.app.diagnosis;
+
+import io.ticketing.app.insight.client.Client;
+import io.ticketing.app.insight.locks.Holdings;
+import io.ticketing.app.insight.pattern.LeaseFit;
+import io.ticketing.app.insight.series.TimeWindow;
+import io.ticketing.app.state.BoundedMap;
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ObservedKey;
+import io.ticketing.protocol.Key;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * Finds a client that has disconnected and still holds keys. A holder that a new leader has not seen yet is not one, because no connection
+ * of it was seen to close.
+ */
+final class DeadHolderCheck implements Check {
+    /** A client that lost its connection is back sooner than this. */
+    private static final long GRACE_NANOS = 3 * SECOND;
+
+    private static final long COMMAND_EXITS_NANOS = 2 * SECOND;
+    private static final int MAX_SUSPECTS = 1_000;
+
+    private final Set<Client> suspects = Collections.newSetFromMap(new BoundedMap<>(MAX_SUSPECTS, false));
+
+    @Override
+    public FindingKind kind() {
+        return FindingKind.DEAD_HOLDER;
+    }
+
+    @Override
+    public void disconnected(Client client) {
+        suspects.add(client);
+    }
+
+    @Override
+    public void examine(Examination now) {
+        now.blockers().stream().filter(Client::isDisconnected).forEach(suspects::add);
+        suspects.removeIf(client -> !client.isDisconnected());
+        for (Client client : List.copyOf(suspects)) {
+            if (now.nanos() - client.disconnectedNanos() >= GRACE_NANOS && client.openWaits() <= 0) {
+                examine(client, now);
+            }
+        }
+    }
+
+    private void examine(Client client, Examination now) {
+        Holdings.Held held = now.seen().holdings().of(client, now.nanos());
+        List<ObservedKey> keys = held.keys().stream()
+                .filter(key ->
+                        !key.isExpiredAt(now.nanos()) && now.causeAt(key.key()).isEmpty())
+                .sorted(Comparator.comparing(ObservedKey::key))
+                .toList();
+        if (keys.isEmpty() || isCommand(client, keys)) {
+            if (now.seen().holdings().countedNanos() > client.disconnectedNanos()) {
+                suspects.remove(client);
+            }
+        } else if (keys.stream().noneMatch(key -> holder(key).presence() == ObservedHolder.Presence.CONNECTED)) {
+            report(client, keys, held.count() - held.keys().size() + keys.size(), now);
+        }
+    }
+
+    /**
+     * Returns whether a disconnected client looks like {@code ticketing acquire}, which takes one grant, exits at once, and releases later from
+     * another process. If the disconnect was not seen, a client with one grant cannot be told from that command.
+     */
+    static boolean isCommand(Client client, List<ObservedKey> keys) {
+        ObservedHolder first = holder(keys.getFirst());
+        return client.isDisconnected()
+                && client.grants() <= 1
+                && keys.stream().allMatch(key -> holder(key).fencingToken() == first.fencingToken())
+                && (!client.wasDisconnectSeen()
+                        || client.disconnectedNanos() - first.grantedNanos() < COMMAND_EXITS_NANOS);
+    }
+
+    private void report(Client client, List<ObservedKey> held, int count, Examination now) {
+        List<BlockedGrant> blocked = now.blockedBy(client).stream()
+                .filter(grant -> grant.lastWantedNanos() > client.disconnectedNanos())
+                .toList();
+        Victims victims = Victims.of(blocked, now);
+        List<Key> keys = held.stream().map(ObservedKey::key).toList();
+        boolean isLeftToExpire = blocked.stream().noneMatch(BlockedGrant::wasWaitedFor)
+                && now.seen()
+                                .patterns()
+                                .of(keys.getFirst())
+                                .figures(TimeWindow.HOUR, now.nanos())
+                                .fit()
+                        == LeaseFit.LEFT_TO_EXPIRE;
+        if (isLeftToExpire) {
+            return;
+        }
+        boolean isWanted = victims.areCurrent(now.stands(kind(), client), now);
+        long leftNanos = held.stream()
+                .mapToLong(key -> holder(key).leaseEndsNanos() - now.nanos())
+                .max()
+                .orElseThrow();
+        Symptom symptom = new Symptom(
+                        kind(), client, isWanted ? Severity.WARNING : Severity.NOTICE, client.disconnectedNanos())
+                .about(now.subjectOf(keys))
+                .keys(Examination.keysOf(blocked))
+                .keys(keys)
+                .clients(List.of(client))
+                .says(
+                        client.wasDisconnectSeen() ? "dead.seen" : "dead.unseen",
+                        client.party(),
+                        Sentence.time(client.disconnectedNanos()),
+                        count,
+                        now.named(keys),
+                        Sentence.span(leftNanos))
+                .count("keys", count)
+                .seconds("leaseLeftSeconds", leftNanos)
+                .advises(new NextStep.Release(held), "dead.advice", count)
+                .chart(() -> isWanted
+                        ? now.demandChart(Examination.keysOf(blocked))
+                        : new EvidenceChart(
+                                EvidenceChart.Metric.HELD_KEYS,
+                                now.seen().patterns().of(keys.getFirst()).held(now.nanos())));
+        now.reportCause(isWanted ? victims.describe(symptom) : symptom.says("dead.unwanted", count));
+    }
+
+    private static ObservedHolder holder(ObservedKey key) {
+        return Objects.requireNonNull(key.holder());
+    }
+}

@@ -1,0 +1,144 @@
+package io.ticketing.app.diagnosis;
+
+import io.ticketing.app.insight.series.TimeWindow;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** Gives symptoms a beginning and an end. An episode lasts while its symptom is reported, and is then kept for an hour. */
+final class Episodes {
+    private static final int MAX_STANDING = 100;
+    private static final int MAX_ENDED = 500;
+    private static final long KEPT_NANOS = TimeWindow.HOUR.nanos();
+
+    /** An effect shows a moment after its cause, or is dated a moment before it. */
+    private static final long TOGETHER_NANOS = 2 * Check.SECOND;
+
+    private final Map<Identity, Episode> standing = new LinkedHashMap<>();
+    private final ArrayDeque<Finding> ended = new ArrayDeque<>();
+    private long lastNumber;
+    private int leftOut;
+
+    private record Identity(FindingKind kind, Object of) {}
+
+    private static final class Episode {
+        final long number;
+        final long sinceNanos;
+        Symptom symptom;
+        long seenNanos;
+
+        Episode(long number, long sinceNanos, Symptom symptom) {
+            this.number = number;
+            this.sinceNanos = sinceNanos;
+            this.symptom = symptom;
+        }
+    }
+
+    boolean stands(FindingKind kind, Object identity) {
+        Episode episode = standing.get(new Identity(kind, identity));
+        return episode != null && episode.symptom.severity().isAtLeast(Severity.WARNING);
+    }
+
+    /** Takes the symptoms of one round. Episodes of kinds that were not checked stay as they are. */
+    void update(Examination now, List<Check> checked) {
+        leftOut = 0;
+        now.symptoms().stream()
+                .sorted(Comparator.comparing(Symptom::severity))
+                .forEachOrdered(symptom -> see(symptom, now.nanos()));
+        for (Check check : checked) {
+            standing.entrySet()
+                    .removeIf(each -> each.getKey().kind() == check.kind() && ends(each.getValue(), check, now));
+        }
+        ended.removeIf(finding -> now.nanos() - finding.untilNanos().orElseThrow() > KEPT_NANOS);
+    }
+
+    private void see(Symptom symptom, long nowNanos) {
+        Identity identity = new Identity(symptom.kind(), symptom.identity());
+        Episode episode = standing.get(identity);
+        long sinceNanos = Math.min(symptom.sinceNanos(), nowNanos);
+        if (episode != null && !symptom.severity().isAtLeast(episode.symptom.severity())) {
+            // The worse part stays on record as an episode of its own.
+            end(episode);
+            standing.remove(identity);
+            sinceNanos = nowNanos;
+            episode = null;
+        }
+        if (episode == null) {
+            if (standing.size() >= MAX_STANDING && !makesRoomFor(symptom)) {
+                leftOut++;
+                return;
+            }
+            episode = new Episode(++lastNumber, sinceNanos, symptom);
+            standing.put(identity, episode);
+            withdrawOutageOf(symptom);
+        }
+        episode.symptom = symptom;
+        episode.seenNanos = nowNanos;
+    }
+
+    /** A flood of lesser findings must not hide a worse one, or one of another kind. */
+    private boolean makesRoomFor(Symptom symptom) {
+        if (standing.keySet().stream().noneMatch(identity -> identity.kind() == symptom.kind())) {
+            return true;
+        }
+        return standing.entrySet().stream()
+                .filter(each -> !each.getValue().symptom.severity().isAtLeast(symptom.severity()))
+                .findFirst()
+                .map(lesser -> standing.remove(lesser.getKey()))
+                .isPresent();
+    }
+
+    /** A restart explains why the server could not be reached just before. */
+    private void withdrawOutageOf(Symptom symptom) {
+        if (symptom.kind() == FindingKind.RESTART) {
+            ended.removeIf(finding -> finding.kind() == FindingKind.UNREACHABLE
+                    && finding.untilNanos().orElseThrow() >= symptom.sinceNanos() - 5 * TOGETHER_NANOS);
+        }
+    }
+
+    private boolean ends(Episode episode, Check check, Examination now) {
+        if (episode.seenNanos == now.nanos()) {
+            return false;
+        }
+        Optional<Symptom> cause = episode.symptom.keys().stream()
+                .limit(1)
+                .flatMap(key -> now.causeAt(key).stream())
+                .findFirst();
+        if (cause.isPresent() && cause.get().sinceNanos() <= episode.sinceNanos + TOGETHER_NANOS) {
+            // It was only an effect of a cause that took longer to recognise.
+            return true;
+        }
+        if (cause.isEmpty() && check.lingerNanos() > 0 && now.isWithin(check.lingerNanos(), episode.seenNanos)) {
+            return false;
+        }
+        end(episode);
+        return true;
+    }
+
+    /** That the observer was blind for a while needs no action once it sees again. */
+    private void end(Episode episode) {
+        Severity severity =
+                episode.symptom.kind() == FindingKind.UNREACHABLE ? Severity.NOTICE : episode.symptom.severity();
+        ended.addFirst(episode.symptom.toFinding(
+                episode.number, severity, episode.sinceNanos, OptionalLong.of(episode.seenNanos)));
+        if (ended.size() > MAX_ENDED) {
+            ended.remove(ended.reversed().stream()
+                    .filter(finding -> finding.severity() == Severity.NOTICE)
+                    .findFirst()
+                    .orElse(ended.getLast()));
+        }
+    }
+
+    Diagnosis diagnosis(Scope scope) {
+        List<Finding> now = standing.values().stream()
+                .map(episode -> episode.symptom.toFinding(
+                        episode.number, episode.symptom.severity(), episode.sinceNanos, OptionalLong.empty()))
+                .sorted(Finding.MOST_IMPORTANT_FIRST)
+                .toList();
+        return new Diagnosis(now, List.copyOf(ended), leftOut, scope);
+    }
+}

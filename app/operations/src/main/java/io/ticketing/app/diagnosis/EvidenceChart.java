@@ -1,0 +1,31 @@
+package io.ticketing.app.diagnosis;
+
+import io.ticketing.app.insight.series.Series;
+import java.util.OptionalDouble;
+
+/**
+ * The figure that shows a finding best, over the minutes up to now or up to the finding's end. Immutable.
+ *
+ * @param reference a level to draw as a line: the lease, a limit, or the size of a majority
+ */
+public record EvidenceChart(Metric metric, Series series, OptionalDouble reference) {
+    /** What a chart shows. */
+    public enum Metric {
+        /** Requests in the queues concerned. */
+        WAITERS,
+        /** Answers T and B a second. */
+        REFUSALS,
+        /** Keys with a holder. */
+        HELD_KEYS,
+        /** The longest hold that was released in each slot, in seconds. Slots without a release are NaN, so it is best drawn as bars. */
+        HOLD_SECONDS,
+        /** The longest wait, in seconds. */
+        WAIT_SECONDS,
+        /** Nodes, or the single server, that answer the observer. */
+        NODES
+    }
+
+    EvidenceChart(Metric metric, Series series) {
+        this(metric, series, OptionalDouble.empty());
+    }
+}

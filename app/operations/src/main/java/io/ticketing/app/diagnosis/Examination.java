@@ -1,0 +1,246 @@
+package io.ticketing.app.diagnosis;
+
+import io.ticketing.app.insight.activity.Activity;
+import io.ticketing.app.insight.blocking.Blockage;
+import io.ticketing.app.insight.client.Client;
+import io.ticketing.app.insight.client.Subject;
+import io.ticketing.app.insight.locks.Holdings;
+import io.ticketing.app.insight.locks.Wait;
+import io.ticketing.app.insight.pattern.KeyPattern;
+import io.ticketing.app.insight.pattern.PatternHistory;
+import io.ticketing.app.insight.pattern.UsualHold;
+import io.ticketing.app.insight.series.Samples;
+import io.ticketing.app.insight.series.Series;
+import io.ticketing.app.insight.series.TimeWindow;
+import io.ticketing.app.state.ConsoleState;
+import io.ticketing.app.state.KeyMirror;
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ObservedKey;
+import io.ticketing.protocol.Key;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One round of all checks at one instant. One cause is one finding: a check that has explained why a key is blocked takes that key away from
+ * the checks after it.
+ */
+final class Examination {
+    /** Younger grants are ordinary traffic, and state and events may not agree on them yet. */
+    private static final long SETTLED_NANOS = 2 * Check.SECOND;
+
+    private static final int ENOUGH_HOLDS_OF_A_KEY = 3;
+    private static final int MAX_KEYS_IN_A_CHART = 500;
+
+    private final Observations seen;
+    private final ConsoleState state;
+    private final Episodes episodes;
+    private final long nanos;
+    private final List<Symptom> symptoms = new ArrayList<>();
+    private final Map<Key, Symptom> causes = new HashMap<>();
+    private final Map<PatternHistory, Optional<UsualHold>> usualHolds = new HashMap<>();
+    private @Nullable Map<Client, List<BlockedGrant>> blocked;
+
+    Examination(Observations seen, ConsoleState state, Episodes episodes, long nanos) {
+        this.seen = seen;
+        this.state = state;
+        this.episodes = episodes;
+        this.nanos = nanos;
+    }
+
+    Observations seen() {
+        return seen;
+    }
+
+    ConsoleState state() {
+        return state;
+    }
+
+    /** Returns the instant, by the local monotonic clock. */
+    long nanos() {
+        return nanos;
+    }
+
+    /** Returns whether no more than this much observed time has passed since an instant. An outage does not count. */
+    boolean isWithin(long spanNanos, long sinceNanos) {
+        return seen.tracker().coverage().observedNanos(sinceNanos, nanos) <= spanNanos;
+    }
+
+    /** Returns whether a warning or worse of this identity stands already. */
+    boolean stands(FindingKind kind, Object identity) {
+        return episodes.stands(kind, identity);
+    }
+
+    void report(Symptom symptom) {
+        symptoms.add(symptom);
+    }
+
+    /** Reports a symptom as the cause of all waiting for its keys, and for the keys that its single-threaded victims hold meanwhile. */
+    void reportCause(Symptom symptom) {
+        report(symptom);
+        ArrayDeque<Key> next = new ArrayDeque<>(symptom.keys());
+        Set<Client> victims = new HashSet<>();
+        while (!next.isEmpty()) {
+            Key key = next.removeFirst();
+            causes.putIfAbsent(key, symptom);
+            for (Wait wait : seen.tracker().queues().of(new Subject.OfKey(key))) {
+                if (!wait.client().isConcurrent() && victims.add(wait.client())) {
+                    List<Key> behind = blockedBy(wait.client()).stream()
+                            .map(BlockedGrant::key)
+                            .toList();
+                    symptom.keys(behind);
+                    next.addAll(behind);
+                }
+            }
+        }
+    }
+
+    /** Returns the symptom that explains why this key is blocked, if a check has reported one in this round. */
+    Optional<Symptom> causeAt(Key key) {
+        return Optional.ofNullable(causes.get(key));
+    }
+
+    Set<Key> explainedKeys() {
+        return causes.keySet();
+    }
+
+    List<Symptom> symptoms() {
+        return symptoms;
+    }
+
+    /** Returns the clients that hold keys which others have wanted. */
+    Set<Client> blockers() {
+        return blocked().keySet();
+    }
+
+    /** Returns this client's grants that others have wanted and that no check has explained yet, the oldest first. */
+    List<BlockedGrant> blockedBy(Client client) {
+        return blocked().getOrDefault(client, List.of()).stream()
+                .filter(grant -> !causes.containsKey(grant.key()))
+                .toList();
+    }
+
+    private Map<Client, List<BlockedGrant>> blocked() {
+        if (blocked == null) {
+            KeyMirror keys = seen.tracker().keys();
+            blocked = Stream.concat(
+                            keys.contended().values().stream(),
+                            seen.blockages().all().stream()
+                                    .flatMap(blockage ->
+                                            Stream.ofNullable(keys.all().get(blockage.key())))
+                                    .filter(key -> key.waiters() == 0))
+                    .flatMap(key -> blockedGrant(key).stream())
+                    .sorted(Comparator.comparingLong(grant -> grant.holder().grantedNanos()))
+                    .collect(Collectors.groupingBy(BlockedGrant::client, LinkedHashMap::new, Collectors.toList()));
+        }
+        return blocked;
+    }
+
+    private Optional<BlockedGrant> blockedGrant(ObservedKey key) {
+        ObservedHolder holder = key.holder();
+        if (holder == null || nanos - holder.grantedNanos() < SETTLED_NANOS || key.isExpiredAt(nanos)) {
+            return Optional.empty();
+        }
+        Blockage blockage = seen.blockages().of(key.key()).orElse(null);
+        long firstNanos = Math.min(
+                blockage == null ? Long.MAX_VALUE : blockage.firstWantedNanos(),
+                key.waiters() > 0 ? key.oldestWaiterSinceNanos() : Long.MAX_VALUE);
+        long lastNanos = key.waiters() > 0 || blockage == null ? nanos : blockage.lastWantedNanos();
+        return firstNanos == Long.MAX_VALUE || lastNanos <= holder.grantedNanos()
+                ? Optional.empty()
+                : Optional.of(new BlockedGrant(
+                        key,
+                        holder,
+                        seen.tracker().holds().clientOf(holder),
+                        blockage,
+                        Math.max(firstNanos, holder.grantedNanos()),
+                        lastNanos));
+    }
+
+    long heldNanos(BlockedGrant grant) {
+        return nanos - grant.holder().grantedNanos();
+    }
+
+    /** Returns the usual hold of the key itself or, if too few of its holds were counted, that of its pattern. */
+    Optional<UsualHold> usualHold(Key key) {
+        Optional<UsualHold> ofPattern =
+                usualHolds.computeIfAbsent(seen.patterns().of(key), history -> history.usualHold(nanos));
+        if (ofPattern.isEmpty() || seen.patterns().of(key).onlyKey().isPresent()) {
+            return ofPattern;
+        }
+        Samples own = seen.contention()
+                .of(key, TimeWindow.HOUR, Long.MIN_VALUE, nanos)
+                .holds();
+        return own.count() >= ENOUGH_HOLDS_OF_A_KEY ? UsualHold.of(own) : ofPattern;
+    }
+
+    /** Returns the only key, or else the pattern that most of these keys have. */
+    Object subjectOf(Collection<Key> keys) {
+        if (keys.size() == 1) {
+            return keys.iterator().next();
+        }
+        Map<KeyPattern, Long> counts = keys.stream()
+                .limit(MAX_KEYS_IN_A_CHART)
+                .collect(Collectors.groupingBy(seen.patterns()::patternOf, LinkedHashMap::new, Collectors.counting()));
+        return Collections.max(counts.entrySet(), Map.Entry.comparingByValue()).getKey();
+    }
+
+    /** Returns the names for several keys in a sentence: their patterns, or the keys themselves if there are few. */
+    List<?> named(Collection<Key> keys) {
+        return keys.size() <= 2
+                ? List.copyOf(keys)
+                : keys.stream()
+                        .limit(MAX_KEYS_IN_A_CHART)
+                        .map(seen.patterns()::patternOf)
+                        .distinct()
+                        .toList();
+    }
+
+    Series queue(Key key) {
+        return seen.queues().queue(key, seen.tracker().openWaits(), nanos);
+    }
+
+    /** Charts the queues of these keys or, if nobody has waited for them, their refusals. */
+    EvidenceChart demandChart(Collection<Key> keys) {
+        List<Key> some = keys.stream().limit(MAX_KEYS_IN_A_CHART).toList();
+        Series waiters = some.stream().map(this::queue).reduce(Series.NONE, Series::plus);
+        return waiters.highest() > 0 ? new EvidenceChart(EvidenceChart.Metric.WAITERS, waiters) : refusalsChart(some);
+    }
+
+    EvidenceChart refusalsChart(Collection<Key> keys) {
+        return new EvidenceChart(
+                EvidenceChart.Metric.REFUSALS,
+                keys.stream()
+                        .limit(MAX_KEYS_IN_A_CHART)
+                        .flatMap(key -> seen.blockages().of(key).stream())
+                        .map(blockage -> blockage.refusals(nanos))
+                        .reduce(Series.NONE, Series::plus));
+    }
+
+    Activity activity() {
+        return seen.activity().read(seen.tracker().openWaits(), nanos);
+    }
+
+    static List<Key> keysOf(Collection<BlockedGrant> grants) {
+        return grants.stream().map(BlockedGrant::key).toList();
+    }
+
+    static NextStep.Release release(Collection<BlockedGrant> grants) {
+        return new NextStep.Release(grants.stream()
+                .limit(Holdings.MAX_LISTED)
+                .map(BlockedGrant::state)
+                .toList());
+    }
+}

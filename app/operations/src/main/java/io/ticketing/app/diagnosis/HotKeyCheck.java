@@ -1,0 +1,170 @@
+package io.ticketing.app.diagnosis;
+
+import io.ticketing.app.insight.blocking.Blockage;
+import io.ticketing.app.insight.client.Client;
+import io.ticketing.app.insight.client.Subject;
+import io.ticketing.app.insight.contention.Contention;
+import io.ticketing.app.insight.contention.EventCounts;
+import io.ticketing.app.insight.locks.Wait;
+import io.ticketing.app.insight.pattern.KeyPattern;
+import io.ticketing.app.insight.series.Series;
+import io.ticketing.app.insight.series.TimeWindow;
+import io.ticketing.app.state.BoundedMap;
+import io.ticketing.observer.ObservedKey;
+import io.ticketing.protocol.Key;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds keys whose holders take turns while the queue never empties. The hot keys of one pattern are one finding. */
+final class HotKeyCheck implements Check {
+    /** A burst that drains sooner is no convoy. */
+    private static final long SHORTEST_NANOS = 15 * SECOND;
+
+    /** In a queue that never empties, a wait is as many turns long as there are waiters. */
+    private static final double FEWEST_WAITERS = 3.2;
+
+    private static final long SHORTEST_WAIT_NANOS = 3 * SECOND / 4;
+    private static final long NANOS_PER_MICRO = 1_000;
+    private static final int MAX_EXAMINED = 200;
+    private static final int MAX_REMEMBERED = 20_000;
+
+    /** The queue behind a holder that hung drains with many hand-overs, and is still that holder's doing. */
+    private final Map<Key, Long> explainedNanos = new BoundedMap<>(MAX_REMEMBERED, false);
+
+    private Set<Key> hot = Set.of();
+
+    private record Convoy(ObservedKey state, Blockage blockage, long sinceNanos, long waitNanos, long holdNanos) {}
+
+    @Override
+    public FindingKind kind() {
+        return FindingKind.HOT_KEY;
+    }
+
+    @Override
+    public long lingerNanos() {
+        return 10 * SECOND;
+    }
+
+    @Override
+    public void examine(Examination now) {
+        now.explainedKeys().forEach(key -> explainedNanos.put(key, now.nanos()));
+        List<Convoy> convoys = now.seen().tracker().keys().contended().values().stream()
+                .filter(state -> state.waiters() >= 2)
+                .sorted(Comparator.comparingInt(ObservedKey::waiters).reversed())
+                .limit(MAX_EXAMINED)
+                .flatMap(state ->
+                        now
+                                .seen()
+                                .blockages()
+                                .of(state.key())
+                                .flatMap(blockage -> convoy(state, blockage, now))
+                                .stream())
+                .toList();
+        hot = convoys.stream().map(convoy -> convoy.state().key()).collect(Collectors.toSet());
+        convoys.stream()
+                .collect(Collectors.groupingBy(
+                        convoy -> now.seen().patterns().patternOf(convoy.state().key()),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
+                .forEach((pattern, all) -> report(pattern, all, now));
+    }
+
+    private Optional<Convoy> convoy(ObservedKey state, Blockage blockage, Examination now) {
+        Key key = state.key();
+        Long explained = explainedNanos.get(key);
+        if (blockage.episodeTurns() < 2
+                || now.nanos() - blockage.episodeSinceNanos() < SHORTEST_NANOS
+                || (explained != null && now.isWithin(SHORTEST_NANOS, explained))) {
+            return Optional.empty();
+        }
+        // A convoy that was found stays one while it is half as bad, so that it does not come and go.
+        double share = hot.contains(key) ? 0.5 : 1;
+        Series queue = now.queue(key);
+        int first = firstSlotOfQueue(queue, share * FEWEST_WAITERS);
+        if (first == queue.values().size() || (share == 1 && now.isWithin(SHORTEST_NANOS, queue.nanosAt(first)))) {
+            return Optional.empty();
+        }
+        return recentTurns(key, queue.nanosAt(first), now)
+                .map(turns -> new Convoy(
+                        state,
+                        blockage,
+                        Math.max(blockage.episodeSinceNanos(), first <= 1 ? Long.MIN_VALUE : queue.nanosAt(first - 1)),
+                        turns.waits().percentile(50) * NANOS_PER_MICRO,
+                        turns.holds().percentile(50) * NANOS_PER_MICRO))
+                .filter(convoy -> convoy.waitNanos() >= share * SHORTEST_WAIT_NANOS);
+    }
+
+    /** Returns the slot since which the queue has been this long. Slots that were not observed, and the newest one, do not end the run. */
+    private static int firstSlotOfQueue(Series queue, double waiters) {
+        List<Double> lengths = queue.values();
+        int first = lengths.size();
+        for (int slot = lengths.size() - 1; slot >= 0; slot--) {
+            if (lengths.get(slot) >= waiters) {
+                first = slot;
+            } else if (!lengths.get(slot).isNaN() && slot < lengths.size() - 1) {
+                break;
+            }
+        }
+        return first;
+    }
+
+    /** Returns the shortest recent span in which the key changed hands twice. */
+    private static Optional<EventCounts> recentTurns(Key key, long queueSinceNanos, Examination now) {
+        Contention contention = now.seen().contention();
+        return Stream.concat(
+                        Stream.of(contention.of(key, TimeWindow.MINUTE, now.nanos() - SHORTEST_NANOS, now.nanos())),
+                        Stream.of(TimeWindow.values())
+                                .map(window -> contention.of(key, window, queueSinceNanos, now.nanos())))
+                .filter(turns -> turns.handOvers() >= 2)
+                .findFirst();
+    }
+
+    private void report(KeyPattern pattern, List<Convoy> convoys, Examination now) {
+        Convoy worst = convoys.getFirst();
+        List<Key> keys = convoys.stream().map(convoy -> convoy.state().key()).toList();
+        List<Wait> waits = keys.stream()
+                .flatMap(key -> now.seen().tracker().queues().of(new Subject.OfKey(key)).stream())
+                .toList();
+        List<Client> clients = waits.stream().map(Wait::client).distinct().toList();
+        int requests =
+                convoys.stream().mapToInt(convoy -> convoy.state().waiters()).sum();
+        long lostNanos = convoys.stream()
+                        .mapToLong(convoy -> convoy.blockage().episodeWaitedNanos())
+                        .sum()
+                + waits.stream()
+                        .mapToLong(wait -> now.nanos() - wait.sinceNanos())
+                        .sum();
+        Object subject = now.subjectOf(keys);
+        now.reportCause(new Symptom(
+                        kind(),
+                        pattern,
+                        Severity.WARNING,
+                        convoys.stream().mapToLong(Convoy::sinceNanos).min().orElseThrow())
+                .about(subject)
+                .keys(keys)
+                .clients(clients)
+                .lost(lostNanos)
+                .says(
+                        keys.size() == 1 ? "hot.one" : "hot.many",
+                        subject,
+                        requests,
+                        Sentence.span(worst.waitNanos()),
+                        Sentence.span(worst.holdNanos()),
+                        keys.size())
+                .says("hot.blameless")
+                .count("keys", keys.size())
+                .count("waiting", requests)
+                .count("blockedClients", clients.size())
+                .seconds("waitSeconds", worst.waitNanos())
+                .seconds("holdSeconds", worst.holdNanos())
+                .seconds("lostSeconds", lostNanos)
+                .advises(new NextStep.ShowTimeLine(keys.getFirst()), "hot.advice")
+                .chart(() -> now.demandChart(keys)));
+    }
+}

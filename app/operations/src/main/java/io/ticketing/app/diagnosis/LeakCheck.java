@@ -1,0 +1,147 @@
+package io.ticketing.app.diagnosis;
+
+import io.ticketing.app.insight.pattern.PatternFigures;
+import io.ticketing.app.insight.pattern.PatternHistory;
+import io.ticketing.app.insight.series.Series;
+import io.ticketing.app.insight.series.TimeWindow;
+import io.ticketing.app.state.ServerFacts;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * Finds patterns of which more and more keys are held. The number has to rise in each of five steps: of ten seconds, or for a slow leak of a
+ * minute. A job that takes many keys once rises in one or two.
+ */
+final class LeakCheck implements Check {
+    private static final int STEPS = 5;
+    private static final List<Integer> SLOTS_OF_A_STEP = List.of(2, 12);
+    private static final int FEWEST_KEYS = 15;
+
+    /** Keys with a shorter lease level off within moments of being noticed, as those that are left to expire on purpose do. */
+    private static final long SHORTEST_LEASE_NANOS = 100 * SECOND;
+
+    private record Growth(double keys, long nanos, long sinceNanos) {
+        double perSecond() {
+            return keys * SECOND / nanos;
+        }
+    }
+
+    @Override
+    public FindingKind kind() {
+        return FindingKind.LEAK;
+    }
+
+    @Override
+    public long lingerNanos() {
+        return 10 * SECOND;
+    }
+
+    @Override
+    public void examine(Examination now) {
+        for (PatternHistory history : now.seen().patterns().all()) {
+            if (history.held() >= FEWEST_KEYS || now.seen().tracker().keysLeftOut() > 0) {
+                examine(history, now);
+            }
+        }
+    }
+
+    private void examine(PatternHistory history, Examination now) {
+        Series held = history.held(now.nanos());
+        boolean stands = now.stands(kind(), history.pattern());
+        SLOTS_OF_A_STEP.stream()
+                .flatMap(slots -> growth(held, slots, stands, now).stream())
+                .findFirst()
+                .ifPresent(growth -> {
+                    PatternFigures figures = history.figures(TimeWindow.FIVE_MINUTES, now.nanos());
+                    // Rising load holds more keys too, but never more than its rate and its holds explain.
+                    double explained = figures.grantsPerSecond() * figures.holdP99() / SECOND;
+                    if (figures.longestLease() >= Math.max(SHORTEST_LEASE_NANOS, 2 * growth.nanos())
+                            && growth.keys() >= FEWEST_KEYS + 2 * explained) {
+                        report(history, figures, growth, now);
+                    }
+                });
+    }
+
+    /** A leak that was found goes on as long as its last two steps rise at all. A step with an outage in it may rise less. */
+    private static Optional<Growth> growth(Series held, int slotsOfAStep, boolean stands, Examination now) {
+        List<Double> values = held.values();
+        // The newest slot is not over yet.
+        int last = values.size() - 2;
+        int first = last - STEPS * slotsOfAStep;
+        double total = values.get(last) - values.get(first);
+        if (Double.isNaN(total) || total < FEWEST_KEYS) {
+            return Optional.empty();
+        }
+        boolean isSteady = IntStream.range(0, STEPS)
+                .map(step -> first + step * slotsOfAStep)
+                .allMatch(slot -> {
+                    double rise = values.get(slot + slotsOfAStep) - values.get(slot);
+                    return rise >= (slot == first ? 1 : Math.max(1, total / STEPS / 5))
+                            || (slot != first
+                                    && now.seen()
+                                            .tracker()
+                                            .coverage()
+                                            .hasOutage(held.nanosAt(slot + 1), held.nanosAt(slot + slotsOfAStep + 1)));
+                });
+        boolean goesOn = stands
+                && slotsOfAStep == SLOTS_OF_A_STEP.getFirst()
+                && values.get(last) > values.get(last - 2 * slotsOfAStep);
+        if (!isSteady && !goesOn) {
+            return Optional.empty();
+        }
+        int begin = first;
+        while (begin > 0 && values.get(begin - 1) < values.get(begin)) {
+            begin--;
+        }
+        while (begin < last && values.get(begin + 1) <= values.get(begin)) {
+            begin++;
+        }
+        // The first step may have begun before the leak did, so the rate is that of the others.
+        int measured = first + slotsOfAStep;
+        double keys = (values.get(last) - values.get(measured)) * STEPS / (STEPS - 1);
+        return Optional.of(new Growth(keys, (last - first) * held.slotNanos(), held.nanosAt(begin + 1)));
+    }
+
+    private void report(PatternHistory history, PatternFigures figures, Growth growth, Examination now) {
+        double perSecond = growth.perSecond();
+        Series series = history.held(now.nanos());
+        long held = Math.round(series.values().getLast());
+        boolean isSlow = perSecond < 1;
+        Symptom symptom = new Symptom(kind(), history.pattern(), Severity.WARNING, growth.sinceNanos())
+                .about(history.pattern())
+                .allKeysOf(history.pattern())
+                .clients(history.keepers())
+                .says(
+                        isSlow ? "leak.minute" : "leak.second",
+                        history.pattern(),
+                        Math.max(1, Math.round(isSlow ? 60 * perSecond : perSecond)),
+                        held)
+                .says(figures.releases() == 0 ? "leak.none" : "leak.some", figures.releases(), figures.grants())
+                .count("held", held)
+                .rate("growthPerSecond", perSecond)
+                .count("grants", figures.grants())
+                .count("releases", figures.releases())
+                .seconds("leaseSeconds", figures.longestLease())
+                .advises(new NextStep.ShowKeys(), "leak.advice")
+                .chart(() -> new EvidenceChart(EvidenceChart.Metric.HELD_KEYS, series));
+        now.report(forecast(
+                symptom, perSecond, held, figures.longestLease(), now.state().facts()));
+    }
+
+    /** Leases end, so a leak levels off, unless it reaches the key limit before. */
+    private static Symptom forecast(Symptom symptom, double perSecond, long held, long leaseNanos, ServerFacts facts) {
+        long level = Math.round(perSecond * leaseNanos / SECOND);
+        long limit = facts.welcome().getLimits().getKeys();
+        long room = Math.max(0, limit - facts.figures().getKeys());
+        if (limit > 0 && level - held >= room) {
+            long untilNanos = Math.round(room / perSecond * SECOND);
+            return symptom.says("leak.limit", limit, Sentence.span(untilNanos)).seconds("secondsToLimit", untilNanos);
+        }
+        long rounded =
+                new BigDecimal(Math.max(level, held)).round(new MathContext(2)).longValue();
+        return symptom.says("leak.level", Sentence.span(leaseNanos), rounded).count("levelsOffAt", rounded);
+    }
+}

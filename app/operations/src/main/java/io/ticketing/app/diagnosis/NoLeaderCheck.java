@@ -1,0 +1,71 @@
+package io.ticketing.app.diagnosis;
+
+import io.ticketing.app.state.Link;
+import io.ticketing.app.state.NodeState;
+import io.ticketing.app.state.Nodes;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+
+/** Finds a cluster in which the nodes that answer know of no leader. */
+final class NoLeaderCheck implements Check {
+    /** An ordinary failover takes less than this. */
+    static final long ELECTION_NANOS = 5 * SECOND;
+
+    private final NodeWatch watch;
+
+    NoLeaderCheck(NodeWatch watch) {
+        this.watch = watch;
+    }
+
+    @Override
+    public FindingKind kind() {
+        return FindingKind.NO_LEADER;
+    }
+
+    @Override
+    public boolean needsKeys() {
+        return false;
+    }
+
+    @Override
+    public void examine(Examination now) {
+        Nodes nodes = now.state().nodes();
+        OptionalLong sinceNanos = watch.withoutLeaderSince(now.nanos());
+        if (sinceNanos.isEmpty()
+                || !(nodes.link() instanceof Link.NoLeader none)
+                || !none.claimed().isEmpty()) {
+            return;
+        }
+        List<NodeState> away =
+                nodes.all().stream().filter(node -> !node.isLive()).toList();
+        int answering = nodes.all().size() - away.size();
+        int missing = NodeWatch.majority(nodes) - answering;
+        List<String> names = away.stream()
+                .map(node -> NodeDownCheck.nameWithAddress(node, nodes))
+                .toList();
+        Symptom symptom = new Symptom(kind(), "", Severity.CRITICAL, sinceNanos.getAsLong())
+                .about(away.stream().map(NodeState::name).collect(Collectors.joining(",")))
+                .lost(now.nanos() - sinceNanos.getAsLong())
+                .count("nodes", nodes.all().size())
+                .count("answering", answering)
+                .count("majority", NodeWatch.majority(nodes))
+                .seconds("withoutLeaderSeconds", now.nanos() - sinceNanos.getAsLong())
+                .chart(() -> watch.chart(nodes, now.nanos()));
+        if (missing <= 0) {
+            symptom.says("leaderless.election", answering, nodes.all().size())
+                    .advises(new NextStep.ShowNodes(), "leaderless.advice.election");
+        } else {
+            boolean areStopped = away.stream().allMatch(node -> watch.absence(node)
+                    .filter(NodeWatch.Absence::isRefused)
+                    .isPresent());
+            symptom.says(
+                            areStopped ? "leaderless.stopped" : "leaderless.silent",
+                            answering,
+                            nodes.all().size(),
+                            missing)
+                    .advises(new NextStep.ShowNodes(), "leaderless.advice", missing, names);
+        }
+        now.report(symptom);
+    }
+}

@@ -1,0 +1,106 @@
+package io.ticketing.app.diagnosis;
+
+import io.ticketing.app.state.NodeState;
+import io.ticketing.app.state.Nodes;
+import io.ticketing.protocol.HostPort;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** Finds a node that is away from its cluster. The leader's word counts, because the observer may be the one that is cut off. */
+final class NodeDownCheck implements Check {
+    private static final long GRACE_NANOS = 3 * SECOND;
+
+    /** A node that is restarted on purpose is back sooner than this. */
+    private static final long RESTART_NANOS = 20 * SECOND;
+
+    private final Map<HostPort, Long> downSinceNanos = new HashMap<>();
+
+    private final NodeWatch watch;
+
+    NodeDownCheck(NodeWatch watch) {
+        this.watch = watch;
+    }
+
+    @Override
+    public FindingKind kind() {
+        return FindingKind.NODE_DOWN;
+    }
+
+    @Override
+    public boolean needsKeys() {
+        return false;
+    }
+
+    @Override
+    public void examine(Examination now) {
+        Nodes nodes = now.state().nodes();
+        if (nodes.isCluster()) {
+            nodes.all().forEach(node -> downSince(node, now)
+                    .ifPresentOrElse(
+                            sinceNanos -> report(node, downSinceNanos.merge(node.id(), sinceNanos, Math::min), now),
+                            () -> downSinceNanos.remove(node.id())));
+        }
+    }
+
+    /** Without a leader, a node that was down stays so until it answers. One that goes then belongs to the lost majority. */
+    private OptionalLong downSince(NodeState node, Examination now) {
+        Nodes nodes = now.state().nodes();
+        Long known = downSinceNanos.get(node.id());
+        Optional<NodeWatch.Absence> absence = watch.absence(node);
+        if (nodes.leader().isEmpty()) {
+            return known != null && !node.isLive() ? OptionalLong.of(known) : OptionalLong.empty();
+        }
+        OptionalLong contactNanos = NodeWatch.lastContactNanos(nodes, node);
+        // A new leader counts from its election, whether it has heard from the node or not.
+        boolean isHeard =
+                contactNanos.orElse(Long.MIN_VALUE) > now.seen().tracker().termSinceNanos() + SECOND;
+        if (known != null && !isHeard && !node.isLive()) {
+            return OptionalLong.of(known);
+        }
+        if (contactNanos.isEmpty()) {
+            return absence.stream()
+                    .mapToLong(NodeWatch.Absence::sinceNanos)
+                    .filter(nanos -> now.nanos() - nanos >= GRACE_NANOS)
+                    .findFirst();
+        }
+        long sinceNanos = contactNanos.getAsLong();
+        return nodes.leader().get().facts().figuresNanos() - sinceNanos < GRACE_NANOS
+                ? OptionalLong.empty()
+                : OptionalLong.of(
+                        isHeard
+                                ? sinceNanos
+                                : Math.min(
+                                        sinceNanos,
+                                        absence.map(NodeWatch.Absence::sinceNanos)
+                                                .orElse(sinceNanos)));
+    }
+
+    private void report(NodeState node, long sinceNanos, Examination now) {
+        Nodes nodes = now.state().nodes();
+        int spare = nodes.all().size() - downSinceNanos.size() - NodeWatch.majority(nodes);
+        Severity severity = now.nanos() - sinceNanos < RESTART_NANOS ? Severity.NOTICE : Severity.WARNING;
+        Symptom symptom = new Symptom(kind(), node.id(), severity, sinceNanos)
+                .about(node.name())
+                .says(node.isLive() ? "down.cut" : "down.away", nameWithAddress(node, nodes), Sentence.time(sinceNanos))
+                .seconds("awaySeconds", now.nanos() - sinceNanos)
+                .count("nodes", nodes.all().size())
+                .advises(new NextStep.ShowNodes(), node.isLive() ? "down.advice.cut" : "down.advice", node.name())
+                .chart(() -> watch.chart(nodes, now.nanos()));
+        now.report(nodes.leader().isPresent() && spare == 0 ? symptom.says("down.last") : symptom);
+    }
+
+    /** A recording knows a node only by its observer port, but the nodes tell each other's client addresses. */
+    static String nameWithAddress(NodeState node, Nodes nodes) {
+        return nodes.all().stream()
+                .map(each -> each.facts().welcome().getNodesList())
+                .filter(told -> node.slot() >= 0
+                        && node.slot() < told.size()
+                        && told.get(node.slot()).getListenersCount() > 0)
+                .map(told -> node.name() + " ("
+                        + told.get(node.slot()).getListeners(0).getAddress() + ")")
+                .findFirst()
+                .orElse(node.name());
+    }
+}

@@ -1,0 +1,108 @@
+package io.ticketing.app.diagnosis;
+
+import io.ticketing.app.insight.series.Series;
+import io.ticketing.app.insight.series.SlidingWindow;
+import io.ticketing.app.insight.series.TimeWindow;
+import io.ticketing.app.state.Link;
+import io.ticketing.app.state.NodeState;
+import io.ticketing.app.state.Nodes;
+import io.ticketing.problem.Problem;
+import io.ticketing.protocol.HostPort;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Remembers since when each node has not answered the observer, and why. Instants are of the local monotonic clock. */
+final class NodeWatch {
+    private static final int SLOTS = 60;
+    private static final TimeWindow WINDOW = TimeWindow.FIVE_MINUTES;
+
+    private final Map<HostPort, Absence> absences = new HashMap<>();
+    private final SlidingWindow<double[]> answering =
+            new SlidingWindow<>(WINDOW.nanos(), SLOTS, () -> new double[] {Double.NaN});
+    private long withoutLeaderNanos = Long.MAX_VALUE;
+
+    /** @param reason empty while the node is silent, or a first attempt has not ended */
+    record Absence(long sinceNanos, Optional<Problem> reason) {
+        /** Returns whether the node's machine said that nothing listens there, which is better evidence than silence. */
+        boolean isRefused() {
+            return reason.filter(problem -> problem.code().startsWith("nobody.listens"))
+                    .isPresent();
+        }
+    }
+
+    void see(Nodes nodes, long nowNanos) {
+        int count = 0;
+        for (NodeState node : nodes.all()) {
+            if (node.isLive() || node.link().isReading() || lacksHistory(node)) {
+                absences.remove(node.id());
+            } else {
+                absences.compute(node.id(), (_, before) -> absence(node.link(), before, nowNanos));
+            }
+            count += node.isLive() ? 1 : 0;
+        }
+        boolean isKnown = nodes.all().stream().noneMatch(NodeWatch::lacksHistory);
+        if (isKnown) {
+            answering.at(nowNanos)[0] = count;
+        }
+        withoutLeaderNanos = isKnown && nodes.link() instanceof Link.NoLeader
+                ? Math.min(withoutLeaderNanos, nowNanos)
+                : Long.MAX_VALUE;
+    }
+
+    /** A node keeps a history only of the time in which it led. It may have been well in the rest. */
+    private static boolean lacksHistory(NodeState node) {
+        return node.link() instanceof Link.Lost lost && lost.reason().equals(Link.NO_PAST);
+    }
+
+    private static Absence absence(Link link, @Nullable Absence before, long nowNanos) {
+        long sinceNanos = before == null ? nowNanos : before.sinceNanos();
+        return switch (link) {
+            case Link.Lost lost -> new Absence(sinceNanos, Optional.of(lost.reason()));
+            case Link.Refused refused -> new Absence(sinceNanos, Optional.of(refused.problem()));
+            case Link.Silent silent -> new Absence(Math.min(sinceNanos, silent.lastFrameNanos()), Optional.empty());
+            case Link.None _, Link.Connecting _, Link.Live _, Link.Reading _, Link.NoLeader _ ->
+                before == null ? new Absence(sinceNanos, Optional.empty()) : before;
+        };
+    }
+
+    Optional<Absence> absence(NodeState node) {
+        return Optional.ofNullable(absences.get(node.id()));
+    }
+
+    /** Returns since when nodes answer and none of them leads, if that has lasted longer than an election. */
+    OptionalLong withoutLeaderSince(long nowNanos) {
+        return withoutLeaderNanos <= nowNanos - NoLeaderCheck.ELECTION_NANOS
+                ? OptionalLong.of(withoutLeaderNanos)
+                : OptionalLong.empty();
+    }
+
+    /** Returns when the leader last heard from this node, if there is a leader and it says so. */
+    static OptionalLong lastContactNanos(Nodes nodes, NodeState node) {
+        return nodes.leader().stream()
+                .map(NodeState::facts)
+                .flatMapToLong(leader -> leader.figures().getFollowersList().stream()
+                        .filter(follower -> follower.getSlot() == node.slot())
+                        .mapToLong(follower -> leader.figuresNanos()
+                                - TimeUnit.MILLISECONDS.toNanos(follower.getSinceContactMillis())))
+                .findFirst();
+    }
+
+    static int majority(Nodes nodes) {
+        return nodes.all().size() / 2 + 1;
+    }
+
+    EvidenceChart chart(Nodes nodes, long nowNanos) {
+        return new EvidenceChart(
+                EvidenceChart.Metric.NODES,
+                new Series(
+                        answering.beginNanos(nowNanos),
+                        WINDOW.nanos() / SLOTS,
+                        answering.upTo(nowNanos).stream().map(slot -> slot[0]).toList()),
+                nodes.isCluster() ? OptionalDouble.of(majority(nodes)) : OptionalDouble.empty());
+    }
+}

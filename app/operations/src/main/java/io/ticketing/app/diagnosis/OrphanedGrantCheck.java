@@ -1,0 +1,175 @@
+package io.ticketing.app.diagnosis;
+
+import io.ticketing.app.insight.client.Client;
+import io.ticketing.app.insight.client.Subject;
+import io.ticketing.app.insight.locks.Bar;
+import io.ticketing.app.insight.locks.Ended;
+import io.ticketing.app.insight.locks.Hold;
+import io.ticketing.app.insight.locks.LockTracker;
+import io.ticketing.app.state.BoundedMap;
+import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.WireVersion;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Finds grants whose reply never reached the client. On wire 0.3 the client repeats its acquire with the same owner over a new connection,
+ * which is good evidence unless forked workers share their owners. Without such a retry, a grant from the last moment of a leader that has
+ * lasted far too long is named as a guess.
+ */
+final class OrphanedGrantCheck implements Check {
+    private static final int MAX_REMEMBERED = 20_000;
+    private static final int TIMES_A_LONG_HOLD = 10;
+
+    private final LockTracker tracker;
+    private final Map<Long, Client> retriesByToken = new BoundedMap<>(MAX_REMEMBERED, false);
+    private final Map<Long, Client> finishedByOwner = new BoundedMap<>(MAX_REMEMBERED, false);
+    private final Set<Client> forked = Collections.newSetFromMap(new BoundedMap<>(MAX_REMEMBERED, false));
+    private long lastOldTermNanos = Long.MAX_VALUE;
+
+    OrphanedGrantCheck(LockTracker tracker) {
+        this.tracker = tracker;
+    }
+
+    @Override
+    public FindingKind kind() {
+        return FindingKind.ORPHANED_GRANT;
+    }
+
+    @Override
+    public void newLeader(String node, long sinceNanos, boolean isFirst) {
+        lastOldTermNanos =
+                isFirst ? Long.MAX_VALUE : tracker.coverage().gaps().getLast().fromNanos();
+    }
+
+    @Override
+    public void holdEnded(Ended hold) {
+        if (hold.bar().outcome() == Bar.Ending.RELEASED && hold.request().wire() == WireVersion.V0_3) {
+            finishedByOwner.put(hold.bar().owner(), hold.client());
+        }
+    }
+
+    @Override
+    public void granted(Hold hold) {
+        noteReuse(hold.grant(), hold.client());
+    }
+
+    @Override
+    public void queued(ObservedEvent event, Client client) {
+        noteReuse(event, client);
+        noteRetry(event, client);
+    }
+
+    @Override
+    public void refused(ObservedEvent event, Client client) {
+        queued(event, client);
+    }
+
+    /** One program never uses an owner again after it has released. */
+    private void noteReuse(ObservedEvent acquire, Client client) {
+        if (client.equals(finishedByOwner.get(acquire.owner()))) {
+            forked.add(client);
+        }
+    }
+
+    private void noteRetry(ObservedEvent acquire, Client client) {
+        ObservedHolder holder = tracker.keys().holder(acquire.keys().getFirst());
+        if (holder != null
+                && holder.owner() == acquire.owner()
+                && acquire.wire() == WireVersion.V0_3
+                && acquire.atNanos() > holder.grantedNanos()) {
+            retriesByToken.put(holder.fencingToken(), client);
+        }
+    }
+
+    @Override
+    public void examine(Examination now) {
+        List<BlockedGrant> retried = new ArrayList<>();
+        List<BlockedGrant> suspected = new ArrayList<>();
+        for (Client client : now.blockers()) {
+            for (BlockedGrant grant : now.blockedBy(client)) {
+                if (isRetried(grant)) {
+                    retried.add(grant);
+                } else if (isFromLastMoment(grant, now)) {
+                    suspected.add(grant);
+                }
+            }
+        }
+        if (!retried.isEmpty()) {
+            report(retried.size() == 1 && suspected.isEmpty() ? "orphan.one" : "orphan.many", retried, suspected, now);
+        } else if (!suspected.isEmpty()) {
+            report("orphan.guess", retried, suspected, now);
+        }
+    }
+
+    private boolean isRetried(BlockedGrant grant) {
+        // The retry may have come before the state showed the holder.
+        tracker.queues().of(new Subject.OfKey(grant.key())).stream()
+                .filter(wait -> wait.owner() == grant.holder().owner())
+                .forEach(wait -> noteRetry(wait.queued(), wait.client()));
+        Client retrier = retriesByToken.get(grant.holder().fencingToken());
+        if (retrier == null
+                || forked.contains(retrier)
+                || !new Subject.OfOwner(grant.holder().owner()).isSeries()) {
+            return false;
+        }
+        Hold hold = tracker.holds().get(grant.holder().fencingToken());
+        boolean isInherited = grant.holder().grantedNanos() < tracker.termSinceNanos();
+        if (hold == null && isInherited) {
+            // Only the owner says whose grant it is.
+            return !retrier.sharesOwnersWithOtherHosts();
+        }
+        boolean isStillConnected = !isInherited
+                && grant.holder().connection() != 0
+                && (hold == null || hold.grant().connection() == grant.holder().connection());
+        return !isStillConnected && retrier.equals(grant.client());
+    }
+
+    private boolean isFromLastMoment(BlockedGrant grant, Examination now) {
+        long grantedNanos = grant.holder().grantedNanos();
+        if (grantedNanos >= tracker.termSinceNanos() || grantedNanos <= lastOldTermNanos - SECOND) {
+            return false;
+        }
+        // The holder could not release while there was no leader.
+        long heldNanos = now.nanos() - tracker.termSinceNanos();
+        return heldNanos > 5 * SECOND
+                && now.isWithin(15 * SECOND, grant.lastWantedNanos())
+                && now.usualHold(grant.key())
+                        .filter(usual -> usual.isExceeded(TIMES_A_LONG_HOLD, heldNanos))
+                        .isPresent();
+    }
+
+    private void report(String sentence, List<BlockedGrant> retried, List<BlockedGrant> suspected, Examination now) {
+        List<BlockedGrant> grants =
+                Stream.concat(retried.stream(), suspected.stream()).toList();
+        List<Key> keys = Examination.keysOf(grants);
+        long leftNanos = grants.stream()
+                .mapToLong(grant -> grant.holder().leaseEndsNanos() - now.nanos())
+                .max()
+                .orElseThrow();
+        long sinceNanos = grants.stream()
+                .mapToLong(grant -> grant.holder().grantedNanos())
+                .min()
+                .orElseThrow();
+        now.reportCause(Victims.of(grants, now)
+                .describe(new Symptom(kind(), "", Severity.WARNING, sinceNanos)
+                        .about(now.subjectOf(keys))
+                        .keys(keys)
+                        .clients(grants.stream().map(BlockedGrant::client).toList())
+                        .says(sentence, now.named(keys), keys.size(), retried.size())
+                        .says("orphan.lease", keys.size(), Sentence.span(leftNanos))
+                        .count("keys", keys.size())
+                        .count("retried", retried.size())
+                        .seconds("leaseLeftSeconds", leftNanos)
+                        .advises(
+                                Examination.release(grants),
+                                suspected.isEmpty() ? "orphan.advice" : "orphan.advice.guess")
+                        .chart(() -> now.demandChart(keys))));
+    }
+}

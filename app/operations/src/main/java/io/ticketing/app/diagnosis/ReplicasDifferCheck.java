@@ -1,0 +1,46 @@
+package io.ticketing.app.diagnosis;
+
+import io.ticketing.app.state.Divergence;
+import io.ticketing.app.state.NodeState;
+import io.ticketing.app.words.Formats;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Finds nodes that have applied the same log entries and hold different locks. */
+final class ReplicasDifferCheck implements Check {
+
+    @Override
+    public FindingKind kind() {
+        return FindingKind.REPLICAS_DIFFER;
+    }
+
+    @Override
+    public boolean needsKeys() {
+        return false;
+    }
+
+    @Override
+    public void examine(Examination now) {
+        List<Divergence> all = now.state().nodes().divergences().all();
+        if (all.isEmpty()) {
+            return;
+        }
+        Divergence first = all.getFirst();
+        // The node that differs from most others is the likeliest to be wrong.
+        boolean isOtherOdd = all.stream()
+                        .filter(each -> each.concerns(first.other()))
+                        .count()
+                > all.stream().filter(each -> each.concerns(first.one())).count();
+        String odd = NodeState.nameOf(isOtherOdd ? first.other() : first.one());
+        List<String> others = all.stream()
+                .filter(each -> each.concerns(isOtherOdd ? first.other() : first.one()))
+                .flatMap(each -> Stream.of(each.one(), each.other()).map(NodeState::nameOf))
+                .filter(name -> !name.equals(odd))
+                .toList();
+        now.report(new Symptom(kind(), "", Severity.CRITICAL, now.nanos())
+                .about(odd)
+                .says("differ", odd, others, Formats.unsigned(first.appliedIndex()))
+                .count("appliedIndex", first.appliedIndex())
+                .advises(new NextStep.ShowNodes(), "differ.advice"));
+    }
+}

@@ -1,0 +1,216 @@
+package io.ticketing.app.diagnosis;
+
+import io.ticketing.app.insight.client.Client;
+import io.ticketing.app.insight.locks.Hold;
+import io.ticketing.app.insight.locks.Holdings;
+import io.ticketing.app.insight.pattern.PatternHistory;
+import io.ticketing.app.insight.pattern.UsualHold;
+import io.ticketing.app.state.ConsoleState;
+import io.ticketing.app.state.ServerFacts;
+import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ObservedKey;
+import io.ticketing.protocol.Key;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * Finds a single server that has restarted and forgotten locks whose holders may still be working. If the old process was never seen, the
+ * evidence is releases of tokens that the new one cannot have issued.
+ */
+final class RestartCheck implements Check {
+    private static final long SHORTEST_NANOS = 120 * SECOND;
+    private static final long LONGEST_NANOS = 3_600 * SECOND;
+    private static final int FEWEST_STRANGE_TOKENS = 3;
+
+    /** Clients keep a connection open by releasing this token. */
+    private static final long KEEP_ALIVE_TOKEN = -1;
+
+    private final Observations seen;
+    private final SequencedMap<Key, Forgotten> atRisk = new LinkedHashMap<>();
+    private final SequencedMap<Key, Long> strangeTokens = new LinkedHashMap<>();
+    private final Set<Client> holders = new LinkedHashSet<>();
+    private final Set<Key> regranted = new LinkedHashSet<>();
+    private final List<Key> keys = new ArrayList<>();
+    private long restartNanos = Long.MIN_VALUE;
+    private boolean hasNewKeys;
+    private int forgotten;
+    private long firstToken = Long.MAX_VALUE;
+    private long lastToken;
+    private long lastStrangeNanos;
+    private boolean sawFirstEvent;
+
+    private record Forgotten(ObservedHolder holder, Client client) {}
+
+    RestartCheck(Observations seen) {
+        this.seen = seen;
+    }
+
+    @Override
+    public FindingKind kind() {
+        return FindingKind.RESTART;
+    }
+
+    /** Returns when a single server that keeps no locks was started. */
+    static OptionalLong forgetfulStartNanos(ConsoleState state) {
+        ServerFacts facts = state.facts();
+        return state.nodes().isCluster()
+                        || facts.figuresNanos() == 0
+                        || facts.welcome().getKeepsLocks()
+                ? OptionalLong.empty()
+                : OptionalLong.of(facts.figuresNanos()
+                        - TimeUnit.MILLISECONDS.toNanos(facts.figures().getUptimeMillis()));
+    }
+
+    @Override
+    public void restarted(Collection<ObservedKey> lost, boolean keepsLocks, long atNanos) {
+        restartNanos = atNanos;
+        hasNewKeys = false;
+        forgotten = 0;
+        Stream.of(atRisk.keySet(), strangeTokens.keySet(), holders, regranted, keys)
+                .forEach(Collection::clear);
+        long heardNanos = seen.tracker().coverage().heardNanos(atNanos);
+        Map<PatternHistory, Optional<UsualHold>> usualHolds = new HashMap<>();
+        for (ObservedKey state : lost) {
+            ObservedHolder holder = state.holder();
+            if (holder != null && !state.isExpiredAt(atNanos)) {
+                forgotten++;
+                // Work that began as usual has ended during an outage that lasted much longer.
+                boolean isDone = usualHolds
+                        .computeIfAbsent(seen.patterns().of(state.key()), history -> history.usualHold(atNanos))
+                        .filter(usual -> heardNanos - holder.grantedNanos() <= 3 * usual.longNanos() + SECOND
+                                && usual.isExceeded(3, atNanos - holder.grantedNanos()))
+                        .isPresent();
+                if (!isDone && atRisk.size() < Holdings.MAX_LISTED) {
+                    atRisk.put(
+                            state.key(),
+                            new Forgotten(holder, seen.tracker().holds().clientOf(holder)));
+                }
+            }
+        }
+        keys.addAll(atRisk.keySet().stream().sorted().toList());
+        atRisk.values().forEach(each -> holders.add(each.client()));
+        forgotten += keepsLocks ? 0 : seen.tracker().keysLeftOut();
+    }
+
+    /** A server can be started with a copy of its locks. */
+    @Override
+    public void keysReplaced() {
+        if (!hasNewKeys) {
+            hasNewKeys = true;
+            int before = atRisk.size();
+            atRisk.entrySet().removeIf(each -> {
+                ObservedHolder now = seen.tracker().keys().holder(each.getKey());
+                return now != null
+                        && now.fencingToken() == each.getValue().holder().fencingToken()
+                        && now.owner() == each.getValue().holder().owner();
+            });
+            forgotten = before > 0 && atRisk.isEmpty() ? 0 : forgotten - before + atRisk.size();
+        }
+    }
+
+    @Override
+    public void granted(Hold hold) {
+        ObservedEvent grant = hold.grant();
+        firstToken = Math.min(firstToken, grant.fencingToken());
+        lastToken = Math.max(lastToken, grant.fencingToken());
+        for (Key key : grant.keys()) {
+            Forgotten old = atRisk.get(key);
+            if (old != null
+                    && grant.atNanos() < old.holder().leaseEndsNanos()
+                    && !old.client().equals(hold.client())) {
+                regranted.add(key);
+            }
+        }
+    }
+
+    @Override
+    public void happened(ObservedEvent event) {
+        Key key = event.keys().getFirst();
+        long token = event.fencingToken();
+        sawFirstEvent |= event.sequence() == 1;
+        if (event.kind() == ObservedEvent.Kind.RELEASE_REQUESTED) {
+            for (Key each : event.keys()) {
+                atRisk.computeIfPresent(each, (_, old) -> old.holder().fencingToken() == token ? null : old);
+            }
+        } else if (event.kind() == ObservedEvent.Kind.NOT_CURRENT
+                && restartNanos == Long.MIN_VALUE
+                && token != KEEP_ALIVE_TOKEN
+                && token != 0
+                && (token < firstToken || token > lastToken)
+                && strangeTokens.size() < Holdings.MAX_LISTED) {
+            strangeTokens.put(key, token);
+            lastStrangeNanos = event.atNanos();
+        }
+    }
+
+    @Override
+    public void examine(Examination now) {
+        OptionalLong startNanos = forgetfulStartNanos(now.state());
+        atRisk.values().removeIf(old -> old.holder().leaseEndsNanos() <= now.nanos());
+        if (forgotten > 0 && now.nanos() - restartNanos < (atRisk.isEmpty() ? SHORTEST_NANOS : LONGEST_NANOS)) {
+            // The figures may still be those of the old process.
+            boolean hasNewFigures = now.state().facts().figuresNanos() >= restartNanos;
+            reportSeen(hasNewFigures ? Math.min(startNanos.orElse(restartNanos), restartNanos) : restartNanos, now);
+        } else if (startNanos.isPresent()
+                && new HashSet<>(strangeTokens.values()).size() >= FEWEST_STRANGE_TOKENS
+                && now.nanos() - lastStrangeNanos < SHORTEST_NANOS
+                && lastStrangeNanos - startNanos.getAsLong() < LONGEST_NANOS
+                && sawFirstEvent
+                && seen.tracker().missedEvents() == 0) {
+            reportInferred(startNanos.getAsLong(), now);
+        }
+    }
+
+    private void reportSeen(long atNanos, Examination now) {
+        Severity severity =
+                keys.isEmpty() ? Severity.NOTICE : regranted.isEmpty() ? Severity.WARNING : Severity.CRITICAL;
+        Symptom symptom = new Symptom(kind(), restartNanos, severity, atNanos)
+                .about(keys.isEmpty() ? "" : now.subjectOf(keys))
+                .keys(regranted)
+                .keys(keys)
+                .clients(holders)
+                .lost(keys.size() * (now.nanos() - atNanos))
+                .says("restart.forgot", Sentence.time(atNanos), forgotten)
+                .says(
+                        keys.isEmpty() ? "restart.short" : atRisk.isEmpty() ? "restart.over" : "restart.working",
+                        forgotten)
+                .count("forgottenLocks", forgotten)
+                .count("grantedAgain", regranted.size());
+        if (!regranted.isEmpty()) {
+            symptom.says("restart.regranted", regranted.size(), now.named(regranted));
+        }
+        now.report(describe(symptom, now));
+    }
+
+    private void reportInferred(long startNanos, Examination now) {
+        Symptom symptom = new Symptom(kind(), "", Severity.WARNING, startNanos)
+                .about(now.subjectOf(strangeTokens.keySet()))
+                .keys(strangeTokens.keySet())
+                .says(
+                        "restart.inferred",
+                        Sentence.time(startNanos),
+                        strangeTokens.size(),
+                        now.named(strangeTokens.keySet()))
+                .count("unknownTokens", strangeTokens.size());
+        now.report(describe(symptom, now));
+    }
+
+    private static Symptom describe(Symptom symptom, Examination now) {
+        return symptom.advises(new NextStep.ShowEvents(), "restart.advice")
+                .chart(() -> new EvidenceChart(
+                        EvidenceChart.Metric.HELD_KEYS, now.activity().held()));
+    }
+}

@@ -1,0 +1,119 @@
+package io.ticketing.app.diagnosis;
+
+import io.ticketing.app.insight.blocking.Blockage;
+import io.ticketing.app.insight.blocking.FailedTries;
+import io.ticketing.app.insight.client.Client;
+import io.ticketing.app.insight.pattern.KeyPattern;
+import io.ticketing.protocol.Key;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Finds clients that try again and again and never get a key, while others do. The instances of a scheduler look alike, but their key is
+ * free between rounds, and each tries once for each grant.
+ */
+final class StarvationCheck implements Check {
+    private static final long SHORTEST_NANOS = 15 * SECOND;
+    private static final int FEWEST_TRIES = 6;
+    private static final int FEWEST_HAND_OVERS = 3;
+    private static final double LARGEST_FREE_SHARE = 0.1;
+
+    /** Where all ask without a wait, luck decides. After so many grants for each winner, a client has had more than bad luck. */
+    private static final int GRANTS_PER_WINNER = 8;
+
+    private record Starved(Key key, FailedTries tries, Blockage.Turnover others) {
+        boolean isPassedOver() {
+            return 2 * others.handOvers() >= others.grants();
+        }
+    }
+
+    @Override
+    public FindingKind kind() {
+        return FindingKind.STARVATION;
+    }
+
+    @Override
+    public long lingerNanos() {
+        return 5 * SECOND;
+    }
+
+    @Override
+    public void examine(Examination now) {
+        Map<KeyPattern, List<Starved>> byPattern = new LinkedHashMap<>();
+        for (Blockage blockage : now.seen().blockages().all()) {
+            for (FailedTries tries : blockage.failedTries()) {
+                Starved starved =
+                        new Starved(blockage.key(), tries, blockage.turnover().minus(tries.atFirst()));
+                if (isStarved(starved, blockage, now) && !isExplained(starved, now)) {
+                    byPattern
+                            .computeIfAbsent(now.seen().patterns().patternOf(blockage.key()), _ -> new ArrayList<>())
+                            .add(starved);
+                }
+            }
+        }
+        byPattern.forEach((pattern, all) -> report(pattern, all, now));
+    }
+
+    private static boolean isStarved(Starved starved, Blockage blockage, Examination now) {
+        FailedTries tries = starved.tries();
+        long spanNanos = tries.lastNanos() - tries.firstNanos();
+        if (spanNanos < SHORTEST_NANOS
+                || tries.count() < (tries.queued() > 0 ? FEWEST_TRIES / 2 : FEWEST_TRIES)
+                || !now.isWithin(Math.max(Blockage.PAUSE_NANOS, 2 * spanNanos / tries.count()), tries.lastNanos())
+                || starved.others().freeNanos() > LARGEST_FREE_SHARE * spanNanos) {
+            return false;
+        }
+        long grants = starved.others().grants();
+        boolean triesOnceARound = tries.count() <= 2 * grants && grants <= 2 * tries.count();
+        return starved.isPassedOver()
+                ? starved.others().handOvers() >= FEWEST_HAND_OVERS
+                : !triesOnceARound && grants >= (long) GRANTS_PER_WINNER * blockage.winners();
+    }
+
+    /** A convoy explains why waits time out. It does not explain a client that never joins the queue, which needs other advice. */
+    private static boolean isExplained(Starved starved, Examination now) {
+        return now.causeAt(starved.key())
+                .filter(cause ->
+                        cause.kind() != FindingKind.HOT_KEY || starved.tries().queued() > 0)
+                .isPresent();
+    }
+
+    private void report(KeyPattern pattern, List<Starved> all, Examination now) {
+        List<Key> keys = all.stream().map(Starved::key).distinct().toList();
+        List<Client> clients =
+                all.stream().map(starved -> starved.tries().client()).distinct().toList();
+        long tries = all.stream().mapToLong(starved -> starved.tries().count()).sum();
+        long lostNanos = all.stream()
+                .mapToLong(
+                        starved -> starved.tries().lastNanos() - starved.tries().firstNanos())
+                .sum();
+        Starved longest = Collections.min(
+                all, Comparator.comparingLong(starved -> starved.tries().firstNanos()));
+        String why = longest.tries().queued() > 0 ? "impatient" : longest.isPassedOver() ? "passed" : "outrun";
+        Object subject = now.subjectOf(keys);
+        now.report(
+                new Symptom(kind(), pattern, Severity.WARNING, longest.tries().firstNanos())
+                        .about(subject)
+                        .keys(keys)
+                        .clients(clients)
+                        .lost(lostNanos)
+                        .says(
+                                "starvation." + why,
+                                clients.size(),
+                                subject,
+                                tries,
+                                longest.others().grants())
+                        .count("starvedClients", clients.size())
+                        .count("tries", tries)
+                        .count("grantsToOthers", longest.others().grants())
+                        .seconds("lostSeconds", lostNanos)
+                        .advises(
+                                new NextStep.ShowTimeLine(longest.key()),
+                                longest.tries().queued() > 0 ? "starvation.advice.longer" : "starvation.advice")
+                        .chart(() -> now.refusalsChart(keys)));
+    }
+}

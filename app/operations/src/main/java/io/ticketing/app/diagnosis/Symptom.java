@@ -1,0 +1,159 @@
+package io.ticketing.app.diagnosis;
+
+import io.ticketing.app.insight.client.Client;
+import io.ticketing.app.insight.client.Party;
+import io.ticketing.app.insight.locks.Holdings;
+import io.ticketing.app.insight.pattern.KeyPattern;
+import io.ticketing.protocol.Key;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SequencedMap;
+import java.util.SequencedSet;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** What a check sees at one instant, put together step by step. {@link Episodes} turns the symptoms of one identity into a finding. */
+final class Symptom {
+    private static final int MAX_CLIENTS = 20;
+    private static final double NANOS_PER_MILLI = 1e6;
+
+    private final FindingKind kind;
+    private final Object identity;
+    private final Severity severity;
+    private final long sinceNanos;
+    private final List<Sentence> summary = new ArrayList<>();
+    private final SequencedMap<String, Number> evidence = new LinkedHashMap<>();
+    private final SequencedSet<Key> keys = new LinkedHashSet<>();
+    private String subject = "";
+    private List<Party> clients = List.of();
+    private Optional<KeyPattern> pattern = Optional.empty();
+    private long lostNanos;
+    private @Nullable Sentence advice;
+    private NextStep nextStep = new NextStep.ShowKeys();
+    private Supplier<Optional<EvidenceChart>> chart = Optional::empty;
+
+    /** @param identity equal for all symptoms of one episode of this kind */
+    Symptom(FindingKind kind, Object identity, Severity severity, long sinceNanos) {
+        this.kind = kind;
+        this.identity = identity;
+        this.severity = severity;
+        this.sinceNanos = sinceNanos;
+    }
+
+    /** Names the key, pattern or node. */
+    Symptom about(Object named) {
+        subject = switch (named) {
+            case Key key -> key.text();
+            case KeyPattern all -> all.text();
+            default -> named.toString();
+        };
+        return this;
+    }
+
+    Symptom keys(Collection<Key> concerned) {
+        concerned.stream().limit(Holdings.MAX_LISTED - keys.size()).forEachOrdered(keys::add);
+        return this;
+    }
+
+    Symptom allKeysOf(KeyPattern all) {
+        pattern = Optional.of(all);
+        return this;
+    }
+
+    Symptom clients(Collection<Client> concerned) {
+        clients = concerned.stream()
+                .map(Client::current)
+                .distinct()
+                .limit(MAX_CLIENTS)
+                .map(Client::party)
+                .toList();
+        return this;
+    }
+
+    Symptom lost(long nanos) {
+        lostNanos = nanos;
+        return this;
+    }
+
+    Symptom says(String name, Object... parts) {
+        summary.add(Sentence.of(name, parts));
+        return this;
+    }
+
+    Symptom advises(NextStep step, String name, Object... parts) {
+        nextStep = step;
+        advice = Sentence.of(name, parts);
+        return this;
+    }
+
+    Symptom count(String name, long value) {
+        evidence.put(name, value);
+        return this;
+    }
+
+    Symptom rate(String name, double value) {
+        evidence.put(name, Math.round(value * 100) / 100.0);
+        return this;
+    }
+
+    Symptom seconds(String name, long nanos) {
+        evidence.put(name, Math.round(nanos / NANOS_PER_MILLI) / 1_000.0);
+        return this;
+    }
+
+    /** The chart is drawn only when somebody asks for the findings, which in a replay is seldom. */
+    Symptom chart(Supplier<EvidenceChart> lazily) {
+        chart = () -> Optional.of(lazily.get());
+        return this;
+    }
+
+    FindingKind kind() {
+        return kind;
+    }
+
+    Object identity() {
+        return identity;
+    }
+
+    Severity severity() {
+        return severity;
+    }
+
+    long sinceNanos() {
+        return sinceNanos;
+    }
+
+    SequencedSet<Key> keys() {
+        return keys;
+    }
+
+    Finding toFinding(long number, Severity shown, long episodeSinceNanos, OptionalLong untilNanos) {
+        return new Finding(
+                number,
+                kind,
+                shown,
+                subject,
+                clients,
+                Collections.unmodifiableSequencedSet(keys),
+                pattern,
+                episodeSinceNanos,
+                untilNanos,
+                lostNanos,
+                List.copyOf(summary),
+                Objects.requireNonNull(advice),
+                // The tokens of a finding that has ended are no longer worth releasing, and would fill memory for an
+                // hour.
+                untilNanos.isPresent() && nextStep instanceof NextStep.Release
+                        ? new NextStep.ShowTimeLine(keys.getFirst())
+                        : nextStep,
+                Collections.unmodifiableSequencedMap(evidence),
+                chart.get());
+    }
+}

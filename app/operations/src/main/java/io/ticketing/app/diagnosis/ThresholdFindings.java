@@ -1,0 +1,165 @@
+package io.ticketing.app.diagnosis;
+
+import io.ticketing.app.insight.activity.Activity;
+import io.ticketing.app.insight.series.TimeWindow;
+import io.ticketing.app.settings.AlarmSettings;
+import io.ticketing.app.threshold.Alarm;
+import io.ticketing.app.threshold.AlarmSubject;
+import io.ticketing.app.threshold.AlarmsSnapshot;
+import io.ticketing.app.threshold.Moment;
+import io.ticketing.app.threshold.Threshold;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.Key;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Turns alarms into findings, unless another finding explains them. A threshold that the user chose gives a warning. The default thresholds
+ * give notices, because they do not know the application: keys that are left to expire on purpose pass one, for example.
+ */
+public final class ThresholdFindings {
+    /** An alarm counts over a window, and so may begin or end a little apart from its cause. */
+    private static final long SLACK_NANOS = 15 * Check.SECOND;
+
+    private ThresholdFindings() {}
+
+    /** Returns the diagnosis with a finding for each alarm of the last hour that none of its findings explains. Any thread. */
+    public static Diagnosis add(Diagnosis diagnosis, AlarmsSnapshot alarms, Activity activity) {
+        List<Finding> causes = Stream.concat(diagnosis.standing().stream(), diagnosis.ended().stream())
+                .toList();
+        Function<List<Alarm>, Stream<Finding>> unexplained = all -> all.stream()
+                .filter(alarm -> causes.stream().noneMatch(cause -> explains(cause, alarm)))
+                .collect(Collectors.groupingBy(ThresholdFindings::cause, LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .map(together -> finding(together, activity));
+        List<Alarm> ofLastHour = alarms.ended().stream()
+                .filter(alarm ->
+                        alarm.end().orElseThrow().nanos() >= diagnosis.scope().heardNanos() - TimeWindow.HOUR.nanos())
+                .toList();
+        return new Diagnosis(
+                Stream.concat(diagnosis.standing().stream(), unexplained.apply(alarms.current()))
+                        .sorted(Finding.MOST_IMPORTANT_FIRST)
+                        .toList(),
+                Stream.concat(diagnosis.ended().stream(), unexplained.apply(ofLastHour))
+                        .sorted(Comparator.comparingLong(
+                                finding -> -finding.untilNanos().orElseThrow()))
+                        .toList(),
+                diagnosis.leftOut(),
+                diagnosis.scope());
+    }
+
+    /** The keys that pass one threshold at the same time are one finding. */
+    private static Object cause(Alarm alarm) {
+        return alarm.about() instanceof AlarmSubject.OfKey
+                ? List.of(alarm.threshold(), alarm.end().map(end -> end.nanos() / SLACK_NANOS))
+                : alarm.number();
+    }
+
+    private static Severity severity(Alarm alarm) {
+        return AlarmSettings.FIRST.everywhere().contains(alarm.threshold().text()) ? Severity.NOTICE : Severity.WARNING;
+    }
+
+    private static boolean explains(Finding cause, Alarm alarm) {
+        boolean overlaps = cause.sinceNanos() - SLACK_NANOS
+                        <= alarm.end().map(Moment::nanos).orElse(Long.MAX_VALUE)
+                && (cause.stands()
+                        || cause.untilNanos().getAsLong()
+                                        + SLACK_NANOS
+                                        + alarm.threshold().windowNanos()
+                                >= alarm.end().orElse(alarm.start()).nanos());
+        if (!overlaps || !cause.severity().isAtLeast(severity(alarm))) {
+            return false;
+        }
+        boolean blocksKeys = !cause.keys().isEmpty() && cause.kind() != FindingKind.RESTART;
+        return switch (alarm.threshold()) {
+            case Threshold.Waiters _, Threshold.WaitTime _ ->
+                alarm.about() instanceof AlarmSubject.OfKey(Key key) && cause.concerns(key);
+            case Threshold.Share _, Threshold.Rate _ -> blocksKeys || cause.kind() == FindingKind.CAPACITY;
+            case Threshold.Expiries _ ->
+                Set.of(FindingKind.LEASE_OVERRUN, FindingKind.DEAD_HOLDER, FindingKind.ORPHANED_GRANT, FindingKind.LEAK)
+                        .contains(cause.kind());
+            case Threshold.LeaderChanges _ -> cause.kind() == FindingKind.NO_LEADER;
+            case Threshold.NodeDown _ ->
+                Set.of(FindingKind.NODE_DOWN, FindingKind.NO_LEADER, FindingKind.UNREACHABLE, FindingKind.RESTART)
+                        .contains(cause.kind());
+        };
+    }
+
+    private static Finding finding(List<Alarm> together, Activity activity) {
+        Alarm first = together.getFirst();
+        Alarm worst = Collections.max(together, Comparator.comparingDouble(Alarm::worst));
+        List<Key> keys = together.stream()
+                .flatMap(
+                        alarm -> alarm.about() instanceof AlarmSubject.OfKey(Key key) ? Stream.of(key) : Stream.empty())
+                .distinct()
+                .toList();
+        String node = first.about() instanceof AlarmSubject.OfNode(HostPort client) ? client.toString() : "";
+        Symptom symptom = new Symptom(
+                        FindingKind.THRESHOLD,
+                        first.number(),
+                        severity(first),
+                        first.start().nanos())
+                .about(keys.isEmpty() ? node : keys.getFirst())
+                .keys(keys)
+                .says(
+                        sentence(first.threshold()),
+                        keys.isEmpty() ? node : keys,
+                        new Sentence.Worst(worst),
+                        first.threshold().text())
+                .rate("worst", worst.worstInSeconds())
+                .advises(nextStep(first), "threshold.advice");
+        chart(first.threshold(), activity).ifPresent(chart -> symptom.chart(() -> chart));
+        long sinceNanos = together.stream()
+                .mapToLong(alarm -> alarm.start().nanos())
+                .min()
+                .orElseThrow();
+        OptionalLong untilNanos = together.stream()
+                .flatMap(alarm -> alarm.end().stream())
+                .mapToLong(Moment::nanos)
+                .max();
+        return symptom.toFinding(-first.number(), severity(first), sinceNanos, untilNanos);
+    }
+
+    private static String sentence(Threshold threshold) {
+        return switch (threshold) {
+            case Threshold.Waiters _ -> "threshold.waiters";
+            case Threshold.WaitTime _ -> "threshold.wait";
+            case Threshold.Share _, Threshold.Rate _ -> "threshold.refusals";
+            case Threshold.Expiries _ -> "threshold.expiries";
+            case Threshold.LeaderChanges _ -> "threshold.changes";
+            case Threshold.NodeDown _ -> "threshold.down";
+        };
+    }
+
+    private static NextStep nextStep(Alarm alarm) {
+        if (alarm.about() instanceof AlarmSubject.OfKey) {
+            return new NextStep.ShowKeys();
+        }
+        return alarm.threshold().needsTheLiveState() ? new NextStep.ShowEvents() : new NextStep.ShowNodes();
+    }
+
+    private static Optional<EvidenceChart> chart(Threshold threshold, Activity activity) {
+        return switch (threshold) {
+            case Threshold.Waiters _ ->
+                Optional.of(new EvidenceChart(EvidenceChart.Metric.WAITERS, activity.waiting()));
+            case Threshold.WaitTime(long limitNanos) ->
+                Optional.of(new EvidenceChart(
+                        EvidenceChart.Metric.WAIT_SECONDS,
+                        activity.waitSeconds(),
+                        OptionalDouble.of(limitNanos / (double) Check.SECOND)));
+            case Threshold.Share _, Threshold.Rate _ ->
+                Optional.of(new EvidenceChart(EvidenceChart.Metric.REFUSALS, activity.refusals()));
+            case Threshold.Expiries _, Threshold.LeaderChanges _, Threshold.NodeDown _ -> Optional.empty();
+        };
+    }
+}

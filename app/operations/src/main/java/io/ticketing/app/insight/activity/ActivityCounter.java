@@ -1,0 +1,227 @@
+package io.ticketing.app.insight.activity;
+
+import io.ticketing.app.insight.locks.Bar;
+import io.ticketing.app.insight.locks.Ended;
+import io.ticketing.app.insight.locks.LockListener;
+import io.ticketing.app.insight.locks.OpenWaits;
+import io.ticketing.app.insight.locks.Waiters;
+import io.ticketing.app.insight.series.Coverage;
+import io.ticketing.app.insight.series.Series;
+import io.ticketing.app.insight.series.SlidingWindow;
+import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ObservedKey;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.ToLongFunction;
+
+/**
+ * Counts the {@link Activity}. A hold or wait is counted into its slots when it ends, and those that go on are added at each reading:
+ * so it does not matter when an event arrives, or whether a beginning was seen.
+ */
+public final class ActivityCounter implements LockListener {
+    private static final long SECOND = 1_000_000_000L;
+    private static final long SLOT_NANOS = 5 * SECOND;
+    private static final int SLOTS = 720;
+    private static final int MAX_MARKERS = 200;
+
+    private final SlidingWindow<Sums> window = new SlidingWindow<>(SLOTS * SLOT_NANOS, SLOTS, Sums::new);
+    private final ArrayDeque<Marker> markers = new ArrayDeque<>();
+    private final Coverage coverage;
+    private long partialUntilNanos = Long.MIN_VALUE;
+
+    private static final class Sums {
+        long waitedNanos;
+        long heldNanos;
+        long reportedHeldNanos;
+        long reportedNanos;
+        long grants;
+        long refusals;
+        long longestWaitNanos;
+    }
+
+    public ActivityCounter(Coverage coverage) {
+        this.coverage = coverage;
+    }
+
+    @Override
+    public void happened(ObservedEvent event) {
+        if (event.kind() == ObservedEvent.Kind.GRANTED) {
+            window.at(event.atNanos()).grants++;
+        } else if (event.kind() == ObservedEvent.Kind.TIMED_OUT || event.kind() == ObservedEvent.Kind.BUSY) {
+            window.at(event.atNanos()).refusals++;
+        }
+    }
+
+    @Override
+    public void waitEnded(Ended wait) {
+        waited(1, wait.bar().fromNanos(), wait.bar().toNanos());
+    }
+
+    @Override
+    public void unseenWaitsEnded(Waiters waiters, long atNanos) {
+        waited(waiters.count(), waiters.sinceNanos(), atNanos);
+    }
+
+    @Override
+    public void holdEnded(Ended hold) {
+        Bar bar = hold.bar();
+        held(bar.keys().size(), bar.fromNanos(), bar.toNanos());
+        if (hold.end() != null
+                && (bar.outcome() == Bar.Ending.FORCED || bar.outcome() == Bar.Ending.RELEASED_ELSEWHERE)) {
+            mark(new Marker.ForcedRelease(
+                    bar.toNanos(),
+                    bar.keys().getFirst(),
+                    bar.fencingToken(),
+                    hold.end().address(),
+                    bar.outcome() == Bar.Ending.FORCED));
+        }
+    }
+
+    @Override
+    public void newLeader(String node, long sinceNanos, boolean isFirst) {
+        if (!isFirst) {
+            mark(new Marker.NewLeader(sinceNanos, node));
+        }
+    }
+
+    @Override
+    public void restarted(Collection<ObservedKey> forgotten, boolean keepsLocks, long atNanos) {
+        mark(new Marker.Restart(atNanos, keepsLocks));
+    }
+
+    private void waited(int requests, long fromNanos, long toNanos) {
+        long beginNanos = Math.max(fromNanos, window.beginNanos(toNanos));
+        for (long slot = Math.floorDiv(beginNanos, SLOT_NANOS) * SLOT_NANOS; slot < toNanos; slot += SLOT_NANOS) {
+            Sums sums = window.at(slot);
+            sums.longestWaitNanos = Math.max(sums.longestWaitNanos, Math.min(toNanos, slot + SLOT_NANOS) - fromNanos);
+        }
+        window.spread(
+                Math.max(fromNanos, coverage.fromNanos(toNanos)),
+                toNanos,
+                (sums, nanos) -> sums.waitedNanos += requests * nanos);
+    }
+
+    private void held(int keys, long fromNanos, long toNanos) {
+        window.spread(
+                Math.max(fromNanos, coverage.fromNanos(toNanos)),
+                toNanos,
+                (sums, nanos) -> sums.heldNanos += keys * nanos);
+    }
+
+    /** The server's own count over a span. */
+    public void reportedHeld(long keys, long fromNanos, long toNanos) {
+        window.spread(fromNanos, toNanos, (sums, nanos) -> {
+            sums.reportedHeldNanos += keys * nanos;
+            sums.reportedNanos += nanos;
+        });
+    }
+
+    /** Keys are left out now, and with them holds that began at any time before: up to here only the server's count is right. */
+    public void partialAt(long nowNanos) {
+        partialUntilNanos = nowNanos;
+    }
+
+    /** Clients that pass tokens between hosts would push the rarer markers out, so releases give way first. */
+    private void mark(Marker marker) {
+        markers.addLast(marker);
+        if (markers.size() > MAX_MARKERS) {
+            markers.remove(markers.stream()
+                    .filter(Marker.ForcedRelease.class::isInstance)
+                    .findFirst()
+                    .orElse(markers.getFirst()));
+        }
+    }
+
+    public Activity read(OpenWaits open, long nowNanos) {
+        Reading waiting = new Reading(nowNanos);
+        open.queues().all().forEach(wait -> waiting.goesOn(1, wait.sinceNanos()));
+        open.unseen(nowNanos).forEach(waiters -> waiting.goesOn(waiters.count(), waiters.sinceNanos()));
+        Reading held = new Reading(nowNanos);
+        for (ObservedKey key : open.keys().all().values()) {
+            ObservedHolder holder = key.holder();
+            if (holder != null) {
+                held.goesOn(1, holder.grantedNanos());
+            }
+        }
+        Series waiters = waiting.with(sums -> sums.waitedNanos, 0);
+        return new Activity(
+                waiters,
+                withReported(held.with(sums -> sums.heldNanos, 0), nowNanos),
+                new Reading(nowNanos).with(sums -> sums.grants * SECOND, SECOND),
+                new Reading(nowNanos).with(sums -> sums.refusals * SECOND, SECOND),
+                longestWaits(waiters, waiting.oldestNanos, nowNanos),
+                markers.stream()
+                        .filter(marker -> marker.atNanos() >= window.beginNanos(nowNanos))
+                        .toList());
+    }
+
+    /** The series of waiters says which slots were observed. */
+    private Series longestWaits(Series waiters, long oldestOpenNanos, long nowNanos) {
+        List<Sums> slots = window.upTo(nowNanos);
+        List<Double> seconds = new ArrayList<>();
+        for (int slot = 0; slot < waiters.values().size(); slot++) {
+            long endNanos = Math.min(waiters.nanosAt(slot + 1), coverage.toNanos(nowNanos));
+            long longest = Math.max(slots.get(slot).longestWaitNanos, endNanos - Math.min(oldestOpenNanos, endNanos));
+            seconds.add(waiters.values().get(slot).isNaN() ? Double.NaN : longest / (double) SECOND);
+        }
+        return new Series(waiters.fromNanos(), SLOT_NANOS, List.copyOf(seconds));
+    }
+
+    private Series withReported(Series held, long nowNanos) {
+        List<Sums> slots = window.upTo(nowNanos);
+        List<Double> values = new ArrayList<>(held.values());
+        for (int slot = 0; slot < values.size() && held.fromNanos() + slot * SLOT_NANOS <= partialUntilNanos; slot++) {
+            Sums sums = slots.get(slot);
+            if (sums.reportedNanos > 0) {
+                values.set(slot, sums.reportedHeldNanos / (double) sums.reportedNanos);
+            }
+        }
+        return new Series(held.fromNanos(), SLOT_NANOS, List.copyOf(values));
+    }
+
+    /** One series in the making. What goes on is noted only in the slot where it began, since there may be 100,000 of them. */
+    private final class Reading {
+        private final long[] begun = new long[SLOTS];
+        private final long[] sums = new long[SLOTS];
+        private final long nowNanos;
+        private final long beginNanos;
+        private long oldestNanos = Long.MAX_VALUE;
+
+        Reading(long nowNanos) {
+            this.nowNanos = nowNanos;
+            this.beginNanos = window.beginNanos(nowNanos);
+        }
+
+        void goesOn(int count, long sinceNanos) {
+            oldestNanos = Math.min(oldestNanos, sinceNanos);
+            long from = Math.max(sinceNanos, Math.max(beginNanos, coverage.fromNanos(nowNanos)));
+            if (from < coverage.toNanos(nowNanos)) {
+                int slot = (int) ((from - beginNanos) / SLOT_NANOS);
+                begun[slot] += count;
+                sums[slot] -= count * ((from - beginNanos) % SLOT_NANOS);
+            }
+        }
+
+        Series with(ToLongFunction<Sums> ended, long leastNanos) {
+            List<Sums> slots = window.upTo(nowNanos);
+            long level = 0;
+            for (int slot = 0; slot < SLOTS; slot++) {
+                level += begun[slot];
+                long passed = Math.clamp(coverage.toNanos(nowNanos) - beginNanos - slot * SLOT_NANOS, 0, SLOT_NANOS);
+                sums[slot] += level * passed + ended.applyAsLong(slots.get(slot));
+            }
+            // A rate over a part of a second would jump.
+            boolean isLastTooShort = Math.floorMod(nowNanos, SLOT_NANOS) < SECOND;
+            return coverage.averages(
+                    beginNanos,
+                    SLOT_NANOS,
+                    Arrays.copyOf(sums, isLastTooShort ? SLOTS - 1 : SLOTS),
+                    leastNanos,
+                    nowNanos);
+        }
+    }
+}

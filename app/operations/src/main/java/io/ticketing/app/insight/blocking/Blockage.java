@@ -1,0 +1,242 @@
+package io.ticketing.app.insight.blocking;
+
+import io.ticketing.app.insight.client.Client;
+import io.ticketing.app.insight.locks.Bar;
+import io.ticketing.app.insight.locks.Ended;
+import io.ticketing.app.insight.locks.Hold;
+import io.ticketing.app.insight.series.Coverage;
+import io.ticketing.app.insight.series.Rate;
+import io.ticketing.app.insight.series.Series;
+import io.ticketing.app.state.BoundedMap;
+import io.ticketing.observer.ObservedEvent;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.MatrixRow;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What clients go through who want one key and do not get it at once. An <em>episode</em> lasts while the key is wanted without a pause of
+ * more than five seconds, and outlives changes of holder, waiter and leader. The part that falls to the present holder is kept apart.
+ * Instants are of the local monotonic clock. One thread at a time.
+ */
+public final class Blockage {
+    /** A client that asks again pauses for less than this. */
+    public static final long PAUSE_NANOS = 5_000_000_000L;
+
+    private static final long SECOND = 1_000_000_000L;
+    private static final long GIVEN_UP_NANOS = 15 * SECOND;
+    private static final int MAX_CLIENTS = 200;
+    private static final int MAX_WINNERS = 32;
+
+    private final Key key;
+    private final Coverage coverage;
+    private long episodeSinceNanos = Long.MAX_VALUE;
+    private long lastWantedNanos = Long.MIN_VALUE;
+    private long episodeWaitedNanos;
+    private long episodeTurns;
+    private long episodeTurnsNanos;
+    private UnderGrant underGrant = new UnderGrant(Long.MIN_VALUE);
+    private Turnover turnover = new Turnover(0, 0, 0);
+    private long freeSinceNanos = Long.MAX_VALUE;
+    private long lastBusyNanos = Long.MIN_VALUE;
+    private final Set<Client> winners = new HashSet<>();
+    private final Map<Object, FailedTries> failed = new BoundedMap<>(MAX_CLIENTS, false);
+    private @Nullable Rate refusals;
+
+    /**
+     * Running totals of what happened to the key.
+     *
+     * @param handOvers grants that went to a waiter
+     * @param freeNanos how long nobody held it
+     */
+    public record Turnover(long grants, long handOvers, long freeNanos) {
+        /** Returns what has been added since the earlier totals. */
+        public Turnover minus(Turnover earlier) {
+            return new Turnover(grants - earlier.grants, handOvers - earlier.handOvers, freeNanos - earlier.freeNanos);
+        }
+    }
+
+    /** The waits that were given up under one grant. Clients that time out and ask again would make a long blockage look young. */
+    private static final class UnderGrant {
+        final long grantedNanos;
+        long firstWantedNanos = Long.MAX_VALUE;
+        long firstNanos = Long.MAX_VALUE;
+        long unbrokenSinceNanos = Long.MAX_VALUE;
+        long lastNanos = Long.MIN_VALUE;
+        long waitedNanos;
+
+        UnderGrant(long grantedNanos) {
+            this.grantedNanos = grantedNanos;
+        }
+    }
+
+    Blockage(Key key, Coverage coverage) {
+        this.key = key;
+        this.coverage = coverage;
+    }
+
+    /** {@code wasQueueEmpty} says that no other request has been waiting until now. */
+    void wanted(long fromNanos, long toNanos, boolean wasQueueEmpty) {
+        if (wasQueueEmpty && isPause(lastWantedNanos, fromNanos)) {
+            episodeSinceNanos = fromNanos;
+            episodeWaitedNanos = 0;
+            episodeTurns = 0;
+            episodeTurnsNanos = 0;
+        }
+        episodeSinceNanos = Math.min(episodeSinceNanos, fromNanos);
+        lastWantedNanos = Math.max(lastWantedNanos, toNanos);
+        underGrant.firstWantedNanos = Math.min(underGrant.firstWantedNanos, fromNanos);
+    }
+
+    private boolean isPause(long fromNanos, long toNanos) {
+        return fromNanos == Long.MIN_VALUE || coverage.observedNanos(fromNanos, toNanos) > PAUSE_NANOS;
+    }
+
+    /** A wait for a set counts once for each grant in its way; {@code counts} is false for the other keys of that grant. */
+    void waitEnded(Bar wait, boolean counts) {
+        wanted(wait.fromNanos(), wait.toNanos(), false);
+        episodeWaitedNanos += counts ? wait.toNanos() - wait.fromNanos() : 0;
+        if (wait.outcome() != Bar.Ending.GRANTED) {
+            long from = Math.max(wait.fromNanos(), underGrant.grantedNanos);
+            underGrant.unbrokenSinceNanos = waitedForSinceNanos(from);
+            underGrant.firstNanos = Math.min(underGrant.firstNanos, from);
+            underGrant.lastNanos = Math.max(underGrant.lastNanos, wait.toNanos());
+            underGrant.waitedNanos += counts ? Math.max(0, wait.toNanos() - from) : 0;
+        }
+    }
+
+    void failed(Client client, ObservedEvent answer) {
+        long atNanos = answer.atNanos();
+        if (answer.kind() == ObservedEvent.Kind.BUSY) {
+            lastBusyNanos = atNanos;
+        }
+        if (refusals == null) {
+            refusals = new Rate();
+        }
+        refusals.count(atNanos);
+        // A script that runs a command for each try is a new client each time, and is known only by its host.
+        Object who = client.acquires() > 1 ? client : client.host();
+        FailedTries before = failed.get(who);
+        long triedNanos = atNanos - TimeUnit.MILLISECONDS.toNanos(answer.waitedMillis());
+        if (before == null || coverage.observedNanos(before.lastNanos(), triedNanos) > GIVEN_UP_NANOS) {
+            before = new FailedTries(client, 0, 0, triedNanos, atNanos, turnover);
+        }
+        failed.put(who, before.andAnother(answer.row() == MatrixRow.A4, atNanos));
+    }
+
+    void granted(Hold hold) {
+        long atNanos = hold.grant().atNanos();
+        underGrant = new UnderGrant(atNanos);
+        turnover = new Turnover(
+                turnover.grants() + 1,
+                turnover.handOvers() + (hold.grant().row() == MatrixRow.A4 ? 1 : 0),
+                turnover.freeNanos() + atNanos - Math.min(freeSinceNanos, atNanos));
+        freeSinceNanos = Long.MAX_VALUE;
+        failed.remove(hold.client());
+        failed.remove(hold.client().host());
+        if (winners.size() < MAX_WINNERS) {
+            winners.add(hold.client());
+        }
+    }
+
+    void holdEnded(Ended hold) {
+        Bar bar = hold.bar();
+        if (hold.end() != null) {
+            episodeTurns++;
+            episodeTurnsNanos += hold.lastedNanos();
+            // A single server takes an expired key away late, but it was free from the end of the lease.
+            freeSinceNanos = hold.leaseNanos() > 0
+                    ? Math.min(bar.toNanos(), bar.fromNanos() + hold.leaseNanos())
+                    : bar.toNanos();
+        }
+    }
+
+    /** Returns the key. */
+    public Key key() {
+        return key;
+    }
+
+    /** Returns when the present episode began. */
+    public long episodeSinceNanos() {
+        return episodeSinceNanos;
+    }
+
+    /** Returns the sum of the waits that have ended in this episode. */
+    public long episodeWaitedNanos() {
+        return episodeWaitedNanos;
+    }
+
+    /** Returns how many holds have ended in this episode. */
+    public long episodeTurns() {
+        return episodeTurns;
+    }
+
+    /** Returns the mean length of those holds, or 0 without any. */
+    public long meanTurnNanos() {
+        return episodeTurnsNanos / Math.max(1, episodeTurns);
+    }
+
+    /** Returns when a request was last queued or refused, or a wait last ended. */
+    public long lastWantedNanos() {
+        return lastWantedNanos;
+    }
+
+    /** Returns when the key was first wanted under the present grant, or {@link Long#MAX_VALUE}. */
+    public long firstWantedNanos() {
+        return underGrant.firstWantedNanos;
+    }
+
+    /** Returns when a request was last answered B, or {@link Long#MIN_VALUE}. */
+    public long lastBusyNanos() {
+        return lastBusyNanos;
+    }
+
+    /** Returns since when the present grant has been waited for without a pause, given a wait that began at this instant. */
+    public long waitedForSinceNanos(long waitSinceNanos) {
+        return isPause(underGrant.lastNanos, waitSinceNanos)
+                ? waitSinceNanos
+                : Math.min(underGrant.unbrokenSinceNanos, waitSinceNanos);
+    }
+
+    /** Returns when the last wait for the present grant was given up, or {@link Long#MIN_VALUE}. */
+    long lastGivenUpNanos() {
+        return underGrant.lastNanos;
+    }
+
+    /** Returns what was waited in vain for the present grant after this instant. Within the waits, they are taken to be spread evenly. */
+    public long givenUpNanos(long fromNanos) {
+        if (underGrant.lastNanos <= fromNanos) {
+            return 0;
+        }
+        if (fromNanos <= underGrant.firstNanos) {
+            return underGrant.waitedNanos;
+        }
+        double share = (underGrant.lastNanos - fromNanos) / (double) (underGrant.lastNanos - underGrant.firstNanos);
+        return Math.round(underGrant.waitedNanos * share);
+    }
+
+    /** Returns the running totals. */
+    public Turnover turnover() {
+        return turnover;
+    }
+
+    /** Returns how many different clients got the key, counted up to {@value #MAX_WINNERS}. */
+    public int winners() {
+        return winners.size();
+    }
+
+    /** Returns the clients whose last try failed, {@value #MAX_CLIENTS} at most. */
+    public Collection<FailedTries> failedTries() {
+        return Collections.unmodifiableCollection(failed.values());
+    }
+
+    /** Returns the answers T and B a second over the last five minutes. */
+    public Series refusals(long nowNanos) {
+        return (refusals == null ? new Rate() : refusals).series(coverage, nowNanos);
+    }
+}

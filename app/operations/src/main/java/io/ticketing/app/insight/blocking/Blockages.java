@@ -1,0 +1,103 @@
+package io.ticketing.app.insight.blocking;
+
+import io.ticketing.app.insight.client.Client;
+import io.ticketing.app.insight.client.Subject;
+import io.ticketing.app.insight.locks.Bar;
+import io.ticketing.app.insight.locks.Ended;
+import io.ticketing.app.insight.locks.Hold;
+import io.ticketing.app.insight.locks.LockListener;
+import io.ticketing.app.insight.locks.LockTracker;
+import io.ticketing.app.state.BoundedMap;
+import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.protocol.Key;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+
+/** The {@link Blockage} of each key that is wanted. Where there are too many, the one that was wanted least recently gives way. */
+public final class Blockages implements LockListener {
+    private static final long FORGOTTEN_AFTER_NANOS = 20_000_000_000L;
+
+    private final LockTracker tracker;
+    private final BoundedMap<Key, Blockage> byKey;
+
+    /** Follows at most {@code limit} keys of this tracker. */
+    public Blockages(LockTracker tracker, int limit) {
+        this.tracker = tracker;
+        this.byKey = new BoundedMap<>(limit, false);
+    }
+
+    @Override
+    public void queued(ObservedEvent event, Client client) {
+        for (Key key : event.keys()) {
+            wanted(key).wanted(event.atNanos(), event.atNanos(), waiters(key) <= 1);
+        }
+    }
+
+    @Override
+    public void refused(ObservedEvent event, Client client) {
+        for (Key key : event.keys()) {
+            Blockage blockage = wanted(key);
+            blockage.wanted(event.atNanos(), event.atNanos(), waiters(key) == 0);
+            blockage.failed(client, event);
+        }
+    }
+
+    @Override
+    public void waitEnded(Ended wait) {
+        Set<Long> tokens = new HashSet<>();
+        for (Key key : wait.bar().keys()) {
+            Blockage blockage = wanted(key);
+            blockage.waitEnded(wait.bar(), tokens.add(tracker.keys().token(key)));
+            if (wait.end() != null && wait.bar().outcome() == Bar.Ending.TIMED_OUT) {
+                blockage.failed(wait.client(), wait.end());
+            }
+        }
+    }
+
+    @Override
+    public void granted(Hold hold) {
+        hold.grant().keys().forEach(key -> of(key).ifPresent(blockage -> blockage.granted(hold)));
+    }
+
+    @Override
+    public void holdEnded(Ended hold) {
+        hold.bar().keys().forEach(key -> of(key).ifPresent(blockage -> blockage.holdEnded(hold)));
+    }
+
+    private int waiters(Key key) {
+        return tracker.queues().of(new Subject.OfKey(key)).size();
+    }
+
+    private Blockage wanted(Key key) {
+        Blockage known = byKey.get(key);
+        Blockage blockage = known == null ? new Blockage(key, tracker.coverage()) : known;
+        byKey.putLast(key, blockage);
+        return blockage;
+    }
+
+    /** Returns the blockage of a key, if it was wanted lately. */
+    public Optional<Blockage> of(Key key) {
+        return Optional.ofNullable(byKey.get(key));
+    }
+
+    /** Returns a view of all blockages. */
+    public Collection<Blockage> all() {
+        return Collections.unmodifiableCollection(byKey.values());
+    }
+
+    /** Forgets the keys that are no longer wanted. What was waited for a grant is kept as long as that grant stands. */
+    public void tidy(long nowNanos) {
+        byKey.values().removeIf(blockage -> {
+            if (tracker.coverage().observedNanos(blockage.lastWantedNanos(), nowNanos) < FORGOTTEN_AFTER_NANOS) {
+                return false;
+            }
+            ObservedHolder holder = tracker.keys().holder(blockage.key());
+            return !tracker.keys().contended().containsKey(blockage.key())
+                    && (holder == null || holder.grantedNanos() > blockage.lastWantedNanos());
+        });
+    }
+}

@@ -1,0 +1,418 @@
+package io.ticketing.app.insight.blocking;
+
+import io.ticketing.app.insight.client.Client;
+import io.ticketing.app.insight.client.Parties;
+import io.ticketing.app.insight.client.Party;
+import io.ticketing.app.insight.client.Subject;
+import io.ticketing.app.insight.contention.HeatCounter;
+import io.ticketing.app.insight.locks.Holdings;
+import io.ticketing.app.insight.locks.Holds;
+import io.ticketing.app.insight.locks.LockTracker;
+import io.ticketing.app.insight.locks.OpenWaits;
+import io.ticketing.app.insight.locks.Wait;
+import io.ticketing.app.insight.locks.Waiters;
+import io.ticketing.app.insight.series.Growth;
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ObservedKey;
+import io.ticketing.protocol.Key;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Works out the {@link Blockers} of one instant: holders by the state of the keys, their victims by the events. */
+public final class BlockerFinder {
+    /** So many are followed for what they cause directly, and up to twice as many that those wait for. */
+    private static final int MAX_FOLLOWED = 100;
+
+    /** In all trees together. Where everybody waits for everybody each tree has all requests, and a few trees say it all. */
+    private static final int MAX_COUNTED = 50_000;
+
+    /** Keys in one tree, and as many victims; the figures count all. */
+    private static final int MAX_LISTED = 250;
+
+    private static final long SECOND = 1_000_000_000L;
+
+    /** A holder is to blame once it has held the key for this many usual turns. */
+    private static final int LONG_TURN = 5;
+
+    /** A queue is compared with its length at so many earlier instants. */
+    private static final int EARLIER_INSTANTS = 10;
+
+    private final OpenWaits open;
+    private final Holds holds;
+    private final Holdings holdings;
+    private final Blockages blockages;
+    private final HeatCounter lastMinute;
+    private final long nowNanos;
+    private final Parties parties = new Parties();
+    private final Map<Party, List<ObservedKey>> held = new LinkedHashMap<>();
+    private final Map<Key, Map<Party, List<Wait>>> queues = new HashMap<>();
+    private final Map<Party, Set<Party>> waitsFor = new HashMap<>();
+    private final Map<Key, Long> causedByKey = new HashMap<>();
+
+    private final Map<Party, Client> holders = new HashMap<>();
+    private final Map<Party, Blocker.Convoy> convoys = new HashMap<>();
+
+    /** Keys that nobody waits for at this instant, but for whose present grant somebody has waited, by holder. */
+    private final Map<Client, List<Blockage>> waitedForEarlier = new HashMap<>();
+
+    /** Prepares one search. */
+    public BlockerFinder(
+            LockTracker tracker, Holdings holdings, Blockages blockages, HeatCounter lastMinute, long nowNanos) {
+        this.open = tracker.openWaits();
+        this.holds = tracker.holds();
+        this.holdings = holdings;
+        this.blockages = blockages;
+        this.lastMinute = lastMinute;
+        this.nowNanos = nowNanos;
+    }
+
+    /** Returns the episodes, the one with the most waiting first. */
+    public Blockers find() {
+        List<ObservedKey> contended = open.keys().contended().values().stream()
+                .filter(state -> state.holder() != null)
+                // A party is named after its oldest grant, so that it keeps its name.
+                .sorted(Comparator.comparingLong(state -> holder(state).fencingToken()))
+                .toList();
+        contended.forEach(state ->
+                parties.count(holds.clientOf(holder(state)), holder(state).owner()));
+        open.queues().all().forEach(wait -> parties.count(wait.client(), wait.owner()));
+        blockages.all().forEach(this::addIfWaitedForEarlier);
+        contended.forEach(this::addHeld);
+        open.queues().all().forEach(this::addWait);
+        held.values()
+                .forEach(keys ->
+                        keys.sort(Comparator.comparingLong(this::causedNanos).reversed()));
+        List<Blocker> worst = new ArrayList<>();
+        int counted = 0;
+        Iterator<Party> followed = followed().iterator();
+        while (followed.hasNext() && counted < MAX_COUNTED) {
+            Tree tree = new Tree(followed.next());
+            worst.add(tree.grow());
+            counted += tree.counted.size();
+        }
+        int leftOut = held.size() - worst.size();
+        worst.removeIf(blocker -> blocker.direct() == 0);
+        worst.sort(Comparator.comparingLong(Blocker::causedNanos).reversed());
+        return new Blockers(List.copyOf(worst), leftOut);
+    }
+
+    private static ObservedHolder holder(ObservedKey state) {
+        return Objects.requireNonNull(state.holder());
+    }
+
+    private Party party(ObservedHolder holder) {
+        Client client = holds.clientOf(holder);
+        Party party = parties.of(client, holder.owner(), holder.connection(), holder.address());
+        holders.put(party, client);
+        return party;
+    }
+
+    private void addIfWaitedForEarlier(Blockage blockage) {
+        ObservedHolder holder = open.keys().holder(blockage.key());
+        if (holder != null
+                && blockage.lastGivenUpNanos() > holder.grantedNanos()
+                && !open.keys().contended().containsKey(blockage.key())) {
+            waitedForEarlier
+                    .computeIfAbsent(holds.clientOf(holder), _ -> new ArrayList<>())
+                    .add(blockage);
+        }
+    }
+
+    private void addHeld(ObservedKey state) {
+        Optional<Blockage> convoy = convoyAt(state);
+        Party party = party(holder(state));
+        if (convoy.isPresent()) {
+            party = new Party(
+                    party.number(),
+                    party.address(),
+                    party.connection(),
+                    party.owner(),
+                    party.owners(),
+                    new Subject.OfKey(state.key()));
+            convoys.put(
+                    party,
+                    new Blocker.Convoy(convoy.get().episodeTurns(), convoy.get().meanTurnNanos()));
+        }
+        held.computeIfAbsent(party, _ -> new ArrayList<>()).add(state);
+        long from = blameFromNanos(state);
+        long caused = endedWaitsNanos(state, from);
+        for (Waiters waiters : open.of(new Subject.OfKey(state.key()), nowNanos)) {
+            caused += waiters.waitedNanos(from, nowNanos);
+        }
+        causedByKey.put(state.key(), caused);
+    }
+
+    /** Returns the key's blockage if its holders take turns and the present turn is like the others. */
+    private Optional<Blockage> convoyAt(ObservedKey state) {
+        return blockages
+                .of(state.key())
+                .filter(blockage -> state.holder() != null
+                        && blockage.episodeTurns() >= 2
+                        && nowNanos - holder(state).grantedNanos()
+                                <= Math.max(2 * SECOND, LONG_TURN * blockage.meanTurnNanos()));
+    }
+
+    private long blameFromNanos(ObservedKey state) {
+        return convoyAt(state)
+                .map(Blockage::episodeSinceNanos)
+                .orElse(holder(state).grantedNanos());
+    }
+
+    private long endedWaitsNanos(ObservedKey state, long fromNanos) {
+        return convoyAt(state)
+                .filter(blockage -> fromNanos <= blockage.episodeSinceNanos())
+                .map(Blockage::episodeWaitedNanos)
+                .or(() -> blockages.of(state.key()).map(blockage -> blockage.givenUpNanos(fromNanos)))
+                .orElse(0L);
+    }
+
+    private long causedNanos(ObservedKey state) {
+        return causedByKey.getOrDefault(state.key(), 0L);
+    }
+
+    private void addWait(Wait wait) {
+        Party waiter = parties.of(wait.client(), wait.owner(), wait.queued().connection(), wait.address());
+        for (Key key : wait.queued().keys()) {
+            ObservedHolder holder = open.keys().holder(key);
+            if (open.keys().contended().containsKey(key) && (holder == null || !wait.becameGrantOf(holder))) {
+                queues.computeIfAbsent(key, _ -> new LinkedHashMap<>())
+                        .computeIfAbsent(waiter, _ -> new ArrayList<>())
+                        .add(wait);
+                if (holder != null) {
+                    waitsFor.computeIfAbsent(waiter, _ -> new LinkedHashSet<>()).add(party(holder));
+                }
+            }
+        }
+    }
+
+    /** Each of the worst, and after it those that it waits for: the head of a chain may have one waiter, and cause everything. */
+    private Set<Party> followed() {
+        Set<Party> followed = new LinkedHashSet<>();
+        held.entrySet().stream()
+                .map(each -> Map.entry(
+                        each.getKey(),
+                        each.getValue().stream().mapToLong(this::causedNanos).sum()))
+                .sorted(Map.Entry.<Party, Long>comparingByValue().reversed())
+                .limit(MAX_FOLLOWED)
+                .map(Map.Entry::getKey)
+                .forEachOrdered(party -> follow(party, followed));
+        return followed;
+    }
+
+    private void follow(Party party, Set<Party> followed) {
+        if (followed.add(party)) {
+            for (Party ahead : waitsFor.getOrDefault(party, Set.of())) {
+                if (followed.size() < 2 * MAX_FOLLOWED) {
+                    follow(ahead, followed);
+                }
+            }
+        }
+    }
+
+    /**
+     * A key whose queue is still to be counted.
+     *
+     * @param fromNanos since when waiting for it is the blocker's doing
+     * @param siblings where it is listed
+     */
+    private record Branch(ObservedKey state, long fromNanos, boolean isDirect, List<Blocker.BlockedKey> siblings) {}
+
+    /** The victims of one blocker, breadth first, so that each request is counted once and as near to the blocker as it is. */
+    private final class Tree {
+        private final Party root;
+        private final ArrayDeque<Branch> next = new ArrayDeque<>();
+        private final Set<Key> reached = new HashSet<>();
+        private final Set<Wait> counted = new HashSet<>();
+        private final Set<Party> clients = new HashSet<>();
+        private final List<Key> treeKeys = new ArrayList<>();
+        private final List<Waiters> waiting = new ArrayList<>();
+        private int listedKeys;
+        private int listedVictims;
+        private int unseen;
+        private int direct;
+        private int indirect;
+        private long causedNanos;
+        private long sinceNanos = nowNanos;
+
+        Tree(Party root) {
+            this.root = root;
+        }
+
+        Blocker grow() {
+            List<Blocker.BlockedKey> keys = new ArrayList<>();
+            List<ObservedKey> own = held.getOrDefault(root, List.of());
+            own.forEach(state -> reach(state, Long.MIN_VALUE, true, keys));
+            while (!next.isEmpty()) {
+                count(next.removeFirst());
+            }
+            Client client = convoys.containsKey(root) ? null : holders.get(root);
+            if (client != null) {
+                addEarlierWaits(waitedForEarlier.getOrDefault(client, List.of()));
+            }
+            return new Blocker(
+                    root,
+                    holder(keys.isEmpty() ? own.getFirst() : keys.getFirst().state()),
+                    List.copyOf(keys),
+                    direct,
+                    indirect,
+                    clients.size() + unseen,
+                    causedNanos,
+                    sinceNanos,
+                    isGrowing(),
+                    client == null
+                            ? 1
+                            : Math.max(own.size(), holdings.of(client, nowNanos).count()),
+                    Optional.ofNullable(convoys.get(root)));
+        }
+
+        /** The victims of a client with many keys move from key to key, and it is still one episode. */
+        private void addEarlierWaits(List<Blockage> earlier) {
+            for (Blockage blockage : earlier.stream()
+                    .sorted(Comparator.comparingLong(Blockage::lastGivenUpNanos).reversed())
+                    .toList()) {
+                if (open.coverage().observedNanos(blockage.lastGivenUpNanos(), sinceNanos) <= Blockage.PAUSE_NANOS) {
+                    sinceNanos = Math.min(sinceNanos, blockage.waitedForSinceNanos(blockage.lastGivenUpNanos()));
+                }
+            }
+            for (Blockage blockage : earlier) {
+                causedNanos += blockage.givenUpNanos(sinceNanos);
+                treeKeys.add(blockage.key());
+            }
+        }
+
+        /** Clients that time out and ask again make a queue come and go, so it grows only if it exceeds its earlier peak. */
+        private boolean isGrowing() {
+            long fromNanos = Math.max(
+                    Math.max(nowNanos - Growth.OVER_NANOS, sinceNanos),
+                    open.coverage().unbrokenSinceNanos(nowNanos));
+            long spanNanos = (nowNanos - fromNanos) * 2 / 3;
+            double peak = IntStream.rangeClosed(1, EARLIER_INSTANTS)
+                    .mapToDouble(instant -> waitingAt(fromNanos + spanNanos * instant / EARLIER_INSTANTS))
+                    .max()
+                    .orElseThrow();
+            return spanNanos >= SECOND && direct + indirect > 1 && Growth.of(peak, direct + indirect) == Growth.GROWING;
+        }
+
+        private double waitingAt(long nanos) {
+            return treeKeys.stream()
+                            .mapToDouble(key -> lastMinute.endedWaitersAt(key, nanos))
+                            .sum()
+                    + waiting.stream()
+                            .filter(waiters -> waiters.sinceNanos() <= nanos)
+                            .mapToInt(Waiters::count)
+                            .sum();
+        }
+
+        private void reach(ObservedKey state, long fromNanos, boolean isDirect, List<Blocker.BlockedKey> siblings) {
+            if (reached.add(state.key())) {
+                long from = state.holder() == null ? fromNanos : Math.max(fromNanos, blameFromNanos(state));
+                next.addLast(new Branch(state, from, isDirect, siblings));
+            }
+        }
+
+        private void count(Branch branch) {
+            Key key = branch.state().key();
+            int requests = 0;
+            long caused = endedWaitsNanos(branch.state(), branch.fromNanos());
+            List<Blocker.Victim> listed = new ArrayList<>();
+            for (Blocker.Victim victim : victims(branch)) {
+                requests += victim.requests();
+                caused += victim.waitedNanos();
+                if (listedVictims++ < MAX_LISTED) {
+                    listed.add(victim);
+                }
+            }
+            for (Waiters waiters : open.unseen(new Subject.OfKey(key), nowNanos)) {
+                requests += waiters.count();
+                unseen += waiters.count();
+                caused += waited(waiters, branch);
+            }
+            long oldest = branch.state().oldestWaiterSinceNanos();
+            long since = convoyAt(branch.state()).isPresent()
+                    ? branch.fromNanos()
+                    : Math.max(
+                            branch.fromNanos(),
+                            blockages
+                                    .of(key)
+                                    .map(blockage -> blockage.waitedForSinceNanos(oldest))
+                                    .orElse(oldest));
+            if (requests > 0) {
+                add(branch, new Blocker.BlockedKey(branch.state(), requests, caused, since, List.copyOf(listed)));
+            }
+        }
+
+        private void add(Branch branch, Blocker.BlockedKey key) {
+            direct += branch.isDirect() ? key.waiting() : 0;
+            indirect += branch.isDirect() ? 0 : key.waiting();
+            causedNanos += key.causedNanos();
+            sinceNanos = Math.min(sinceNanos, key.sinceNanos());
+            treeKeys.add(key.key());
+            if (listedKeys++ < MAX_LISTED) {
+                branch.siblings().add(key);
+            }
+        }
+
+        private long waited(Waiters waiters, Branch branch) {
+            waiting.add(waiters);
+            return waiters.waitedNanos(branch.fromNanos(), nowNanos);
+        }
+
+        private List<Blocker.Victim> victims(Branch branch) {
+            List<Blocker.Victim> victims = new ArrayList<>();
+            queues.getOrDefault(branch.state().key(), Map.of()).forEach((party, all) -> {
+                // Around a cycle the blocker is not its own victim.
+                if (branch.isDirect() || !party.equals(root)) {
+                    List<Wait> waits = all.stream().filter(counted::add).toList();
+                    if (!waits.isEmpty()) {
+                        victims.add(victim(party, waits, branch));
+                    }
+                }
+            });
+            return victims;
+        }
+
+        private Blocker.Victim victim(Party party, List<Wait> waits, Branch branch) {
+            List<Blocker.BlockedKey> behind = new ArrayList<>();
+            long from = Math.max(waits.getFirst().sinceNanos(), branch.fromNanos());
+            if (clients.add(party)) {
+                held.getOrDefault(party, List.of()).forEach(state -> reach(state, from, false, behind));
+            }
+            long waited = 0;
+            for (Wait wait : waits) {
+                waited += waited(new Waiters(branch.state().key(), 1, wait.sinceNanos()), branch);
+                reservedBy(wait).forEach(state -> reach(state, from, false, behind));
+            }
+            return new Blocker.Victim(party, waits.size(), from, waited, Collections.unmodifiableList(behind));
+        }
+
+        /** The free keys of its set at which it heads the queue, so that nobody behind it gets them. */
+        private List<ObservedKey> reservedBy(Wait wait) {
+            return wait.queued().keys().size() == 1
+                    ? List.of()
+                    : wait.queued().keys().stream()
+                            .filter(key -> open.queues()
+                                    .of(new Subject.OfKey(key))
+                                    .iterator()
+                                    .next()
+                                    .equals(wait))
+                            .flatMap(key ->
+                                    Stream.ofNullable(open.keys().contended().get(key)))
+                            .filter(state -> state.holder() == null)
+                            .toList();
+        }
+    }
+}

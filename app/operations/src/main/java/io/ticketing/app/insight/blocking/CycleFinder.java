@@ -1,0 +1,119 @@
+package io.ticketing.app.insight.blocking;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds a shortest cycle through each party that is on one and not on a cycle found before. That a party waits for itself
+ * counts only for one and the same owner: the workers behind one connection often wait for each other.
+ */
+final class CycleFinder {
+    private static final int MAX_CYCLES = 50;
+
+    private final Map<Integer, List<WaitLink>> byWaiter = new HashMap<>();
+
+    private CycleFinder(List<WaitLink> links) {
+        for (WaitLink link : links) {
+            if (!isOfOneParty(link)) {
+                byWaiter.computeIfAbsent(link.waiter().number(), _ -> new ArrayList<>())
+                        .add(link);
+            }
+        }
+    }
+
+    static List<WaitCycle> find(List<WaitLink> links) {
+        List<WaitCycle> cycles = new ArrayList<>();
+        for (WaitLink link : links) {
+            if (isOfOneParty(link) && link.isForOwnKey()) {
+                cycles.add(new WaitCycle(List.of(link), true, 0));
+            }
+        }
+        cycles.addAll(new CycleFinder(links).betweenParties());
+        return cycles.subList(0, Math.min(MAX_CYCLES, cycles.size()));
+    }
+
+    private static boolean isOfOneParty(WaitLink link) {
+        return link.waiter().number() == link.holder().number();
+    }
+
+    private List<WaitCycle> betweenParties() {
+        Set<Integer> possible = onCycles();
+        Set<Integer> seen = new HashSet<>();
+        List<WaitCycle> cycles = new ArrayList<>();
+        for (int start : possible.stream().sorted().toList()) {
+            List<WaitLink> way =
+                    seen.contains(start) || cycles.size() >= MAX_CYCLES ? List.of() : wayBackTo(start, possible);
+            if (!way.isEmpty()) {
+                way.forEach(link -> seen.add(link.waiter().number()));
+                cycles.add(new WaitCycle(way, isCertain(way), 0));
+            }
+        }
+        return cycles;
+    }
+
+    /** Leaves only those that both wait and are waited for, until no more fall away: most traffic has no cycle at all. */
+    private Set<Integer> onCycles() {
+        Set<Integer> left = new HashSet<>(byWaiter.keySet());
+        boolean shrinks = true;
+        while (shrinks) {
+            Set<Integer> next = new HashSet<>();
+            for (int waiter : left) {
+                for (WaitLink link : byWaiter.getOrDefault(waiter, List.of())) {
+                    if (left.contains(link.holder().number())) {
+                        next.add(link.holder().number());
+                    }
+                }
+            }
+            next.retainAll(left);
+            shrinks = next.size() < left.size();
+            left = next;
+        }
+        return left;
+    }
+
+    /** Breadth first, so that the way is a shortest one; empty if there is none. */
+    private List<WaitLink> wayBackTo(int start, Set<Integer> within) {
+        Map<Integer, WaitLink> reachedBy = new HashMap<>();
+        ArrayDeque<Integer> next = new ArrayDeque<>(List.of(start));
+        while (!next.isEmpty() && !reachedBy.containsKey(start)) {
+            for (WaitLink link : byWaiter.getOrDefault(next.removeFirst(), List.of())) {
+                int holder = link.holder().number();
+                if (within.contains(holder) && reachedBy.putIfAbsent(holder, link) == null) {
+                    next.addLast(holder);
+                }
+            }
+        }
+        return backwards(start, reachedBy);
+    }
+
+    private static List<WaitLink> backwards(int start, Map<Integer, WaitLink> reachedBy) {
+        List<WaitLink> way = new ArrayList<>();
+        @Nullable WaitLink link = reachedBy.get(start);
+        while (link != null) {
+            way.add(link);
+            link = link.waiter().number() == start
+                    ? null
+                    : reachedBy.get(link.waiter().number());
+        }
+        Collections.reverse(way);
+        return way;
+    }
+
+    /** The owner that holds in a party is the one that waits. */
+    private static boolean isCertain(List<WaitLink> way) {
+        for (int i = 0; i < way.size(); i++) {
+            WaitLink next = way.get((i + 1) % way.size());
+            if (way.get(i).holderOwner() != next.request().owner()) {
+                return false;
+            }
+        }
+        return true;
+    }
+}

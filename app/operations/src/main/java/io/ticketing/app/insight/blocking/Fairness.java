@@ -1,0 +1,91 @@
+package io.ticketing.app.insight.blocking;
+
+import io.ticketing.app.insight.client.Subject;
+import io.ticketing.app.insight.locks.LockListener;
+import io.ticketing.app.insight.locks.Queues;
+import io.ticketing.app.insight.locks.Wait;
+import io.ticketing.observer.ObservedEvent;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.MatrixRow;
+import java.util.ArrayDeque;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds each grant against the queue: on the release path the head is next, on the expiry path anybody may be. Source:
+ * {@code docs/matrix.md}. Only waits that were seen from their beginning without a gap can accuse.
+ */
+public final class Fairness implements LockListener {
+    private static final int KEPT = 100;
+
+    private final ArrayDeque<Overtaking> newest = new ArrayDeque<>();
+    private final Queues queues;
+    private long errors;
+    private long checked;
+    private long unchecked;
+    private long overtakenByExpiry;
+
+    /** Checks the grants of these queues. */
+    public Fairness(Queues queues) {
+        this.queues = queues;
+    }
+
+    /** The events of a new term can come a moment before the figures that announce it. Waiters of the old term were not overtaken. */
+    @Override
+    public void newLeader(String node, long sinceNanos, boolean isFirst) {
+        int before = newest.size();
+        newest.removeIf(error -> error.overtaken().sinceNanos() < sinceNanos && error.atNanos() >= sinceNanos);
+        errors -= before - newest.size();
+    }
+
+    @Override
+    public void granting(ObservedEvent grant, @Nullable Wait own) {
+        if (grant.row() == MatrixRow.A4 && own == null) {
+            unchecked++;
+            return;
+        }
+        checked++;
+        for (Key key : grant.keys()) {
+            List<Wait> ahead = queues.of(new Subject.OfKey(key)).stream()
+                    .takeWhile(wait -> wait != own)
+                    .filter(Wait::isCertain)
+                    .toList();
+            judge(grant, own, key, ahead);
+        }
+    }
+
+    private void judge(ObservedEvent grant, @Nullable Wait own, Key key, List<Wait> overtaken) {
+        if (isByExpiry(grant)) {
+            overtakenByExpiry += overtaken.size();
+        } else if (!overtaken.isEmpty()) {
+            errors++;
+            newest.addFirst(error(grant, own, key, overtaken.getFirst()));
+            if (newest.size() > KEPT) {
+                newest.removeLast();
+            }
+        }
+    }
+
+    private static boolean isByExpiry(ObservedEvent grant) {
+        return grant.row() == MatrixRow.A2 || grant.cause() == MatrixRow.EXPIRY;
+    }
+
+    private static Overtaking error(ObservedEvent grant, @Nullable Wait own, Key key, Wait overtaken) {
+        return new Overtaking(
+                key,
+                overtaken,
+                grant.sequence(),
+                grant.owner(),
+                grant.address(),
+                grant.fencingToken(),
+                own == null ? 0 : own.sequence(),
+                grant.cause() == null ? MatrixRow.A1 : grant.cause(),
+                grant.atNanos(),
+                grant.wallMillis());
+    }
+
+    /** Returns what was found so far. */
+    public FairnessReport report() {
+        return new FairnessReport(List.copyOf(newest), errors, checked, unchecked, overtakenByExpiry);
+    }
+}

@@ -1,0 +1,144 @@
+package io.ticketing.app.insight.blocking;
+
+import io.ticketing.app.insight.client.Client;
+import io.ticketing.app.insight.client.Parties;
+import io.ticketing.app.insight.client.Party;
+import io.ticketing.app.insight.locks.LockTracker;
+import io.ticketing.app.insight.locks.Queues;
+import io.ticketing.app.insight.locks.Wait;
+import io.ticketing.app.state.KeyMirror;
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ObservedKey;
+import io.ticketing.protocol.Key;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Puts the waits of events and the holders of the state together, several times a second, and remembers since when each
+ * cycle stands: one that was there a moment before is a possible deadlock, one that comes and goes is traffic.
+ */
+public final class WaitGraphBuilder {
+    private static final int MAX_LINKS = 400;
+    private static final long STANDS_AFTER_NANOS = 200_000_000L;
+
+    /** Longer than events and state are apart. */
+    private static final long OLD_NANOS = 2_000_000_000L;
+
+    private Map<List<Long>, Long> foundNanos = new HashMap<>();
+
+    /** Returns the graph of this instant. It has no cycles while events lag behind the state, since they could be of different times. */
+    public WaitGraph build(LockTracker tracker, long nowNanos) {
+        Queues queues = tracker.queues();
+        KeyMirror keys = tracker.keys();
+        List<WaitLink> links = links(tracker, _ -> true, nowNanos);
+        List<WaitCycle> cycles =
+                standing(tracker.isCurrent(nowNanos) ? CycleFinder.find(links) : List.of(), keys, nowNanos);
+        List<WaitLink> shown = links.stream().limit(MAX_LINKS).toList();
+        Collection<Wait> waits = queues.all();
+        // A wait for a set stands in the queue of each of its keys.
+        int seen = waits.stream().mapToInt(wait -> wait.queued().keys().size()).sum();
+        int places = keys.contended().values().stream()
+                .mapToInt(ObservedKey::waiters)
+                .sum();
+        return new WaitGraph(shown, links.size() - shown.size(), cycles, waits.size(), Math.max(0, places - seen));
+    }
+
+    /** Returns the cycles of this instant among the waits for these keys, however young they are. */
+    public static List<WaitCycle> cyclesAmong(Set<Key> keys, LockTracker tracker, long nowNanos) {
+        return CycleFinder.find(links(tracker, keys::contains, nowNanos));
+    }
+
+    private static List<WaitLink> links(LockTracker tracker, Predicate<Key> counts, long nowNanos) {
+        Parties parties = new Parties();
+        List<Blocked> blocked = new ArrayList<>();
+        for (Wait wait : tracker.queues().all()) {
+            for (Key key : wait.queued().keys()) {
+                ObservedHolder holder = counts.test(key) ? tracker.keys().holder(key) : null;
+                if (holder != null && !wait.becameGrantOf(holder)) {
+                    Client holding = tracker.holds().clientOf(holder);
+                    parties.count(wait.client(), wait.owner());
+                    parties.count(holding, holder.owner());
+                    blocked.add(new Blocked(wait, key, holder, holding));
+                }
+            }
+        }
+        Map<Place, WaitLink> links = new LinkedHashMap<>();
+        for (Blocked one : blocked) {
+            WaitLink link = link(parties, one);
+            links.merge(new Place(link.waiter().number(), link.key()), link, WaitGraphBuilder::both);
+        }
+        List<WaitLink> sorted = new ArrayList<>(links.values());
+        sorted.sort(Comparator.comparingLong(link -> link.request().sinceNanos() - nowNanos));
+        return sorted;
+    }
+
+    /** A party before a key. */
+    private record Place(int party, Key key) {}
+
+    private record Blocked(Wait request, Key key, ObservedHolder holder, Client holding) {}
+
+    private static WaitLink link(Parties parties, Blocked blocked) {
+        Wait wait = blocked.request();
+        ObservedHolder of = blocked.holder();
+        Party waiter = parties.of(wait.client(), wait.owner(), wait.queued().connection(), wait.address());
+        Party holder = parties.of(blocked.holding(), of.owner(), of.connection(), of.address());
+        return new WaitLink(
+                waiter,
+                holder,
+                blocked.key(),
+                wait,
+                1,
+                of.fencingToken(),
+                of.owner(),
+                of.connection(),
+                of.leaseEndsNanos());
+    }
+
+    /** Of several waits the first stays, unless another is of the very owner that holds. */
+    private static WaitLink both(WaitLink one, WaitLink other) {
+        boolean own = other.isForOwnKey();
+        WaitLink kept = own ? other : one;
+        return new WaitLink(
+                kept.waiter(),
+                kept.holder(),
+                kept.key(),
+                kept.request(),
+                one.waits() + 1,
+                kept.fencingToken(),
+                kept.holderOwner(),
+                kept.holderConnection(),
+                kept.leaseEndsNanos());
+    }
+
+    private List<WaitCycle> standing(List<WaitCycle> found, KeyMirror keys, long nowNanos) {
+        Map<List<Long>, Long> next = new HashMap<>();
+        List<WaitCycle> standing = new ArrayList<>();
+        for (WaitCycle cycle : found) {
+            long since = foundNanos.getOrDefault(cycle.identity(), firstFound(cycle, keys, nowNanos));
+            next.put(cycle.identity(), since);
+            standing.add(new WaitCycle(cycle.links(), cycle.certain(), since));
+        }
+        foundNanos = next;
+        Predicate<WaitCycle> stands = cycle -> nowNanos - cycle.foundNanos() >= STANDS_AFTER_NANOS;
+        return standing.stream().filter(stands).toList();
+    }
+
+    /** One of old waits and grants needs no second look, which a moment of the past would never get. */
+    private static long firstFound(WaitCycle cycle, KeyMirror keys, long nowNanos) {
+        long closedNanos = cycle.links().stream()
+                .mapToLong(link -> Math.max(
+                        link.request().sinceNanos(),
+                        Objects.requireNonNull(keys.holder(link.key())).grantedNanos()))
+                .max()
+                .orElseThrow();
+        return nowNanos - closedNanos >= OLD_NANOS ? closedNanos : nowNanos;
+    }
+}

@@ -1,0 +1,9 @@
+package io.ticketing.app.insight.client;
+
+/** Of what figures are kept. */
+public enum Grouping {
+    KEY,
+    OWNER,
+    CONNECTION,
+    ADDRESS
+}

@@ -1,0 +1,167 @@
+package io.ticketing.app.insight.contention;
+
+import io.ticketing.app.insight.client.Subject;
+import io.ticketing.app.insight.locks.Ended;
+import io.ticketing.app.insight.locks.LockListener;
+import io.ticketing.app.insight.locks.OpenWaits;
+import io.ticketing.app.insight.locks.Waiters;
+import io.ticketing.app.insight.series.Coverage;
+import io.ticketing.app.insight.series.Series;
+import io.ticketing.app.insight.series.TimeWindow;
+import io.ticketing.protocol.Key;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Counts the {@link HeatMap} of one window. Bounded without losing any waiting: when there are too many keys the calmer half goes into the
+ * rows of their prefixes, and prefixes likewise into the row of all others.
+ */
+public final class HeatCounter implements LockListener {
+    private static final String ALL_OTHERS = "";
+    private static final String SEPARATORS = ":/.-_|#";
+
+    /** Among many keys, one keeps its row if it has this share of all waiting. */
+    private static final double HOT_SHARE = 0.02;
+
+    private final Map<Key, HeatRow> byKey = new HashMap<>();
+    private final Map<String, HeatRow> byPrefix = new HashMap<>();
+    private final TimeWindow window;
+    private final int limit;
+    private final Coverage coverage;
+
+    /** @param limit of keys, and of prefixes */
+    public HeatCounter(TimeWindow window, int limit, Coverage coverage) {
+        this.window = window;
+        this.limit = limit;
+        this.coverage = coverage;
+    }
+
+    /** Up to the last separator before the first digit: {@code shop:order:} of {@code shop:order:17:lines}; without one, up to that digit. */
+    public static String prefixOf(Key key) {
+        String text = key.text();
+        int end = 0;
+        for (int i = 0; i < text.length(); i++) {
+            if (Character.isDigit(text.charAt(i))) {
+                return text.substring(0, end > 0 ? end : i);
+            }
+            end = SEPARATORS.indexOf(text.charAt(i)) >= 0 ? i + 1 : end;
+        }
+        return text.substring(0, end);
+    }
+
+    @Override
+    public void waitEnded(Ended wait) {
+        for (Key key : wait.bar().keys()) {
+            add(new Waiters(key, 1, wait.bar().fromNanos()), wait.bar().toNanos());
+        }
+    }
+
+    @Override
+    public void unseenWaitsEnded(Waiters waiters, long atNanos) {
+        add(waiters, atNanos);
+    }
+
+    private void add(Waiters waiters, long atNanos) {
+        row(byKey, waiters.key()).add(waiters, atNanos, coverage);
+        if (byKey.size() > limit) {
+            for (Key key : hottestFirst(totals(byKey, atNanos)).skip(limit / 2).toList()) {
+                prefixRow(byPrefix, prefixOf(key), atNanos).add(Objects.requireNonNull(byKey.remove(key)), atNanos);
+            }
+        }
+    }
+
+    /** How many of the waits for this key that have ended went on at this instant. */
+    public double endedWaitersAt(Key key, long nanos) {
+        HeatRow row = byKey.get(key);
+        return row == null ? 0 : row.waitersAt(nanos);
+    }
+
+    /** The length of one key's queue. */
+    public Series queue(Key key, OpenWaits open, long nowNanos) {
+        HeatRow row = new HeatRow(window);
+        row.add(byKey.getOrDefault(key, new HeatRow(window)), nowNanos);
+        open.of(new Subject.OfKey(key), nowNanos)
+                .forEach(waiters -> row.add(waiters, coverage.toNanos(nowNanos), coverage));
+        return row.waiters(coverage, nowNanos);
+    }
+
+    public HeatMap read(List<Waiters> open, long nowNanos) {
+        byKey.values().removeIf(row -> row.totalNanos(nowNanos) == 0);
+        byPrefix.values().removeIf(row -> row.totalNanos(nowNanos) == 0);
+        Set<Key> single = keysWithOwnRow(open, nowNanos);
+        Map<Key, HeatRow> keys = new HashMap<>();
+        Map<String, HeatRow> prefixes = new HashMap<>();
+        Function<Key, HeatRow> rowOf =
+                key -> single.contains(key) ? row(keys, key) : prefixRow(prefixes, prefixOf(key), nowNanos);
+        byPrefix.forEach((prefix, row) -> row(prefixes, prefix).add(row, nowNanos));
+        byKey.forEach((key, row) -> rowOf.apply(key).add(row, nowNanos));
+        open.forEach(waiters -> rowOf.apply(waiters.key()).add(waiters, coverage.toNanos(nowNanos), coverage));
+        shrink(prefixes, HeatMap.MAX_ROWS - keys.size(), nowNanos);
+
+        List<HeatMap.Row> rows = new ArrayList<>();
+        keys.forEach((key, row) -> rows.add(finished(key.text(), false, row, nowNanos)));
+        prefixes.forEach((prefix, row) -> rows.add(finished(prefix, true, row, nowNanos)));
+        rows.sort(
+                Comparator.comparing((HeatMap.Row row) -> row.name().isEmpty()).thenComparing(HeatMap.Row::name));
+        return new HeatMap(List.copyOf(rows));
+    }
+
+    private HeatMap.Row finished(String name, boolean isPrefix, HeatRow row, long nowNanos) {
+        return new HeatMap.Row(name, isPrefix, row.waiters(coverage, nowNanos), row.hottest(nowNanos));
+    }
+
+    private Set<Key> keysWithOwnRow(List<Waiters> open, long nowNanos) {
+        Map<Key, Long> totals = totals(byKey, nowNanos);
+        open.forEach(waiters ->
+                totals.merge(waiters.key(), waiters.waitedNanos(nowNanos - window.nanos(), nowNanos), Long::sum));
+        if (totals.size() + byPrefix.size() <= HeatMap.MAX_ROWS) {
+            return totals.keySet();
+        }
+        long all = Stream.concat(totals.values().stream(), totals(byPrefix, nowNanos).values().stream())
+                .reduce(0L, Long::sum);
+        totals.values().removeIf(nanos -> nanos < HOT_SHARE * all);
+        return hottestFirst(totals).limit(HeatMap.MAX_ROWS / 2).collect(Collectors.toSet());
+    }
+
+    private HeatRow prefixRow(Map<String, HeatRow> prefixes, String prefix, long nowNanos) {
+        if (prefixes.size() > limit) {
+            shrink(prefixes, limit / 2, nowNanos);
+        }
+        return row(prefixes, prefix);
+    }
+
+    private void shrink(Map<String, HeatRow> prefixes, int size, long nowNanos) {
+        if (prefixes.size() > size) {
+            Map<String, Long> totals = totals(prefixes, nowNanos);
+            totals.remove(ALL_OTHERS);
+            HeatRow others = row(prefixes, ALL_OTHERS);
+            hottestFirst(totals)
+                    .skip(size - 1L)
+                    .forEach(prefix -> others.add(Objects.requireNonNull(prefixes.remove(prefix)), nowNanos));
+        }
+    }
+
+    private <N> HeatRow row(Map<N, HeatRow> rows, N name) {
+        return rows.computeIfAbsent(name, _ -> new HeatRow(window));
+    }
+
+    private static <N> Map<N, Long> totals(Map<N, HeatRow> rows, long nowNanos) {
+        Map<N, Long> totals = new HashMap<>();
+        rows.forEach((name, row) -> totals.put(name, row.totalNanos(nowNanos)));
+        return totals;
+    }
+
+    private static <N> Stream<N> hottestFirst(Map<N, Long> totals) {
+        return totals.entrySet().stream()
+                .sorted(Map.Entry.<N, Long>comparingByValue().reversed())
+                .map(Map.Entry::getKey);
+    }
+}

@@ -1,0 +1,82 @@
+package io.ticketing.app.insight.contention;
+
+import io.ticketing.app.insight.locks.Waiters;
+import io.ticketing.app.insight.series.Coverage;
+import io.ticketing.app.insight.series.Series;
+import io.ticketing.app.insight.series.SlidingWindow;
+import io.ticketing.app.insight.series.TimeWindow;
+import io.ticketing.protocol.Key;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The time that was waited for some keys, slot by slot, and for which of them most. */
+final class HeatRow {
+    static final int SLOTS = 60;
+
+    private final SlidingWindow<Slot> slots;
+    private final long slotNanos;
+
+    private static final class Slot {
+        long nanos;
+
+        @Nullable
+        Key hottest;
+
+        long hottestNanos;
+
+        void add(long moreNanos, @Nullable Key key, long keyNanos) {
+            nanos += moreNanos;
+            if (Objects.equals(key, hottest)) {
+                hottestNanos += keyNanos;
+            } else if (keyNanos > hottestNanos) {
+                hottest = key;
+                hottestNanos = keyNanos;
+            }
+        }
+    }
+
+    HeatRow(TimeWindow window) {
+        this.slotNanos = window.nanos() / SLOTS;
+        this.slots = new SlidingWindow<>(window.nanos(), SLOTS, Slot::new);
+    }
+
+    /** Counts what they waited until this instant, as far as that time was observed. */
+    void add(Waiters waiters, long toNanos, Coverage coverage) {
+        slots.spread(
+                Math.max(waiters.sinceNanos(), coverage.fromNanos(toNanos)),
+                toNanos,
+                (slot, nanos) -> slot.add(waiters.count() * nanos, waiters.key(), waiters.count() * nanos));
+    }
+
+    void add(HeatRow other, long nowNanos) {
+        other.slots.forEach(nowNanos, (slot, at) -> slots.at(at).add(slot.nanos, slot.hottest, slot.hottestNanos));
+    }
+
+    long totalNanos(long nowNanos) {
+        long[] total = {0};
+        slots.forEach(nowNanos, (slot, _) -> total[0] += slot.nanos);
+        return total[0];
+    }
+
+    /** The average number of waiters in the slot of this instant. */
+    double waitersAt(long nanos) {
+        return slots.at(nanos).nanos / (double) slotNanos;
+    }
+
+    Series waiters(Coverage coverage, long nowNanos) {
+        long[] sums = begun(nowNanos).mapToLong(slot -> slot.nanos).toArray();
+        return coverage.averages(slots.beginNanos(nowNanos), slotNanos, sums, 0, nowNanos);
+    }
+
+    List<Optional<Key>> hottest(long nowNanos) {
+        return begun(nowNanos).map(slot -> Optional.ofNullable(slot.hottest)).toList();
+    }
+
+    /** Without a last slot of which no time has passed. */
+    private Stream<Slot> begun(long nowNanos) {
+        return slots.upTo(nowNanos).stream().limit(Math.ceilDiv(nowNanos - slots.beginNanos(nowNanos), slotNanos));
+    }
+}

@@ -1,0 +1,5 @@
+/** Statistics of contended keys and clients, and the heat map. */
+@NullMarked
+package io.ticketing.app.insight.contention;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,73 @@
+package io.ticketing.app.insight.locks;
+
+import io.ticketing.app.insight.client.Client;
+import io.ticketing.app.state.BoundedMap;
+import io.ticketing.observer.ObservedEvent;
+import io.ticketing.protocol.Key;
+import java.util.Map;
+import java.util.Optional;
+
+/** Remembers the newest {@value #MAX_REMEMBERED} holds that expired, to recognise a release that comes too late. */
+final class ExpiredHolds {
+    private static final int MAX_REMEMBERED = 50_000;
+
+    private final Map<Long, Expired> byToken = new BoundedMap<>(MAX_REMEMBERED, false);
+    private final Map<Key, Expired> notTakenOver = new BoundedMap<>(MAX_REMEMBERED, false);
+
+    private static final class Expired {
+        final Key key;
+        final Client client;
+        final long grantedNanos;
+        final long leaseNanos;
+        final long endedNanos;
+        boolean wasTakenOver;
+
+        Expired(Ended hold) {
+            key = hold.bar().keys().getFirst();
+            client = hold.client();
+            grantedNanos = hold.bar().fromNanos();
+            leaseNanos = hold.leaseNanos() > 0 ? hold.leaseNanos() : hold.lastedNanos();
+            endedNanos = hold.bar().toNanos();
+        }
+    }
+
+    void add(Ended hold) {
+        Expired expired = new Expired(hold);
+        byToken.put(hold.bar().fencingToken(), expired);
+        hold.bar().keys().forEach(key -> notTakenOver.put(key, expired));
+    }
+
+    void granted(ObservedEvent grant) {
+        for (Key key : grant.keys()) {
+            Expired expired = notTakenOver.remove(key);
+            if (expired != null) {
+                expired.wasTakenOver = true;
+            }
+        }
+    }
+
+    /** A release from another host is an operator's, and says nothing about how long the holder worked. */
+    Optional<LateRelease> refused(ObservedEvent release) {
+        Expired expired = byToken.get(release.fencingToken());
+        if (expired == null
+                || !release.keys().contains(expired.key)
+                || LockTracker.isFromOtherHost(release, expired.client)) {
+            return Optional.empty();
+        }
+        byToken.remove(release.fencingToken());
+        return Optional.of(new LateRelease(
+                expired.key,
+                release.fencingToken(),
+                expired.client.current(),
+                expired.grantedNanos,
+                expired.leaseNanos,
+                expired.endedNanos,
+                Math.max(release.atNanos(), expired.endedNanos + 1),
+                expired.wasTakenOver));
+    }
+
+    void clear() {
+        byToken.clear();
+        notTakenOver.clear();
+    }
+}

@@ -1,0 +1,82 @@
+package io.ticketing.app.insight.locks;
+
+import io.ticketing.app.insight.client.Client;
+import io.ticketing.app.state.BoundedMap;
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ObservedKey;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Which keys each client holds. Finding out takes a pass over all keys, so the result is reused, for longer in a larger table: one second
+ * up to 20,000 keys, and 15 seconds at most. One thread at a time.
+ */
+public final class Holdings {
+    /** A client's keys beyond this number are only counted. */
+    public static final int MAX_LISTED = 10_000;
+
+    private static final long SECOND = 1_000_000_000L;
+    private static final long REUSE_NANOS_PER_KEY = 50_000;
+    private static final int MAX_CLIENTS = 20_000;
+
+    private final LockTracker tracker;
+    private Map<Client, Counted> byClient = Map.of();
+    private long countedNanos = Long.MIN_VALUE;
+
+    /**
+     * The keys of one client.
+     *
+     * @param keys as they stand now, {@value #MAX_LISTED} at most
+     * @param count how many there are in all
+     */
+    public record Held(List<ObservedKey> keys, int count) {}
+
+    private static final class Counted {
+        final List<ObservedKey> keys = new ArrayList<>(1);
+        int count;
+    }
+
+    /** Reads the keys of this tracker. */
+    public Holdings(LockTracker tracker) {
+        this.tracker = tracker;
+    }
+
+    /** Returns the keys that this client held at the last pass, and still holds. */
+    public Held of(Client client, long nowNanos) {
+        if (nowNanos
+                >= countedNanos + Math.clamp(tracker.keys().all().size() * REUSE_NANOS_PER_KEY, SECOND, 15 * SECOND)) {
+            count(nowNanos);
+        }
+        Counted counted = byClient.get(client);
+        if (counted == null) {
+            return new Held(List.of(), 0);
+        }
+        List<ObservedKey> still = counted.keys.stream()
+                .filter(then -> tracker.keys().token(then.key())
+                        == Objects.requireNonNull(then.holder()).fencingToken())
+                .map(then -> Objects.requireNonNull(tracker.keys().all().get(then.key())))
+                .toList();
+        return new Held(still, counted.count - counted.keys.size() + still.size());
+    }
+
+    /** Returns when the last pass was made. Keys that were granted later are missing. */
+    public long countedNanos() {
+        return countedNanos;
+    }
+
+    private void count(long nowNanos) {
+        countedNanos = nowNanos;
+        byClient = new BoundedMap<>(MAX_CLIENTS, true);
+        for (ObservedKey state : tracker.keys().all().values()) {
+            ObservedHolder holder = state.holder();
+            if (holder != null) {
+                Counted counted = byClient.computeIfAbsent(tracker.holds().clientOf(holder), _ -> new Counted());
+                if (counted.count++ < MAX_LISTED) {
+                    counted.keys.add(state);
+                }
+            }
+        }
+    }
+}

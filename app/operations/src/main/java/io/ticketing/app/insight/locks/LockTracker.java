@@ -1,0 +1,467 @@
+package io.ticketing.app.insight.locks;
+
+import io.ticketing.app.insight.client.Client;
+import io.ticketing.app.insight.client.Clients;
+import io.ticketing.app.insight.client.Subject;
+import io.ticketing.app.insight.series.Coverage;
+import io.ticketing.app.insight.series.Gap;
+import io.ticketing.app.state.BoundedMap;
+import io.ticketing.app.state.Changes;
+import io.ticketing.app.state.KeyMirror;
+import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ObservedKey;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.MatrixRow;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows every request and grant through the server's events, beside the state of its keys, and tells listeners what began and ended.
+ * Events and state come by streams of their own, so either may be a little ahead. It has no clock and no thread; all instants are of the
+ * local monotonic clock. One thread at a time.
+ */
+public final class LockTracker {
+    private static final long SECOND = 1_000_000_000L;
+    private static final long NANOS_PER_MILLI = 1_000_000L;
+    /** State and events have met after this time. */
+    private static final long SETTLED_NANOS = 2 * SECOND;
+
+    private static final int MAX_FORMER_HOLDERS = 20_000;
+
+    private final List<LockListener> listeners = new ArrayList<>();
+    private final KeyMirror keys = new KeyMirror();
+    private final Coverage coverage = new Coverage();
+    private final EventLag lag = new EventLag();
+    private final Clients clients = new Clients();
+    private final ExpiredHolds expired = new ExpiredHolds();
+    /** Holders whose grant was not seen, by token: the state may lose one before the event of its end comes. */
+    private final Map<Long, ObservedHolder> formerHolders = new BoundedMap<>(MAX_FORMER_HOLDERS, false);
+
+    private final Queues queues;
+    private final Holds holds;
+    private final OpenWaits open;
+    private LongPredicate isOwnForcedRelease = _ -> false;
+    private @Nullable Client lastReleaser;
+    private boolean hasLeader;
+    private long termSinceNanos = Long.MIN_VALUE;
+    private boolean hasWaitsOfEarlierTerms;
+    private long stateNanos;
+    private long tidiedNanos = Long.MIN_VALUE;
+    private long lastEventNanos;
+    private long events;
+    private long missed;
+    private int keysLeftOut;
+
+    /** Creates a tracker that has seen nothing. */
+    public LockTracker(Limits limits) {
+        queues = new Queues(limits.waits());
+        holds = new Holds(limits.holds(), clients);
+        open = new OpenWaits(queues, keys, coverage);
+    }
+
+    /** Adds a listener. Listeners are called in the order in which they were added. */
+    public <L extends LockListener> L listen(L listener) {
+        listeners.add(listener);
+        return listener;
+    }
+
+    /** Takes the keys and events of one step. */
+    public void accept(Changes changes, long nowNanos) {
+        acceptKeys(changes, nowNanos);
+        if (changes.missedEvents() > 0) {
+            missEvents(changes, nowNanos);
+        }
+        changes.events().forEach(this::happened);
+        if (!changes.events().isEmpty()) {
+            lag.came(lastEventNanos, nowNanos);
+        } else if (changes.replaceAll() && events > 0) {
+            lag.stateRead(nowNanos);
+        }
+    }
+
+    private void acceptKeys(Changes changes, long nowNanos) {
+        if (changes.replaceAll()) {
+            keys.apply(changes);
+            changes.keys().forEach(state -> noteHolder(null, state.holder(), false, nowNanos));
+            listeners.forEach(LockListener::keysReplaced);
+            if (keys.isRead() || !changes.keys().isEmpty()) {
+                coverage.include(nowNanos);
+            }
+        } else if (!changes.keys().isEmpty() || !changes.gone().isEmpty()) {
+            changes.keys().forEach(state -> changeHolder(state.key(), state.holder(), nowNanos));
+            changes.gone().forEach(key -> changeHolder(key, null, nowNanos));
+            keys.apply(changes);
+        } else {
+            return;
+        }
+        stateNanos = nowNanos;
+    }
+
+    private void changeHolder(Key key, @Nullable ObservedHolder after, long nowNanos) {
+        ObservedHolder before = keys.holder(key);
+        boolean isSameGrant = before != null && after != null && before.fencingToken() == after.fencingToken();
+        if (before != null && !isSameGrant && holds.get(before.fencingToken()) == null) {
+            formerHolders.put(before.fencingToken(), before);
+        }
+        if ((before == null) != (after == null)) {
+            listeners.forEach(listener -> listener.heldChanged(key, before == null ? 1 : -1));
+        }
+        noteHolder(isSameGrant ? before : null, after, true, nowNanos);
+    }
+
+    /** When the connection of an inherited holder closes, the server forgets its address too, so only the change shows the disconnect. */
+    private void noteHolder(
+            @Nullable ObservedHolder before, @Nullable ObservedHolder after, boolean isChange, long nowNanos) {
+        if (after == null || after.connection() != 0) {
+            return;
+        }
+        if (after.presence() == ObservedHolder.Presence.GONE) {
+            disconnected(holds.clientOf(after), isChange, nowNanos);
+        } else if (before != null && before.connection() != 0 && before.grantedNanos() < termSinceNanos) {
+            Client client = holds.clientOf(before);
+            if (client.host().equals(Subject.hostOf(before.address()).host())) {
+                disconnected(client, true, nowNanos);
+            }
+        }
+    }
+
+    private void disconnected(Client client, boolean wasSeen, long nowNanos) {
+        client.noteDisconnect(nowNanos, wasSeen);
+        listeners.forEach(listener -> listener.disconnected(client));
+    }
+
+    private void missEvents(Changes changes, long nowNanos) {
+        long to = changes.events().isEmpty()
+                ? nowNanos
+                : changes.events().getFirst().atNanos();
+        if (events > 0) {
+            missed += changes.missedEvents();
+            coverage.add(new Gap(Math.min(lastEventNanos, to), to, changes.missedEvents()));
+        }
+        queues.all().forEach(Wait::doubt);
+    }
+
+    /** Says whether the server is heard. While it is not, nobody knows what ended. */
+    public void link(boolean isHeard, long nowNanos) {
+        lag.link(isHeard, nowNanos);
+        coverage.link(isHeard, nowNanos);
+    }
+
+    /** Says how many keys the state leaves out, as the history of a large table does. */
+    public void leaveOutKeys(int count) {
+        keysLeftOut = count;
+    }
+
+    /** Names the tokens that this console has released by force. On the wire a forced release looks like any other. */
+    public void knowForcedReleases(LongPredicate isOwn) {
+        isOwnForcedRelease = isOwn;
+    }
+
+    /**
+     * Notes a new term. Queues belong to the leader and end with its term, even if the same node leads again. Holds go on.
+     *
+     * @param sinceNanos when the term began
+     * @param isOtherNode whether events come from another node from now on
+     */
+    public void newLeader(String node, long sinceNanos, boolean isOtherNode, long nowNanos) {
+        boolean isFirst = !hasLeader && events == 0;
+        hasLeader = true;
+        termSinceNanos = sinceNanos;
+        if (!isFirst) {
+            open.unseen(nowNanos)
+                    .forEach(waiters -> listeners.forEach(listener -> listener.unseenWaitsEnded(waiters, nowNanos)));
+            coverage.add(new Gap(Math.min(coverage.heardNanos(nowNanos), sinceNanos), nowNanos, 0));
+        }
+        endWaitsBefore(isOtherNode ? Long.MAX_VALUE : sinceNanos, nowNanos);
+        listeners.forEach(listener -> listener.newLeader(node, sinceNanos, isFirst));
+    }
+
+    /** Notes that a single server runs as a new process. The keys are still those of the old one. */
+    public void restarted(boolean keepsLocks, long nowNanos) {
+        Collection<ObservedKey> forgotten = keepsLocks ? List.of() : keys.all().values();
+        listeners.forEach(listener -> listener.restarted(forgotten, keepsLocks, nowNanos));
+        skipUnheardTime(keepsLocks, nowNanos);
+        if (!keepsLocks) {
+            // Servers of earlier releases count their tokens from 1 again.
+            expired.clear();
+            formerHolders.clear();
+        }
+    }
+
+    /** Notes that nothing will ever be told of the time since the server was last heard. Whatever was open ended with that time. */
+    public void skipUnheardTime(boolean holdsGoOn, long nowNanos) {
+        long heardNanos = coverage.heardNanos(nowNanos);
+        if (heardNanos < nowNanos) {
+            coverage.add(new Gap(heardNanos, nowNanos, 0));
+            coverage.include(nowNanos);
+        }
+        endWaitsBefore(Long.MAX_VALUE, heardNanos);
+        if (!holdsGoOn) {
+            List.copyOf(holds.all()).forEach(hold -> endUnseen(hold, heardNanos));
+        }
+    }
+
+    private void endWaitsBefore(long queuedNanos, long atNanos) {
+        queues.all().stream()
+                .filter(wait -> wait.sinceNanos() < queuedNanos)
+                .toList()
+                .forEach(wait -> endUnseen(wait, atNanos));
+    }
+
+    private void happened(ObservedEvent event) {
+        if (event.keys().isEmpty()) {
+            return;
+        }
+        if (hasWaitsOfEarlierTerms && event.atNanos() >= termSinceNanos) {
+            hasWaitsOfEarlierTerms = false;
+            endWaitsBefore(termSinceNanos, termSinceNanos);
+        }
+        coverage.include(event.atNanos());
+        events++;
+        lastEventNanos = event.atNanos();
+        listeners.forEach(listener -> listener.happened(event));
+        switch (event.kind()) {
+            case QUEUED -> queued(event);
+            case GRANTED -> granted(event);
+            case ObservedEvent.Kind kind
+            when kind == ObservedEvent.Kind.TIMED_OUT && event.row() == MatrixRow.A4 ->
+                waitEnded(event, queues.find(event), Bar.Ending.TIMED_OUT);
+            case TIMED_OUT, BUSY -> {
+                Client client = acquiring(event);
+                listeners.forEach(listener -> listener.refused(event, client));
+            }
+            case RELEASED -> released(event);
+            case EXPIRED -> expired.add(holdEnded(event, _ -> Bar.Ending.EXPIRED));
+            case GRANT_RETURNED -> holdEnded(event, _ -> Bar.Ending.RETURNED);
+            case WAITER_DROPPED -> waitEnded(event, queues.find(event), Bar.Ending.DROPPED);
+            case NOT_CURRENT -> expired.refused(event).ifPresent(this::releasedLate);
+            case ACQUIRE_REQUESTED, RELEASE_REQUESTED -> {}
+        }
+    }
+
+    private Client acquiring(ObservedEvent event) {
+        Client client = clients.of(event);
+        client.noteAcquire(event.atNanos());
+        return client;
+    }
+
+    private void queued(ObservedEvent event) {
+        Wait wait = new Wait(event, acquiring(event));
+        // A node also tells the events of its earlier terms, in which queues may have vanished without a word.
+        if (event.atNanos() < termSinceNanos) {
+            wait.doubt();
+            hasWaitsOfEarlierTerms = true;
+        }
+        queues.add(wait);
+        listeners.forEach(listener -> listener.queued(event, wait.client()));
+    }
+
+    private void granted(ObservedEvent event) {
+        boolean isFromQueue = event.row() == MatrixRow.A4;
+        Wait wait = isFromQueue ? queues.find(event) : null;
+        listeners.forEach(listener -> listener.granting(event, wait));
+        Hold hold = new Hold(event, isFromQueue ? waitEnded(event, wait, Bar.Ending.GRANTED) : acquiring(event));
+        hold.client().noteGrant(event.cause() == MatrixRow.R1 && hold.client().equals(lastReleaser));
+        expired.granted(event);
+        Hold unended = holds.put(hold);
+        if (unended != null) {
+            tellEndUnseen(unended, event.atNanos());
+        }
+        listeners.forEach(listener -> listener.granted(hold));
+    }
+
+    private Client waitEnded(ObservedEvent event, @Nullable Wait wait, Bar.Ending outcome) {
+        long waited = exact(event.waitedMillis(), wait == null ? 0 : event.atNanos() - wait.sinceNanos());
+        Ended ended;
+        if (wait == null) {
+            ended = new Ended(
+                    Bar.until(event, Bar.Kind.WAIT, waited, outcome), clients.of(event), event, event, waited, 0);
+        } else {
+            queues.remove(wait);
+            Bar bar = Bar.from(wait.queued(), event.atNanos(), outcome, event.fencingToken());
+            ended = new Ended(bar, wait.client(), wait.queued(), event, waited, 0);
+        }
+        listeners.forEach(listener -> listener.waitEnded(ended));
+        return ended.client();
+    }
+
+    private void released(ObservedEvent event) {
+        Ended hold = holdEnded(event, client -> {
+            if (isOwnForcedRelease.test(event.fencingToken())) {
+                return Bar.Ending.FORCED;
+            }
+            return isFromOtherHost(event, client) ? Bar.Ending.RELEASED_ELSEWHERE : Bar.Ending.RELEASED;
+        });
+        lastReleaser = null;
+        if (hold.bar().outcome() == Bar.Ending.RELEASED) {
+            clients.noteRelease(event, hold.client());
+            lastReleaser = hold.client().current();
+            if (hold.leaseNanos() > 0 && hold.lastedNanos() > hold.leaseNanos()) {
+                releasedLate(new LateRelease(
+                        event.keys().getFirst(),
+                        event.fencingToken(),
+                        hold.client(),
+                        hold.bar().fromNanos(),
+                        hold.leaseNanos(),
+                        event.atNanos(),
+                        event.atNanos(),
+                        false));
+            }
+        }
+    }
+
+    /** A release that an outage held up says nothing about how long the holder worked, and a new leader extends leases. */
+    private void releasedLate(LateRelease release) {
+        if (!coverage.hasOutage(release.grantedNanos(), release.releasedNanos())) {
+            listeners.forEach(listener -> listener.releasedLate(release));
+        }
+    }
+
+    static boolean isFromOtherHost(ObservedEvent release, Client holder) {
+        return !release.address().isEmpty()
+                && !holder.host().isEmpty()
+                && !holder.host().equals(Subject.hostOf(release.address()).host());
+    }
+
+    private Ended holdEnded(ObservedEvent event, Function<Client, Bar.Ending> outcome) {
+        Hold hold = holds.remove(event.fencingToken());
+        ObservedHolder former = formerHolders.remove(event.fencingToken());
+        long held = exact(
+                event.heldMillis(),
+                hold == null ? 0 : event.atNanos() - hold.grant().atNanos());
+        Ended ended;
+        if (hold == null) {
+            ObservedHolder shown = keys.token(event.keys().getFirst()) == event.fencingToken()
+                    ? keys.holder(event.keys().getFirst())
+                    : former;
+            Client client = shown == null ? clients.of("", 0, event.owner()) : holds.clientOf(shown);
+            Bar bar = Bar.until(event, Bar.Kind.HOLD, held, outcome.apply(client));
+            ended = new Ended(
+                    bar, client, event, event, held, shown == null ? 0 : shown.leaseMillis() * NANOS_PER_MILLI);
+        } else {
+            Bar bar = Bar.from(hold.grant(), event.atNanos(), outcome.apply(hold.client()), 0);
+            ended = new Ended(
+                    bar, hold.client(), hold.grant(), event, held, hold.grant().leaseSeconds() * SECOND);
+        }
+        listeners.forEach(listener -> listener.holdEnded(ended));
+        return ended;
+    }
+
+    /** The server says whole milliseconds. What was seen here tells which part of that millisecond, and no more. */
+    private static long exact(long millis, long seenNanos) {
+        long least = millis * NANOS_PER_MILLI;
+        return Math.clamp(seenNanos, least, least + NANOS_PER_MILLI - 1);
+    }
+
+    /** Ends the waits and holds that the state shows to be over, and whose end was missed and is not merely late. */
+    public void tidy(long nowNanos) {
+        // Tidying goes over all holds, and in a replay an hour may pass in a second.
+        if (nowNanos < tidiedNanos + Math.max(SECOND, holds.all().size() * NANOS_PER_MILLI / 4)
+                || lag.isUnsure(nowNanos)) {
+            return;
+        }
+        tidiedNanos = nowNanos;
+        queues.all().stream()
+                .filter(wait -> isOver(wait, nowNanos))
+                .toList()
+                .forEach(wait -> endUnseen(wait, coverage.latestEnd(wait.sinceNanos(), nowNanos)));
+        holds.all().stream()
+                .filter(hold -> isOver(hold.grant(), nowNanos))
+                .toList()
+                .forEach(hold -> endUnseen(hold, coverage.latestEnd(hold.grant().atNanos(), nowNanos)));
+    }
+
+    private boolean isOver(Wait wait, long nowNanos) {
+        return nowNanos - wait.endsNanos() > SETTLED_NANOS
+                || (isSettled(wait.sinceNanos(), nowNanos)
+                        && !keys.contended().containsKey(wait.queued().keys().getFirst()));
+    }
+
+    private boolean isOver(ObservedEvent grant, long nowNanos) {
+        Key key = grant.keys().getFirst();
+        // A key that a history does not keep is still held, unless its end may be among missed events.
+        boolean isLeftOut = keysLeftOut > 0
+                && !keys.all().containsKey(key)
+                && grant.atNanos() >= coverage.unbrokenSinceNanos(nowNanos);
+        return isSettled(grant.atNanos(), nowNanos) && !isLeftOut && keys.token(key) != grant.fencingToken();
+    }
+
+    /** In a history the state may be seconds behind the events, and says nothing of what began after it. */
+    private boolean isSettled(long beganNanos, long nowNanos) {
+        return keys.isRead() && stateNanos >= beganNanos && nowNanos - beganNanos > SETTLED_NANOS;
+    }
+
+    private void endUnseen(Wait wait, long atNanos) {
+        queues.remove(wait);
+        Ended ended = new Ended(
+                Bar.from(wait.queued(), atNanos, Bar.Ending.NOT_SEEN, 0), wait.client(), wait.queued(), null, 0, 0);
+        listeners.forEach(listener -> listener.waitEnded(ended));
+    }
+
+    private void endUnseen(Hold hold, long atNanos) {
+        holds.remove(hold.grant().fencingToken());
+        tellEndUnseen(hold, atNanos);
+    }
+
+    private void tellEndUnseen(Hold hold, long atNanos) {
+        Ended ended = new Ended(
+                Bar.from(hold.grant(), atNanos, Bar.Ending.NOT_SEEN, 0), hold.client(), hold.grant(), null, 0, 0);
+        listeners.forEach(listener -> listener.holdEnded(ended));
+    }
+
+    /** Returns whether state and events are both of now, so that conclusions may be drawn from the two together. */
+    public boolean isCurrent(long nowNanos) {
+        return !lag.isApart(nowNanos);
+    }
+
+    /** Returns the keys as last observed. */
+    public KeyMirror keys() {
+        return keys;
+    }
+
+    /** Returns the waits that events have told of. */
+    public Queues queues() {
+        return queues;
+    }
+
+    /** Returns the waits that go on, with those that only the state shows. */
+    public OpenWaits openWaits() {
+        return open;
+    }
+
+    /** Returns the holds that events have told of. */
+    public Holds holds() {
+        return holds;
+    }
+
+    /** Returns which time was observed. */
+    public Coverage coverage() {
+        return coverage;
+    }
+
+    /** Returns when the present leader's term began; {@link Long#MIN_VALUE} on a single server. */
+    public long termSinceNanos() {
+        return termSinceNanos;
+    }
+
+    /** Returns how many events were seen. */
+    public long events() {
+        return events;
+    }
+
+    /** Returns how many events were missed after the first one. */
+    public long missedEvents() {
+        return missed;
+    }
+
+    /** Returns how many of the server's keys the state leaves out. */
+    public int keysLeftOut() {
+        return keysLeftOut;
+    }
+}

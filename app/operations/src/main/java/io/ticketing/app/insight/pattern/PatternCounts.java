@@ -1,0 +1,148 @@
+package io.ticketing.app.insight.pattern;
+
+import io.ticketing.app.insight.locks.LateRelease;
+import io.ticketing.app.insight.series.Samples;
+import java.util.Optional;
+
+/** What happened to the keys of one pattern in one slot of a window, or in several slots together. */
+final class PatternCounts {
+    /** A hold that uses this share of its lease comes too close to its end. */
+    static final double TIGHT_SHARE = 0.8;
+
+    private static final long SECOND = 1_000_000_000L;
+    private static final long NANOS_PER_MICRO = 1_000;
+    private static final int MAX_LEASE_SECONDS = 65_535;
+    private static final int ENOUGH_RELEASES = 3;
+    private static final int ENOUGH_TO_SHORTEN = 20;
+
+    private final Samples waitMicros = new Samples();
+    private final Samples holdMicros = new Samples();
+    private long grants;
+    private long expiries;
+    private long lateReleases;
+    private long refusedReleases;
+    private long overlaps;
+    private long tightHolds;
+    private long longestHoldNanos;
+    private long longestOverrunNanos;
+    private long shortestLeaseNanos = Long.MAX_VALUE;
+    private long longestLeaseNanos;
+
+    void granted(long leaseNanos) {
+        grants++;
+        leased(leaseNanos);
+    }
+
+    void leased(long leaseNanos) {
+        if (leaseNanos > 0) {
+            shortestLeaseNanos = Math.min(shortestLeaseNanos, leaseNanos);
+            longestLeaseNanos = Math.max(longestLeaseNanos, leaseNanos);
+        }
+    }
+
+    void waited(long nanos) {
+        waitMicros.add(nanos / NANOS_PER_MICRO);
+    }
+
+    void released(long heldNanos, long leaseNanos) {
+        holdMicros.add(heldNanos / NANOS_PER_MICRO);
+        longestHoldNanos = Math.max(longestHoldNanos, heldNanos);
+        tightHolds += leaseNanos > 0 && heldNanos >= TIGHT_SHARE * leaseNanos ? 1 : 0;
+        leased(leaseNanos);
+    }
+
+    void expired(long leaseNanos) {
+        expiries++;
+        leased(leaseNanos);
+    }
+
+    /** A late release that was answered R has been counted as a release already. */
+    void releasedLate(LateRelease release) {
+        if (release.wasRefused()) {
+            refusedReleases++;
+            released(release.workedNanos(), release.leaseNanos());
+        }
+        lateReleases++;
+        overlaps += release.wasTakenOver() ? 1 : 0;
+        longestOverrunNanos = Math.max(longestOverrunNanos, release.workedNanos() - release.leaseNanos());
+    }
+
+    void add(PatternCounts other) {
+        waitMicros.add(other.waitMicros);
+        holdMicros.add(other.holdMicros);
+        grants += other.grants;
+        expiries += other.expiries;
+        lateReleases += other.lateReleases;
+        refusedReleases += other.refusedReleases;
+        overlaps += other.overlaps;
+        tightHolds += other.tightHolds;
+        longestHoldNanos = Math.max(longestHoldNanos, other.longestHoldNanos);
+        longestOverrunNanos = Math.max(longestOverrunNanos, other.longestOverrunNanos);
+        shortestLeaseNanos = Math.min(shortestLeaseNanos, other.shortestLeaseNanos);
+        longestLeaseNanos = Math.max(longestLeaseNanos, other.longestLeaseNanos);
+    }
+
+    /** Where most keys are left to expire, their lease is their usual hold. */
+    Optional<UsualHold> usualHold() {
+        return isLeftToExpire()
+                ? Optional.of(new UsualHold(longestLeaseNanos, longestLeaseNanos))
+                : UsualHold.of(holdMicros);
+    }
+
+    private boolean isLeftToExpire() {
+        return expiries - refusedReleases > 3 * holdMicros.count();
+    }
+
+    PatternFigures figures(KeyPattern pattern, int held, int clients, double seconds) {
+        LeaseFit fit = fit();
+        return new PatternFigures(
+                pattern,
+                held,
+                clients,
+                grants,
+                grants / seconds,
+                waitMicros.percentile(50) * NANOS_PER_MICRO,
+                waitMicros.percentile(99) * NANOS_PER_MICRO,
+                holdMicros.count(),
+                Math.min(longestHoldNanos, holdMicros.percentile(50) * NANOS_PER_MICRO),
+                Math.min(longestHoldNanos, holdMicros.percentile(99) * NANOS_PER_MICRO),
+                longestHoldNanos,
+                Math.min(shortestLeaseNanos, longestLeaseNanos),
+                longestLeaseNanos,
+                expiries,
+                lateReleases,
+                longestOverrunNanos,
+                overlaps,
+                fit,
+                suggestedLeaseSeconds(fit));
+    }
+
+    private LeaseFit fit() {
+        if (lateReleases > 0) {
+            return LeaseFit.TOO_SHORT;
+        }
+        if (isLeftToExpire()) {
+            return LeaseFit.LEFT_TO_EXPIRE;
+        }
+        if (holdMicros.count() < ENOUGH_RELEASES || longestLeaseNanos == 0) {
+            return LeaseFit.UNKNOWN;
+        }
+        if (tightHolds > 0) {
+            return LeaseFit.TIGHT;
+        }
+        boolean isLong = shortestLeaseNanos > Math.max(30 * SECOND, 20 * longestHoldNanos);
+        return isLong && holdMicros.count() >= ENOUGH_TO_SHORTEN ? LeaseFit.NEEDLESSLY_LONG : LeaseFit.FITS;
+    }
+
+    /** A longer lease leaves half as much again. A shorter one leaves room for a pause or a failover that was not seen yet. */
+    private int suggestedLeaseSeconds(LeaseFit fit) {
+        double longestSeconds = longestHoldNanos / (double) SECOND;
+        long seconds =
+                switch (fit) {
+                    case TOO_SHORT, TIGHT -> Math.max(Math.round(1.5 * longestSeconds), (long) longestSeconds + 2);
+                    case NEEDLESSLY_LONG -> Math.max(15, Math.round(5 * longestSeconds));
+                    case UNKNOWN, FITS, LEFT_TO_EXPIRE -> 0;
+                };
+        return Math.clamp(seconds, 0, MAX_LEASE_SECONDS);
+    }
+}

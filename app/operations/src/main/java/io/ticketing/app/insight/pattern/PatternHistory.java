@@ -1,0 +1,203 @@
+package io.ticketing.app.insight.pattern;
+
+import io.ticketing.app.insight.client.Client;
+import io.ticketing.app.insight.series.Coverage;
+import io.ticketing.app.insight.series.Series;
+import io.ticketing.app.insight.series.SlidingWindow;
+import io.ticketing.app.insight.series.TimeWindow;
+import io.ticketing.app.state.BoundedMap;
+import io.ticketing.protocol.Key;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** What happened to the keys of one pattern in the last hour. Instants are of the local monotonic clock. One thread at a time. */
+public final class PatternHistory {
+    /** The length of a slot of {@link #held(long)} and {@link #longestHolds}. */
+    public static final long SLOT_NANOS = 5_000_000_000L;
+
+    private static final long SECOND = 1_000_000_000L;
+    private static final int SLOTS = 72;
+    private static final int MAX_CLIENTS = 1_000;
+
+    private final KeyPattern pattern;
+    private final Key example;
+    private final Coverage coverage;
+    private final Map<TimeWindow, SlidingWindow<PatternCounts>> windows = new EnumMap<>(TimeWindow.class);
+    private final SlidingWindow<Slot> recent = new SlidingWindow<>(SLOTS * SLOT_NANOS, SLOTS, Slot::new);
+    private final Map<Client, Use> uses = new BoundedMap<>(MAX_CLIENTS, true);
+    private boolean hasOtherKeys;
+    private int held;
+    private long lastUsedNanos = Long.MIN_VALUE;
+    private long lastTightNanos = Long.MIN_VALUE;
+
+    private static final class Slot {
+        /** Grants minus ends, by the events. */
+        long growth;
+        /** By the state; -1 if it was not looked at. */
+        int held = -1;
+
+        long longestHoldNanos;
+    }
+
+    private static final class Use {
+        long lastNanos;
+        long unreleased;
+    }
+
+    PatternHistory(KeyPattern pattern, Key example, Coverage coverage) {
+        this.pattern = pattern;
+        this.example = example;
+        this.coverage = coverage;
+        for (TimeWindow window : TimeWindow.values()) {
+            windows.put(window, new SlidingWindow<>(window.nanos(), TimeWindow.SLOTS, PatternCounts::new));
+        }
+    }
+
+    void count(long atNanos, Consumer<PatternCounts> count) {
+        lastUsedNanos = Math.max(lastUsedNanos, atNanos);
+        windows.values().forEach(window -> count.accept(window.at(atNanos)));
+    }
+
+    /** {@code change} is +1 for a grant, -1 for the end of a hold and 0 for any other request. */
+    void used(Key key, Client client, int change, long atNanos) {
+        hasOtherKeys = hasOtherKeys || !key.equals(example);
+        lastUsedNanos = Math.max(lastUsedNanos, atNanos);
+        recent.at(atNanos).growth += change;
+        Use use = change < 0 ? uses.get(client) : uses.computeIfAbsent(client, _ -> new Use());
+        if (use != null) {
+            use.lastNanos = change < 0 ? use.lastNanos : atNanos;
+            use.unreleased += change;
+        }
+    }
+
+    void worked(long nanos, long leaseNanos, long atNanos) {
+        Slot slot = recent.at(atNanos);
+        slot.longestHoldNanos = Math.max(slot.longestHoldNanos, nanos);
+        if (leaseNanos > 0 && nanos >= PatternCounts.TIGHT_SHARE * leaseNanos) {
+            lastTightNanos = atNanos;
+        }
+    }
+
+    void changeHeld(int change) {
+        held = Math.max(0, held + change);
+    }
+
+    void sampleHeld(long nowNanos) {
+        recent.at(nowNanos).held = held;
+    }
+
+    /** Takes in a pattern that has turned out to be a part of this one. Its samples of held keys lack the other parts, and are dropped. */
+    void absorb(PatternHistory other, long nowNanos) {
+        windows.forEach((length, window) -> Objects.requireNonNull(other.windows.get(length))
+                .forEach(nowNanos, (counts, atNanos) -> window.at(atNanos).add(counts)));
+        recent.forEach(nowNanos, (slot, _) -> slot.held = -1);
+        other.recent.forEach(nowNanos, (theirs, atNanos) -> {
+            Slot slot = recent.at(atNanos);
+            slot.growth += theirs.growth;
+            slot.longestHoldNanos = Math.max(slot.longestHoldNanos, theirs.longestHoldNanos);
+        });
+        other.uses.forEach((client, theirs) -> {
+            Use use = uses.computeIfAbsent(client, _ -> new Use());
+            use.lastNanos = Math.max(use.lastNanos, theirs.lastNanos);
+            use.unreleased += theirs.unreleased;
+        });
+        hasOtherKeys = hasOtherKeys || other.hasOtherKeys || !other.example.equals(example);
+        lastUsedNanos = Math.max(lastUsedNanos, other.lastUsedNanos);
+        lastTightNanos = Math.max(lastTightNanos, other.lastTightNanos);
+    }
+
+    Key example() {
+        return example;
+    }
+
+    long lastUsedNanos() {
+        return lastUsedNanos;
+    }
+
+    /** Returns the pattern. */
+    public KeyPattern pattern() {
+        return pattern;
+    }
+
+    /** Returns its key if only one was ever asked for. */
+    public Optional<Key> onlyKey() {
+        return hasOtherKeys ? Optional.empty() : Optional.of(example);
+    }
+
+    /** Returns how many of its keys have a holder, by the state. */
+    public int held() {
+        return held;
+    }
+
+    /** Returns when a hold that used most of its lease last ended, or {@link Long#MIN_VALUE}. */
+    public long lastTightNanos() {
+        return lastTightNanos;
+    }
+
+    /**
+     * Returns how many keys were held at the end of each slot of the last six minutes. Where the state was not looked at, the number is worked
+     * out backwards from the events. It is NaN before observing began.
+     */
+    public Series held(long nowNanos) {
+        List<Slot> slots = recent.upTo(nowNanos);
+        long beginNanos = recent.beginNanos(nowNanos);
+        Double[] values = new Double[SLOTS];
+        double level = held;
+        for (int slot = SLOTS - 1; slot >= 0; slot--) {
+            level = slots.get(slot).held >= 0 && slot < SLOTS - 1 ? slots.get(slot).held : level;
+            values[slot] = beginNanos + (slot + 1) * SLOT_NANOS < coverage.fromNanos(nowNanos) - SLOT_NANOS
+                    ? Double.NaN
+                    : Math.max(0, level);
+            level -= slots.get(slot).growth;
+        }
+        return new Series(beginNanos, SLOT_NANOS, List.of(values));
+    }
+
+    /** Returns the longest hold that was released in each slot of the last six minutes, in seconds; NaN for a slot without a release. */
+    public Series longestHolds(long nowNanos) {
+        return new Series(
+                recent.beginNanos(nowNanos),
+                SLOT_NANOS,
+                recent.upTo(nowNanos).stream()
+                        .map(slot -> slot.longestHoldNanos == 0 ? Double.NaN : slot.longestHoldNanos / (double) SECOND)
+                        .toList());
+    }
+
+    /** Returns the clients that were granted more keys than they gave back, the one with the most first. */
+    public List<Client> keepers() {
+        long most =
+                uses.values().stream().mapToLong(use -> use.unreleased).max().orElse(0);
+        return uses.entrySet().stream()
+                .filter(use -> use.getValue().unreleased > most / 10)
+                .sorted(Comparator.comparingLong(use -> -use.getValue().unreleased))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Returns the usual hold of the last hour, if any hold has ended. */
+    public Optional<UsualHold> usualHold(long nowNanos) {
+        return sum(TimeWindow.HOUR, nowNanos).usualHold();
+    }
+
+    /** Returns the statistics of a window. Rates reach back no further than observing does. */
+    public PatternFigures figures(TimeWindow window, long nowNanos) {
+        long beginNanos = Math.max(
+                Objects.requireNonNull(windows.get(window)).beginNanos(nowNanos), coverage.fromNanos(nowNanos));
+        int clients = (int) uses.values().stream()
+                .filter(use -> use.lastNanos >= beginNanos)
+                .count();
+        double seconds = Math.max(SECOND, coverage.observedNanos(beginNanos, nowNanos)) / (double) SECOND;
+        return sum(window, nowNanos).figures(pattern, held, clients, seconds);
+    }
+
+    private PatternCounts sum(TimeWindow window, long nowNanos) {
+        PatternCounts sum = new PatternCounts();
+        Objects.requireNonNull(windows.get(window)).forEach(nowNanos, (counts, _) -> sum.add(counts));
+        return sum;
+    }
+}

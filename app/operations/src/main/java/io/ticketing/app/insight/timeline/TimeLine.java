@@ -1,0 +1,155 @@
+package io.ticketing.app.insight.timeline;
+
+import io.ticketing.app.insight.client.Subject;
+import io.ticketing.app.insight.locks.Bar;
+import io.ticketing.app.insight.locks.Ended;
+import io.ticketing.app.insight.locks.Hold;
+import io.ticketing.app.insight.locks.LateRelease;
+import io.ticketing.app.insight.locks.LockListener;
+import io.ticketing.app.insight.locks.LockTracker;
+import io.ticketing.app.insight.locks.Wait;
+import io.ticketing.app.state.BoundedMap;
+import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ObservedKey;
+import io.ticketing.protocol.Key;
+import java.util.ArrayDeque;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The holds and waits that ended, a bounded number of all, and of the one that is looked at a number of its own. */
+public final class TimeLine implements LockListener {
+    private static final int MAX_LATE_RELEASES = 20_000;
+
+    private final int limit;
+    private final int focusLimit;
+    private final ArrayDeque<Bar> ended = new ArrayDeque<>();
+
+    private final ArrayDeque<Bar> ofFocus = new ArrayDeque<>();
+    private final Map<Long, LateRelease> lateReleases = new BoundedMap<>(MAX_LATE_RELEASES, false);
+    private final ServerClock clock = new ServerClock();
+    private final LockTracker tracker;
+    private @Nullable Subject focus;
+    private long leftOut;
+    private long keptSinceNanos = Long.MIN_VALUE;
+    private long focusKeptSinceNanos = Long.MIN_VALUE;
+
+    /**
+     * An empty one.
+     *
+     * @param limit how many bars are kept of all subjects
+     * @param focusLimit how many of the one that is looked at, even when they are older than those
+     */
+    public TimeLine(LockTracker tracker, int limit, int focusLimit) {
+        this.tracker = tracker;
+        this.limit = limit;
+        this.focusLimit = focusLimit;
+    }
+
+    @Override
+    public void happened(ObservedEvent event) {
+        clock.see(event);
+    }
+
+    @Override
+    public void newLeader(String node, long sinceNanos, boolean isFirst) {
+        clock.change();
+    }
+
+    @Override
+    public void waitEnded(Ended wait) {
+        add(wait.bar());
+    }
+
+    @Override
+    public void holdEnded(Ended hold) {
+        add(hold.bar());
+    }
+
+    @Override
+    public void releasedLate(LateRelease release) {
+        lateReleases.put(release.fencingToken(), release);
+    }
+
+    private void add(Bar bar) {
+        ended.addLast(bar);
+        if (ended.size() > limit) {
+            keptSinceNanos = ended.removeFirst().toNanos();
+            leftOut++;
+        }
+        if (focus != null && bar.isOf(focus)) {
+            addToFocus(bar);
+        }
+    }
+
+    private void addToFocus(Bar bar) {
+        ofFocus.addLast(bar);
+        if (ofFocus.size() > focusLimit) {
+            focusKeptSinceNanos = ofFocus.removeFirst().toNanos();
+        }
+    }
+
+    /** Looks at this subject from now on. */
+    public void focusOn(Optional<Subject> wanted) {
+        if (!wanted.equals(Optional.ofNullable(focus))) {
+            focus = wanted.orElse(null);
+            ofFocus.clear();
+            focusKeptSinceNanos = keptSinceNanos;
+            wanted.ifPresent(this::readAgain);
+        }
+    }
+
+    private void readAgain(Subject subject) {
+        ended.stream().filter(bar -> bar.isOf(subject)).forEach(this::addToFocus);
+    }
+
+    /** Returns the bars of the subject that is looked at, with those that still last. */
+    public TimeLineSnapshot snapshot(long nowNanos) {
+        if (focus == null) {
+            return TimeLineSnapshot.NONE;
+        }
+        return new TimeLineSnapshot(
+                Optional.of(focus),
+                Stream.concat(ofFocus.stream().map(this::withLateRelease), lasting(focus, nowNanos))
+                        .toList(),
+                tracker.openWaits().unseen(focus, nowNanos),
+                tracker.coverage().gaps(),
+                leftOut,
+                Math.max(focusKeptSinceNanos, tracker.coverage().fromNanos(nowNanos)),
+                nowNanos,
+                clock.wallAt(nowNanos),
+                clock.lastSet());
+    }
+
+    private Bar withLateRelease(Bar bar) {
+        LateRelease late = bar.outcome() == Bar.Ending.EXPIRED ? lateReleases.get(bar.fencingToken()) : null;
+        return late != null && late.endedNanos() == bar.toNanos() ? bar.releasedLateAt(late.releasedNanos()) : bar;
+    }
+
+    private Stream<Bar> lasting(Subject subject, long nowNanos) {
+        Stream<Bar> seen = Stream.concat(
+                        tracker.holds().all().stream().map(Hold::grant),
+                        tracker.queues().of(subject).stream().map(Wait::queued))
+                .map(begin -> Bar.from(begin, nowNanos, Bar.Ending.LASTS, 0));
+        return Stream.concat(unseenHolds(subject, nowNanos), seen).filter(bar -> bar.isOf(subject));
+    }
+
+    /** Returns the holds that began before events were seen. A key set gets one bar. */
+    private Stream<Bar> unseenHolds(Subject subject, long nowNanos) {
+        Map<Key, ObservedKey> keys = tracker.keys().all();
+        Stream<ObservedKey> states = subject instanceof Subject.OfKey(Key key)
+                ? Stream.ofNullable(keys.get(key))
+                : keys.values().stream().filter(state -> state.setKeys().indexOf(state.key()) <= 0);
+        long seenSinceNanos = tracker.coverage().unbrokenSinceNanos(nowNanos);
+        return states.mapMulti((state, bars) -> {
+            ObservedHolder holder = state.holder();
+            if (holder != null
+                    && holder.grantedNanos() < seenSinceNanos
+                    && tracker.holds().get(holder.fencingToken()) == null) {
+                bars.accept(Bar.of(state, holder, nowNanos));
+            }
+        });
+    }
+}

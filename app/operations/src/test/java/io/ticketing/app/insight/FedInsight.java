@@ -1,0 +1,84 @@
+package io.ticketing.app.insight;
+
+import io.ticketing.app.insight.locks.Limits;
+import io.ticketing.app.state.Action;
+import io.ticketing.app.state.Changes;
+import io.ticketing.app.state.ClusterObservations;
+import io.ticketing.app.state.RequestEntry;
+import io.ticketing.app.state.Store;
+import io.ticketing.app.state.Target;
+import io.ticketing.observer.ObservedWaiter;
+import io.ticketing.observer.ObserverSignal;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.Key;
+import java.util.List;
+
+/** An insight whose keys and events a test gives directly, beside the state of a server that is live unless the test says otherwise. */
+final class FedInsight {
+    private static final Target SINGLE = Target.at(HostPort.DEFAULT);
+
+    private final Insight insight;
+    private final Store store = Store.ofCaller(this::nowNanos);
+    private long nowNanos;
+
+    FedInsight() {
+        this(Limits.USUAL);
+    }
+
+    FedInsight(Limits limits) {
+        insight = new Insight(limits);
+        store.dispatch(new Action.TargetChosen(SINGLE, false));
+        store.dispatch(new Action.Observed(SINGLE, new ObserverSignal.Snapshot(List.of(), 0, 0)));
+    }
+
+    private long nowNanos() {
+        return nowNanos;
+    }
+
+    void accept(Changes changes, long atNanos) {
+        nowNanos = atNanos;
+        insight.accept(store.state(), changes, atNanos);
+    }
+
+    void link(boolean isHeard, long atNanos) {
+        if (!isHeard) {
+            accept(Changes.NONE, atNanos);
+        }
+        store.dispatch(new Action.Observed(
+                SINGLE,
+                isHeard ? new ObserverSignal.Snapshot(List.of(), 0, atNanos) : new ObserverSignal.Silent(atNanos)));
+        accept(Changes.NONE, atNanos);
+    }
+
+    /** The server is a cluster from now on, which this node has led since this instant. */
+    void leads(int slot, long term, long atNanos) {
+        Target cluster = ClusterObservations.cluster();
+        nowNanos = atNanos;
+        if (!store.state().nodes().isCluster()) {
+            store.dispatch(new Action.TargetChosen(cluster, false));
+        }
+        for (ObserverSignal signal : List.of(
+                ClusterObservations.connected(slot),
+                ClusterObservations.says(
+                        ClusterObservations.leads(slot, term, 1).setLeaderClaimMillis(0), atNanos),
+                new ObserverSignal.Snapshot(List.of(), 0, atNanos))) {
+            store.dispatch(new Action.Observed(cluster, ClusterObservations.observer(slot), signal));
+        }
+        accept(Changes.NONE, atNanos);
+    }
+
+    void started(RequestEntry request) {
+        store.dispatch(new Action.RequestStarted(request));
+    }
+
+    InsightSnapshot snapshot(InsightQuery query, long atNanos) {
+        if (store.state().link().isLive() && atNanos > nowNanos) {
+            accept(Changes.NONE, atNanos);
+        }
+        return insight.snapshot(query, atNanos);
+    }
+
+    List<ObservedWaiter> queueOf(Key key) {
+        return insight.queueOf(key);
+    }
+}
