@@ -44,6 +44,16 @@ public final class Observed {
                 List.of());
     }
 
+    /** A key that this client holds; connection 0 is one that has closed. */
+    public static ObservedKey heldBy(
+            String key, long token, String address, long owner, long connection, WireVersion wire) {
+        long now = System.nanoTime();
+        ObservedHolder holder =
+                new ObservedHolder(token, owner, connection, address, 600_000, now + 600 * SECOND, now, wire);
+        return new ObservedKey(
+                Key.of(key), ObservedKey.Holding.HELD, holder, 0, 0, now, MatrixRow.A1, List.of(), List.of());
+    }
+
     /** The same key, of which the server says that its lease has ended. */
     public static ObservedKey expired(ObservedKey key) {
         return new ObservedKey(

@@ -3,22 +3,31 @@ package io.ticketing.app.cli;
 import io.ticketing.app.audit.AuditFile;
 import io.ticketing.app.audit.AuditLog;
 import io.ticketing.app.audit.AuditTrail;
-import io.ticketing.app.intent.RequestStatuses;
+import io.ticketing.app.release.ReleaseOrder;
+import io.ticketing.app.release.ReleaseResult;
+import io.ticketing.app.release.Releaser;
 import io.ticketing.app.settings.SettingsFile;
 import io.ticketing.app.state.RequestEntry;
 import io.ticketing.app.state.RequestEntry.Kind;
 import io.ticketing.app.state.RequestStatus;
+import io.ticketing.app.state.RequestStatuses;
+import io.ticketing.app.state.SerialExecutor;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.client.ReleaseOutcome;
 import io.ticketing.client.ReleaseRequest;
 import io.ticketing.client.TicketingClient;
+import io.ticketing.client.WireTap;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
 
-/** Has what this command asks for stand in the audit file, as what the console asks for does. */
+/** Writes a command's requests to the audit file that the console also uses. */
 final class Audit {
     private final AuditTrail trail;
     private final Target target;
@@ -48,20 +57,26 @@ final class Audit {
     ReleaseOutcome release(TicketingClient client, Key key, long fencingToken) {
         begin(RequestEntry.release(++lastId, Kind.RELEASE, key, fencingToken, "", 0), KeySet.of(key))
                 .ifPresent(this::warn);
-        return send(client, KeySet.of(key), fencingToken);
-    }
-
-    /** Sends the release that was noted last, and notes its outcome. */
-    ReleaseOutcome send(TicketingClient client, KeySet keys, long fencingToken) {
         ReleaseOutcome outcome =
-                client.release(new ReleaseRequest(keys, fencingToken)).join();
+                client.release(new ReleaseRequest(KeySet.of(key), fencingToken)).join();
         ended(RequestStatuses.release(outcome));
         return outcome;
     }
 
-    /** A force release is about to be sent; empty, or why it must not be. */
-    Optional<String> forces(Key key, KeySet keys, long fencingToken, String reason) {
-        return begin(RequestEntry.release(++lastId, Kind.FORCE_RELEASE, key, fencingToken, reason, 0), keys);
+    /**
+     * Releases somebody else's locks in the guarded way, and waits for the results.
+     *
+     * @param marked the server with the marks of all its nodes
+     */
+    List<ReleaseResult> force(Target marked, TicketingClient client, ReleaseOrder order) {
+        List<RequestEntry> requests = order.requests(lastId + 1, 0);
+        lastId += requests.size();
+        try (ExecutorService thread = new SerialExecutor("force-release")) {
+            Releaser releaser = new Releaser(marked, client, target::clientText, trail, thread);
+            return CompletableFuture.supplyAsync(() -> releaser.release(order, requests, WireTap.NONE, _ -> {}), thread)
+                    .thenCompose(results -> results)
+                    .join();
+        }
     }
 
     private Optional<String> begin(RequestEntry entry, KeySet keys) {
@@ -70,6 +85,6 @@ final class Audit {
 
     /** What became of the last request, as far as it is known by now. */
     void ended(RequestStatus status) {
-        trail.ended(lastId, status);
+        trail.ended(Map.of(lastId, status));
     }
 }

@@ -1,5 +1,6 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.release.HolderStates;
 import io.ticketing.observer.FirstFew;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObserverSubscription;
@@ -36,6 +37,9 @@ final class FilterOption extends CommandPart {
 
     @Option(names = "--expired", description = "Only keys whose lease has ended.")
     private boolean expired;
+
+    @Option(names = "--gone", description = "Only keys whose holder's connections have closed.")
+    private boolean gone;
 
     @Option(
             names = "--first",
@@ -82,7 +86,15 @@ final class FilterOption extends CommandPart {
             throw wrong("--first is a count, or 0 for all, not " + first + ".");
         }
         return new ObserverSubscription(
-                prefix(), contended, expired, filter.isEmpty() ? first : 0, sort.order, Set.of(), events, false, 1_000);
+                prefix(),
+                contended,
+                expired,
+                filter.isEmpty() && !gone ? first : 0,
+                sort.order,
+                Set.of(),
+                events,
+                false,
+                1_000);
     }
 
     /** For output that is no table of keys at one moment: says which of the given options need one. */
@@ -91,9 +103,9 @@ final class FilterOption extends CommandPart {
         warnWithoutOrder(printed);
     }
 
-    /** For output that has an order and a length of its own. */
+    /** For output that does not go through {@link #apply}. */
     void warnWithoutOrder(String printed) {
-        warnIfGiven(printed, "--first", "--sort");
+        warnIfGiven(printed, "--gone", "--first", "--sort");
     }
 
     private void warnIfGiven(String printed, String... options) {
@@ -107,7 +119,7 @@ final class FilterOption extends CommandPart {
     List<ObservedKey> apply(List<ObservedKey> keys) {
         return isLimited()
                 ? page(keys, first).keys()
-                : keys.stream().filter(matcher()).sorted(order()).toList();
+                : keys.stream().filter(matcher(keys)).sorted(order()).toList();
     }
 
     /** The first keys of so many in all. */
@@ -115,7 +127,7 @@ final class FilterOption extends CommandPart {
 
     /** The beginning of {@link #apply}, for which the others need not be sorted. */
     Page page(List<ObservedKey> keys, int most) {
-        List<ObservedKey> passing = keys.stream().filter(matcher()).toList();
+        List<ObservedKey> passing = keys.stream().filter(matcher(keys)).toList();
         int total = isLimited() ? Math.min(first, passing.size()) : passing.size();
         return new Page(FirstFew.of(passing.stream(), Math.min(most, total), order()), total);
     }
@@ -132,9 +144,10 @@ final class FilterOption extends CommandPart {
                 && (!expired || key.isExpiredAt(nanos));
     }
 
-    private Predicate<ObservedKey> matcher() {
+    private Predicate<ObservedKey> matcher(List<ObservedKey> keys) {
         Predicate<Key> passes = keyMatcher();
-        return key -> passes.test(key.key());
+        Predicate<ObservedKey> isWantedHolder = gone ? HolderStates.among(keys::stream)::isGone : _ -> true;
+        return key -> passes.test(key.key()) && isWantedHolder.test(key);
     }
 
     /** Which keys the text lets pass; none while it has a {@link #problem}. */

@@ -2,44 +2,55 @@ package io.ticketing.app.cli;
 
 import io.ticketing.app.names.NameTable;
 import io.ticketing.app.names.Names;
+import io.ticketing.app.release.ReleaseOrder;
+import io.ticketing.app.release.ReleaseResult;
+import io.ticketing.app.release.SeenLock;
 import io.ticketing.app.state.RequestStatus;
 import io.ticketing.app.state.RequestStatus.After;
 import io.ticketing.client.ClientOptions;
-import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.client.ReleaseOutcome;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObservedWaiter;
 import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.observer.proto.KeyOrder;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
-import io.ticketing.protocol.KeyText;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.Option;
 
-/** {@code ticketing force-release}: a compare-and-release with the token that was seen. */
+/** {@code ticketing force-release}: a compare-and-release with the token that was seen, of one lock or of many. */
 @CommandLine.Command(
         name = "force-release",
-        description = "Release a key that somebody else holds, if it is still held with the token that was seen.",
+        description =
+                "Release keys that somebody else holds, each only if it is still held with the token that was seen.",
+        customSynopsis = {
+            "ticketing force-release [OPTIONS] KEY [--same-client]",
+            "   or: ticketing force-release [OPTIONS] [--gone] [--prefix=TEXT]",
+            "   or: ticketing force-release [OPTIONS] --from=FILE"
+        },
+        modelTransformer = ForceReleaseCommand.OptionalKey.class,
         footer = {
             "  ticketing force-release order:42 --reason 'worker 7 hangs'",
-            "  ticketing force-release order:42 --yes --token 5012"
+            "  ticketing force-release order:42 --yes --token 5012",
+            "  ticketing force-release shard:007 --same-client --dry-run",
+            "  ticketing force-release --gone --prefix shard: --reason 'worker 7 crashed'"
         })
 final class ForceReleaseCommand extends BaseCommand {
     private static final long PATIENCE_SECONDS = 15;
-    private static final long POLL_MILLIS = 50;
 
     @Mixin
     private ServerOption server = new ServerOption();
 
-    @Option(names = "--yes", description = "Do not ask; needs --token.")
+    @Option(names = "--yes", description = "Do not ask; needs --token or --from.")
     private boolean yes;
 
     @Option(
@@ -58,16 +69,90 @@ final class ForceReleaseCommand extends BaseCommand {
     @Mixin
     private KeyArgument keyArgument = new KeyArgument();
 
+    @Mixin
+    private LockChoice choice = new LockChoice();
+
+    @Option(names = "--dry-run", description = "Print each key and token that would be released, and send nothing.")
+    private boolean dryRun;
+
     private Key key = Key.of("-");
     private Names names = NameTable.EMPTY;
 
+    /** Other commands require the key that they share with this one. Here options can name the locks instead. */
+    static final class OptionalKey implements CommandLine.IModelTransformer {
+        @Override
+        public CommandSpec transform(CommandSpec command) {
+            PositionalParamSpec required = command.positionalParameters().getFirst();
+            command.remove(required);
+            return command.addPositional(PositionalParamSpec.builder(required)
+                    .arity("0..1")
+                    .required(false)
+                    .build());
+        }
+    }
+
     @Override
     ExitCode run() throws InterruptedException {
-        key = keyArgument.read();
-        if (yes && seenToken == null) {
-            return fail(
-                    ExitCode.USAGE, "--yes needs --token: name the token that you saw, so that nobody else is hit.");
+        Optional<Key> named = spec.commandLine().getParseResult().hasMatchedPositional(0)
+                ? Optional.of(keyArgument.read())
+                : Optional.empty();
+        if (choice.isOnStandardInput() && !yes && !dryRun) {
+            throw wrong("--from - takes standard input, so the command cannot ask. Add --yes, or name a file.");
         }
+        choice.read(named, Optional.ofNullable(seenToken), keyArgument::readLikeKey);
+        if (yes && !dryRun && seenToken == null && !choice.isListed()) {
+            return fail(
+                    ExitCode.USAGE,
+                    named.isPresent()
+                            ? "--yes needs --token: name the token that you saw, so that nobody else is hit."
+                            : "--yes needs the tokens that you saw, so that nobody else is hit. Save the output of"
+                                    + " --dry-run, and give it to --from.");
+        }
+        return choice.isOneKey() && !dryRun ? releaseOne(named.orElseThrow()) : releaseMany();
+    }
+
+    private ExitCode releaseMany() throws InterruptedException {
+        Optional<ClientOptions> client = dryRun ? Optional.empty() : Optional.of(server.clientOptions());
+        try (ObservedTable observed =
+                ObservedTable.at(server.observedTarget(), ObserverSubscription.EVERYTHING.withoutEvents())) {
+            Optional<List<ObservedKey>> keys = observed.snapshot(PATIENCE_SECONDS);
+            if (keys.isEmpty()) {
+                return fail(ExitCode.NO_CONNECTION, observed.problem());
+            }
+            if (observed.isCopy() && choice.goesByClients()) {
+                return fail(
+                        ExitCode.NO_CONNECTION,
+                        "Only the leader knows the holders' connections. " + observed.problem());
+            }
+            if (observed.isCopy()) {
+                warn(observed.problem());
+            }
+            List<SeenLock> locks = choice.among(keys.get());
+            if (locks.isEmpty()) {
+                return fail(ExitCode.NOT_CURRENT, choice.whyNone() + " Nothing was released.");
+            }
+            LockListPrinter list = new LockListPrinter(locks, keys.get(), server.names(), errors());
+            Optional<Problem> tooMany = ReleaseOrder.whyTooMany(locks.size());
+            if (client.isEmpty()) {
+                list.printDryRun(new Printer(out(), json), server.target().name());
+                return tooMany.map(problem -> fail(ExitCode.USAGE, problem.toString()))
+                        .orElse(ExitCode.OK);
+            }
+            if (tooMany.isPresent()) {
+                return fail(ExitCode.USAGE, tooMany.get().toString());
+            }
+            server.checkWritable(observed.clientAddresses());
+            ForceReleaseRun run = new ForceReleaseRun(server, observed, reason, errors());
+            if (!yes && !run.isConfirmed(list.question(server.target().name()), locks)) {
+                return fail(ExitCode.DECLINED, "Nothing was released.");
+            }
+            return list.printResults(
+                    new Printer(out(), json), run.send(new Audit(server, errors()), client.get(), locks));
+        }
+    }
+
+    private ExitCode releaseOne(Key named) throws InterruptedException {
+        key = named;
         // Before the question: a token that cannot be read is told before anybody says yes.
         ClientOptions client = server.clientOptions();
         names = server.names();
@@ -103,57 +188,39 @@ final class ForceReleaseCommand extends BaseCommand {
         if (!yes && token != holder.fencingToken()) {
             return notCurrent(observed, token);
         }
-        if (!yes && !isConfirmed(observed, seen, holder)) {
+        ForceReleaseRun run = new ForceReleaseRun(server, observed, reason, errors());
+        List<SeenLock> lock = List.of(new SeenLock(key, seen.grantedKeys(), token));
+        if (!yes && !run.isConfirmed(question(observed, seen, holder), lock)) {
             return fail(ExitCode.DECLINED, "Nothing was released.");
         }
         Audit audit = new Audit(server, errors());
-        Optional<String> unwritten = audit.forces(key, seen.grantedKeys(), token, reason);
-        if (unwritten.isPresent()) {
-            return fail(ExitCode.USAGE, unwritten.get() + " Nothing was released, as it could not be written down.");
-        }
-        try (NettyTicketingClient client = NettyTicketingClient.open(toLeader(options, observed))) {
-            ReleaseOutcome outcome = audit.send(client, seen.grantedKeys(), token);
-            return switch (outcome) {
-                case ReleaseOutcome.Released _ -> released(audit, observed, token);
-                case ReleaseOutcome.NotCurrent _ -> notCurrent(observed, token);
-                case ReleaseOutcome.OtherKeySet _,
-                        ReleaseOutcome.Moved _,
-                        ReleaseOutcome.Refused _,
-                        ReleaseOutcome.Unknown _ -> outcomes(json).tell(key, outcome);
-            };
-        }
+        return switch (run.send(audit, options, lock).getFirst()) {
+            case ReleaseResult.Attempted(ReleaseOutcome.Released _) -> released(audit, observed, token);
+            case ReleaseResult.Attempted(ReleaseOutcome.NotCurrent _) -> notCurrent(observed, token);
+            case ReleaseResult.Attempted(ReleaseOutcome outcome) ->
+                outcomes(json).tell(key, outcome);
+            case ReleaseResult.Forbidden(Problem problem) -> fail(ExitCode.USAGE, problem.toString());
+            case ReleaseResult.Skipped _ -> throw new IllegalStateException("The first release is never skipped.");
+        };
     }
 
-    /** What was typed may be the only way there, such as a tunnel: it stays if it has the leader and differs from what nodes tell. */
-    private static ClientOptions toLeader(ClientOptions typed, ObservedTable observed) {
-        boolean hasLeader = typed.addresses().size() >= observed.nodes().all().size()
-                || observed.nodes().leader().filter(leader -> !leader.told()).isPresent();
-        return hasLeader && !observed.clientAddresses().containsAll(typed.addresses())
-                ? typed
-                : typed.withAddresses(observed.clientAddresses());
-    }
-
-    /** In production by the key's own name, which no habit types. */
-    private boolean isConfirmed(ObservedTable observed, ObservedKey seen, ObservedHolder holder)
-            throws InterruptedException {
-        List<String> accepted = server.isProduction(observed.clientAddresses())
-                ? List.of(KeyText.escaped(key), key.text())
-                : List.of("yes");
-        errors().line(String.join(
+    private String question(ObservedTable observed, ObservedKey seen, ObservedHolder holder) {
+        return String.join(
                 " ",
-                "Release " + words(seen) + " held by " + who(holder) + " (owner "
+                "Release " + words(seen) + " on " + server.target().name() + ", held by " + who(holder) + " (owner "
                         + Long.toUnsignedString(holder.owner()) + ") with token "
                         + Long.toUnsignedString(holder.fencingToken()) + "?",
-                observed.isCopy() ? "Who waits for it is not known." : nextWords(seen),
-                "The old holder may still be working.",
-                "Type " + accepted.getFirst() + " to release:"));
-        CompletableFuture<String> answer =
-                CompletableFuture.supplyAsync(StandardStreams::readLine, Thread::startVirtualThread);
-        // The leader may change while somebody thinks.
-        while (!answer.isDone()) {
-            var _ = observed.next(POLL_MILLIS);
-        }
-        return accepted.stream().anyMatch(expected -> expected.equals(answer.join()));
+                observed.isCopy()
+                        ? "Who waits for it is not known, nor whether the holder is connected."
+                        : presenceWords(holder) + " " + nextWords(seen));
+    }
+
+    private static String presenceWords(ObservedHolder holder) {
+        return switch (holder.presence()) {
+            case CONNECTED -> "The holder is connected.";
+            case GONE -> "The connection that was granted the lock has closed.";
+            case NOT_SEEN -> "The server has not seen the holder since a change of leader or a restart.";
+        };
     }
 
     /** Addresses are not replicated: a follower or a new leader has none. */
@@ -168,14 +235,14 @@ final class ForceReleaseCommand extends BaseCommand {
 
     private String nextWords(ObservedKey seen) {
         if (seen.waiters() == 0) {
-            return "Nobody waits for it.";
+            return "The server has no waiter for it.";
         }
         return seen.queue().stream().findFirst().map(this::nextWords).orElseGet(() -> seen.waiters() + " wait for it.");
     }
 
     private String nextWords(ObservedWaiter next) {
-        return "It goes to " + names.client(next.address()) + " (owner " + Long.toUnsignedString(next.owner())
-                + ") next.";
+        return "The first in its queue is " + names.client(next.address()) + " (owner "
+                + Long.toUnsignedString(next.owner()) + ").";
     }
 
     private ExitCode released(Audit audit, ObservedTable observed, long token) throws InterruptedException {

@@ -26,6 +26,11 @@ final class KeyArgument extends CommandPart {
         return Key.of(text);
     }
 
+    /** Another text of the same command line, such as a prefix, read in the same way as the key. */
+    String readLikeKey(String text) {
+        return escaped.read(text);
+    }
+
     /** Hands the code on; where the key was not held, says first if it may have been copied from a table. */
     ExitCode explained(ExitCode code) {
         if (code == ExitCode.NOT_CURRENT && !hasCodePoint()) {

@@ -1,7 +1,7 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.intent.RequestStatuses;
 import io.ticketing.app.state.RequestStatus;
+import io.ticketing.app.state.RequestStatuses;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;

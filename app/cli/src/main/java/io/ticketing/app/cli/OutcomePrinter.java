@@ -22,8 +22,8 @@ final class OutcomePrinter {
                 failed(ExitCode.TIMED_OUT, key, "timed out", key + " stayed held for as long as the wait lasted.");
             case AcquireOutcome.Busy _ ->
                 failed(ExitCode.BUSY, key, "busy", "A queue or the server is at its limit. Try again later.");
-            case AcquireOutcome.Moved moved -> moved(key, moved.leader().toString());
-            case AcquireOutcome.Refused refused -> refused(key, refused.refusal());
+            case AcquireOutcome.Moved moved -> failed(key, moved(moved.leader().toString()));
+            case AcquireOutcome.Refused refused -> failed(key, refused(refused.refusal()));
             case AcquireOutcome.Unknown unknown ->
                 failed(
                         ExitCode.UNKNOWN,
@@ -49,36 +49,52 @@ final class OutcomePrinter {
     }
 
     ExitCode tell(Key key, ReleaseOutcome outcome) {
+        if (outcome instanceof ReleaseOutcome.Released) {
+            out.print("released " + key, "outcome", "released", "key", key.text());
+            return ExitCode.OK;
+        }
+        return failed(key, ending(key.toString(), outcome));
+    }
+
+    /**
+     * How a request ended.
+     *
+     * @param outcome the word that JSON has for it
+     * @param message for people; empty after a success
+     */
+    record Ending(ExitCode code, String outcome, String message) {}
+
+    /** @param key what the message calls the key */
+    static Ending ending(String key, ReleaseOutcome outcome) {
         return switch (outcome) {
-            case ReleaseOutcome.Released _ -> {
-                out.print("released " + key, "outcome", "released", "key", key.text());
-                yield ExitCode.OK;
-            }
+            case ReleaseOutcome.Released _ -> new Ending(ExitCode.OK, "released", "");
             case ReleaseOutcome.NotCurrent _ ->
-                failed(
+                new Ending(
                         ExitCode.NOT_CURRENT,
-                        key,
                         "not current",
                         key + " is not held with this token; nothing was released.");
             case ReleaseOutcome.OtherKeySet _ ->
-                failed(
+                new Ending(
                         ExitCode.NOT_CURRENT,
-                        key,
                         "other key set",
-                        "The token belongs to a set of keys; name all of them.");
-            case ReleaseOutcome.Moved moved -> moved(key, moved.leader().toString());
-            case ReleaseOutcome.Refused refused -> refused(key, refused.refusal());
-            case ReleaseOutcome.Unknown unknown -> failed(ExitCode.UNKNOWN, key, "unknown", unknown.what());
+                        "The token belongs to a set of keys, so nothing was released. force-release frees the whole set.");
+            case ReleaseOutcome.Moved moved -> moved(moved.leader().toString());
+            case ReleaseOutcome.Refused refused -> refused(refused.refusal());
+            case ReleaseOutcome.Unknown unknown -> new Ending(ExitCode.UNKNOWN, "unknown", unknown.what());
         };
     }
 
-    private ExitCode moved(Key key, String leader) {
-        return failed(ExitCode.NO_CONNECTION, key, "moved", "The leader is " + leader + "; name it with --server.");
+    private static Ending moved(String leader) {
+        return new Ending(ExitCode.NO_CONNECTION, "moved", "The leader is " + leader + "; name it with --server.");
     }
 
-    private ExitCode refused(Key key, Refusal refusal) {
+    private static Ending refused(Refusal refusal) {
         ExitCode code = refusal.reason() == Refusal.Reason.BAD_REQUEST ? ExitCode.USAGE : ExitCode.NO_CONNECTION;
-        return failed(code, key, "refused", refusal.sentence());
+        return new Ending(code, "refused", refusal.sentence());
+    }
+
+    private ExitCode failed(Key key, Ending ending) {
+        return failed(ending.code(), key, ending.outcome(), ending.message());
     }
 
     ExitCode failed(ExitCode code, Key key, String outcome, String sentence) {

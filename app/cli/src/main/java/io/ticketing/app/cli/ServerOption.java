@@ -124,9 +124,9 @@ final class ServerOption extends CommandPart {
         return NettyTicketingClient.open(clientOptions());
     }
 
-    /** Whether people depend on it, by its own mark or by that of one of these nodes of its cluster. */
-    boolean isProduction(List<HostPort> nodes) {
-        return safeguardsOf(nodes).production();
+    /** Without tokens, with its own marks and those of these nodes of its cluster. */
+    Target markedTarget(List<HostPort> nodes) {
+        return target().with(safeguardsOf(nodes));
     }
 
     /** Refuses where one of these nodes of its cluster is marked as read-only. */

@@ -80,24 +80,22 @@ class ExamplesTest extends ExampleFixture {
             aimAt(target);
             switch (example.command()) {
                 case "watch", "record" -> set("--seconds", "3");
-                case "release", "force-release" ->
-                    Collections.replaceAll(
-                            arguments,
-                            "5012",
-                            new RunningCommand(
-                                            "acquire",
-                                            example.arguments().get(1),
-                                            "--lease",
-                                            "240",
-                                            "-s",
-                                            target.clientText())
-                                    .endedWith(0)
-                                    .out()
-                                    .strip());
+                case "release", "force-release" -> holdItsKey(target);
                 default -> {}
             }
             assertEndsWell("echo yes | ");
         }
+    }
+
+    /** The command that acquires the key ends at once, so the holder counts as gone. */
+    private void holdItsKey(Target target) throws IOException {
+        String key = arguments.get(1).startsWith("--") ? "shard:007" : arguments.get(1);
+        String token = new RunningCommand("acquire", key, "--lease", "240", "-s", target.clientText())
+                .endedWith(0)
+                .out()
+                .strip();
+        Collections.replaceAll(arguments, "5012", token);
+        Files.writeString(directory.resolve("locks.txt"), key + " " + token);
     }
 
     private void aimAt(Target target) {

@@ -130,6 +130,28 @@ class MarkedServersTest {
         assertThat(run("force-release", "order:42")).isZero();
     }
 
+    @Test
+    void inProductionAForceReleaseOfSeveralLocksWantsTheirNumber() {
+        assertThat(run("acquire", "order:1", "--wait", "60")).isZero();
+        assertThat(run("acquire", "order:2", "--wait", "60")).isZero();
+        mark(true, false);
+
+        type("yes");
+        assertThat(run("force-release", "--prefix", "order:")).isEqualTo(ExitCode.DECLINED.number());
+        type("2");
+        assertThat(run("force-release", "--prefix", "order:")).isZero();
+    }
+
+    @Test
+    void aReadOnlyServerAllowsADryRunButNoRelease() {
+        assertThat(run("acquire", "order:1", "--wait", "60")).isZero();
+        mark(false, true);
+
+        type("yes");
+        assertThat(run("force-release", "--prefix", "order:")).isEqualTo(ExitCode.USAGE.number());
+        assertThat(run("force-release", "--prefix", "order:", "--dry-run")).isZero();
+    }
+
     private void edit(String from, String to) throws IOException {
         Files.writeString(settings.path(), Files.readString(settings.path()).replace(from, to));
     }

@@ -33,6 +33,7 @@ import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.testfx.framework.junit5.Start;
 
 /** Intents against a real server over TCP, with other clients beside the console. */
 class IntentRunnerTest {
@@ -168,8 +169,8 @@ class IntentRunnerTest {
     }
 
     @Test
-    void aReleaseOfAKeyThatNobodyHoldsSaysSo() {
-        runner.run(new Intent.Release(KEY, 77));
+    void aForceReleaseOfAKeyThatNobodyHoldsSaysSo() {
+        runner.run(new Intent.ForceRelease(KEY, KeySet.of(KEY), 77, "", ""));
         eventually(() -> assertThat(newest().status()).isEqualTo(new RequestStatus.NotCurrent(new After.Nobody())));
     }
 

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.json.JsonMapper;
@@ -26,8 +27,8 @@ import tools.jackson.databind.json.JsonMapper;
  * written after a full disk stays as it is, and the next line begins anew. On any thread.
  */
 public final class AuditFile implements AuditLog {
-    /** More of a long file is left to other tools. */
-    private static final long READ_AT_MOST_BYTES = 4 << 20;
+    /** Enough for the longest release of many locks at once. More of a long file is left to other tools. */
+    private static final long READ_AT_MOST_BYTES = 16 << 20;
 
     private static final ObjectMapper JSON = JsonMapper.builder().build();
 
@@ -44,11 +45,19 @@ public final class AuditFile implements AuditLog {
     }
 
     @Override
-    public synchronized Optional<Problem> append(AuditLine line) {
+    public Optional<Problem> append(AuditLine line) {
+        return appendAll(List.of(line));
+    }
+
+    /** Waits for the disk only once. */
+    @Override
+    public synchronized Optional<Problem> appendAll(List<AuditLine> lines) {
+        String text =
+                lines.stream().map(line -> JSON.writeValueAsString(line) + "\n").collect(Collectors.joining());
         try {
             Files.createDirectories(path.toAbsolutePath().getParent());
             try (FileChannel file = open()) {
-                writeThrough(file, (isTorn() ? "\n" : "") + JSON.writeValueAsString(line) + "\n");
+                writeThrough(file, (isTorn() ? "\n" : "") + text);
             }
             return Optional.empty();
         } catch (IOException failed) {

@@ -30,6 +30,8 @@ record AuditOutcome(String word, String tokenAfter, String detail) {
                 new AuditOutcome("refused", "", refused.problem().toString());
             case RequestStatus.Unknown unknown -> unknown(unknown.problem());
             case RequestStatus.Left _ -> unknown(AppProblem.of("audit.left"));
+            case RequestStatus.Batch _ ->
+                throw new IllegalArgumentException("Each release of a batch has its own audit lines.");
         };
     }
 

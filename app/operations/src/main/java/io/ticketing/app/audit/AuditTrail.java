@@ -8,13 +8,14 @@ import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import java.time.InstantSource;
-import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +30,16 @@ public final class AuditTrail implements AutoCloseable {
     private final Consumer<Problem> problems;
     private final Map<Long, Followed> followed = new HashMap<>();
     /** Outcomes that found no room; few, since no request is followed whose beginning found none. */
-    private final Queue<AuditLine> unwritten = new ArrayDeque<>();
+    private final List<AuditLine> unwritten = new ArrayList<>();
+
+    private boolean hasNews;
+
+    /**
+     * A request that is about to be sent.
+     *
+     * @param keys all keys that it is about
+     */
+    public record Request(RequestEntry entry, KeySet keys) {}
 
     /** A request that is not forgotten yet. */
     private static final class Followed {
@@ -72,11 +82,17 @@ public final class AuditTrail implements AutoCloseable {
      * @return empty when it stands on the disk; otherwise why it must not be sent
      */
     public Optional<Problem> begin(Target target, String node, RequestEntry entry, KeySet keys) {
+        return begin(target, node, List.of(new Request(entry, keys)));
+    }
+
+    /** Writes down several requests at once. After a problem, none of them may be sent. */
+    public Optional<Problem> begin(Target target, String node, List<Request> requests) {
         var _ = writeOutcomes();
-        AuditLine line = intent(target, node, entry, keys);
-        Optional<Problem> problem = log.append(line);
+        Map<Long, AuditLine> lines = new LinkedHashMap<>();
+        requests.forEach(each -> lines.put(each.entry().id(), intent(target, node, each.entry(), each.keys())));
+        Optional<Problem> problem = log.appendAll(List.copyOf(lines.values()));
         if (problem.isEmpty()) {
-            followed.put(entry.id(), new Followed(line));
+            lines.forEach((id, line) -> followed.put(id, new Followed(line)));
         }
         return problem;
     }
@@ -102,12 +118,20 @@ public final class AuditTrail implements AutoCloseable {
                 "");
     }
 
-    /** Writes down what is newly known of a request that began here and does not run any more. */
-    public void ended(long id, RequestStatus status) {
-        Followed known = followed.get(id);
-        if (known != null) {
-            write(known, AuditOutcome.of(status));
-        }
+    /** Writes down what is newly known of requests that began here and have ended, by their ids. */
+    public void ended(Map<Long, RequestStatus> statuses) {
+        statuses.forEach((id, status) -> {
+            Followed known = followed.get(id);
+            if (known != null) {
+                note(known, AuditOutcome.of(status));
+            }
+        });
+        writeNoted();
+    }
+
+    /** Nothing more will be written about the requests with these ids. */
+    public void forget(Set<Long> ids) {
+        ids.forEach(followed::remove);
     }
 
     /** Writes down what is newly known of the requests. */
@@ -116,6 +140,7 @@ public final class AuditTrail implements AutoCloseable {
         requests.forEach(entry -> listed.put(entry.id(), entry));
         followed.forEach((id, known) -> follow(known, listed.get(id)));
         followed.entrySet().removeIf(each -> each.getValue().listed && !listed.containsKey(each.getKey()));
+        writeNoted();
     }
 
     private void follow(Followed known, @Nullable RequestEntry entry) {
@@ -127,34 +152,39 @@ public final class AuditTrail implements AutoCloseable {
         }
         known.listed = true;
         if (!entry.isRunning()) {
-            write(known, AuditOutcome.of(entry.status()));
+            note(known, AuditOutcome.of(entry.status()));
         }
     }
 
     private void unknownUnlessWritten(Followed known, Problem detail) {
         if (known.written == null) {
-            write(known, AuditOutcome.unknown(detail));
+            note(known, AuditOutcome.unknown(detail));
         }
     }
 
-    private void write(Followed known, AuditOutcome outcome) {
+    private void note(Followed known, AuditOutcome outcome) {
         if (!outcome.equals(known.written)) {
             known.written = outcome;
             unwritten.add(known.intent.ended(clock.instant().toString(), outcome));
+            hasNews = true;
+        }
+    }
+
+    /** A full disk is reported once for each change, not at each look at the requests. */
+    private void writeNoted() {
+        if (hasNews) {
+            hasNews = false;
             writeOutcomes().ifPresent(problems);
         }
     }
 
-    /** Empty, or why some are left for the next time that anything is written. */
+    /** Empty, or why the outcomes are left for the next time that anything is written. */
     private Optional<Problem> writeOutcomes() {
-        while (!unwritten.isEmpty()) {
-            Optional<Problem> problem = log.append(unwritten.element());
-            if (problem.isPresent()) {
-                return problem;
-            }
-            unwritten.remove();
+        Optional<Problem> problem = unwritten.isEmpty() ? Optional.empty() : log.appendAll(List.copyOf(unwritten));
+        if (problem.isEmpty()) {
+            unwritten.clear();
         }
-        return Optional.empty();
+        return problem;
     }
 
     /** Nothing is heard any more: what has no outcome by now is unknown. */
@@ -162,6 +192,7 @@ public final class AuditTrail implements AutoCloseable {
     public void close() {
         followed.values().forEach(known -> unknownUnlessWritten(known, AppProblem.of("audit.ended")));
         followed.clear();
+        writeNoted();
         var _ = writeOutcomes();
     }
 }

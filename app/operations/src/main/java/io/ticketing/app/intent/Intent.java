@@ -1,10 +1,14 @@
 package io.ticketing.app.intent;
 
+import io.ticketing.app.release.ReleaseOrder;
+import io.ticketing.app.release.SeenLock;
+import io.ticketing.app.state.ConsoleState;
+import io.ticketing.app.state.RequestStatus;
 import io.ticketing.app.state.Target;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
-import io.ticketing.protocol.KeyText;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -50,7 +54,7 @@ public sealed interface Intent {
     record Acquire(Key key, int waitSeconds, int leaseSeconds, long owner) implements Request {}
 
     /**
-     * Release a key with this token.
+     * Release a lock that was granted to this console. Any other lock is refused, and needs a {@link ForceRelease}.
      *
      * @param key the one that the operator acts on
      * @param keys all that the grant covers, since a set is released whole
@@ -60,27 +64,20 @@ public sealed interface Intent {
         public Release(Key key, long fencingToken) {
             this(key, KeySet.of(key), fencingToken);
         }
+
+        /** Whether this console holds the key with this token. */
+        public boolean isOursIn(ConsoleState state) {
+            return state.requests().stream()
+                    .anyMatch(entry -> entry.key().equals(key)
+                            && entry.status().equals(new RequestStatus.Granted(fencingToken, true)));
+        }
     }
 
-    /**
-     * Release a key that somebody else holds, if it is still held with the token that was seen.
-     *
-     * @param key the one that the operator acts on
-     * @param keys all that the grant covers, since a set is released whole
-     * @param seenToken what the operator saw; never a newer one
-     * @param reason as the operator gave it; may be empty
-     * @param typedKey the key's name as the operator typed it, which production asks for; empty where nothing was asked
-     */
-    record ForceRelease(Key key, KeySet keys, long seenToken, String reason, String typedKey) implements Request {
-
-        /** Whether the name that was typed is the key's, as it is or as it is shown. */
-        public boolean isConfirmed() {
-            return isNameOf(key, typedKey);
-        }
-
-        /** Whether this text is the name of the key, as it is or as it is shown. */
-        public static boolean isNameOf(Key key, String typed) {
-            return typed.equals(key.text()) || typed.equals(KeyText.escaped(key));
+    /** Release locks that somebody else holds, each only if it is still held with the token that was seen. */
+    record ForceRelease(ReleaseOrder order) implements Request {
+        /** Of one lock; {@link SeenLock} and {@link ReleaseOrder} explain the values. */
+        public ForceRelease(Key key, KeySet keys, long seenToken, String reason, String typedKey) {
+            this(new ReleaseOrder(List.of(new SeenLock(key, keys, seenToken)), reason, typedKey));
         }
     }
 

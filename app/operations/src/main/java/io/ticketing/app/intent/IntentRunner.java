@@ -1,10 +1,14 @@
 package io.ticketing.app.intent;
 
 import io.ticketing.app.audit.AuditTrail;
+import io.ticketing.app.release.ReleaseOrder;
+import io.ticketing.app.release.ReleaseResult;
+import io.ticketing.app.release.Releaser;
 import io.ticketing.app.state.Action;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.RequestEntry;
 import io.ticketing.app.state.RequestStatus;
+import io.ticketing.app.state.RequestStatuses;
 import io.ticketing.app.state.SerialExecutor;
 import io.ticketing.app.state.Store;
 import io.ticketing.app.state.Target;
@@ -24,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -125,7 +130,7 @@ public final class IntentRunner implements AutoCloseable {
         switch (request) {
             case Intent.Acquire acquire -> acquire(acquire, whyNot);
             case Intent.Release release -> release(release, whyNot);
-            case Intent.ForceRelease force -> forceRelease(force, whyNot);
+            case Intent.ForceRelease force -> forceRelease(force.order(), whyNot);
         }
     }
 
@@ -181,8 +186,10 @@ public final class IntentRunner implements AutoCloseable {
                 nanoTime.getAsLong());
         AcquireRequest request = new AcquireRequest(
                 KeySet.of(wanted.key()), wanted.waitSeconds(), wanted.leaseSeconds(), wanted.owner());
-        ask(entry, request.keys(), whyNot, client -> client.acquire(request, tap(client, entry.id()))
-                .thenApply(RequestStatuses::acquire));
+        start(entry, whyNot)
+                .ifPresent(route ->
+                        send(route, entry, request.keys(), client -> client.acquire(request, tap(client, entry.id()))
+                                .thenApply(RequestStatuses::acquire)));
     }
 
     private void release(Intent.Release wanted, Optional<Problem> whyNot) {
@@ -193,45 +200,62 @@ public final class IntentRunner implements AutoCloseable {
                 wanted.fencingToken(),
                 "",
                 nanoTime.getAsLong());
-        release(entry, wanted.keys(), whyNot);
+        Optional<Problem> notOurs =
+                wanted.isOursIn(store.state()) ? Optional.empty() : Optional.of(AppProblem.of("release.foreign"));
+        ReleaseRequest request = new ReleaseRequest(wanted.keys(), wanted.fencingToken());
+        start(entry, whyNot)
+                .ifPresent(route -> notOurs.ifPresentOrElse(
+                        problem -> end(entry.id(), new RequestStatus.Refused(problem)),
+                        () -> send(
+                                route, entry, wanted.keys(), client -> client.release(request, tap(client, entry.id()))
+                                        .thenApply(RequestStatuses::release))));
     }
 
-    private void forceRelease(Intent.ForceRelease wanted, Optional<Problem> whyNot) {
-        RequestEntry entry = RequestEntry.release(
-                ++lastRequestId,
-                RequestEntry.Kind.FORCE_RELEASE,
-                wanted.key(),
-                wanted.seenToken(),
-                wanted.reason(),
-                nanoTime.getAsLong());
-        release(entry, wanted.keys(), whyNot.or(() -> target().flatMap(target -> permission.whyNot(target, wanted))));
+    private void forceRelease(ReleaseOrder order, Optional<Problem> whyNot) {
+        List<RequestEntry> releases = order.requests(lastRequestId + 1, nanoTime.getAsLong());
+        lastRequestId += releases.size();
+        ListedReleases listed = new ListedReleases(releases, () -> ++lastRequestId);
+        long id = listed.entry().id();
+        Consumer<List<ReleaseResult>> show = results -> end(id, listed.status(results, nanoTime.getAsLong()));
+        start(listed.entry(), whyNot).ifPresent(route -> {
+            TicketingClient client = route.client();
+            if (listed.isBatch()) {
+                show.accept(List.of());
+            }
+            var _ = new Releaser(route.target(), client, () -> nodeOf(client), audit, thread)
+                    .release(order, releases, listed.isBatch() ? WireTap.NONE : tap(client, id), show)
+                    .thenAccept(show);
+        });
     }
 
-    private void release(RequestEntry entry, KeySet keys, Optional<Problem> whyNot) {
-        ReleaseRequest request = new ReleaseRequest(keys, entry.fencingToken());
-        ask(entry, keys, whyNot, client -> client.release(request, tap(client, entry.id()))
-                .thenApply(RequestStatuses::release));
-    }
+    /** Where a request goes. */
+    private record Route(Target target, TicketingClient client) {}
 
-    /** Sends a request, if it may be sent and stands in the audit trail; otherwise it ends at once and says why. */
-    private void ask(
-            RequestEntry entry,
-            KeySet keys,
-            Optional<Problem> whyNot,
-            Function<TicketingClient, CompletableFuture<RequestStatus>> request) {
-        start(entry);
+    /** Lists the request. If it may not be sent, it ends at once with the reason, and the result is empty. */
+    private Optional<Route> start(RequestEntry entry, Optional<Problem> whyNot) {
+        store.dispatch(new Action.RequestStarted(entry));
         Connections current = connections;
         TicketingClient client = current == null ? null : current.client();
         if (current == null || client == null) {
             end(entry.id(), new RequestStatus.Refused(AppProblem.of("unconnected")));
-            return;
+            return Optional.empty();
         }
-        whyNot.or(() -> permission.whyNot(current.target()))
-                .or(() -> audit.begin(current.target(), nodeOf(client), entry, keys)
-                        .map(why -> AppProblem.of("audit.unsent", why)))
-                .ifPresentOrElse(reason -> end(entry.id(), new RequestStatus.Refused(reason)), () -> {
-                    var _ = request.apply(client).thenAccept(status -> end(entry.id(), status));
-                });
+        Optional<Problem> refusal = whyNot.or(() -> permission.whyNot(current.target()));
+        refusal.ifPresent(problem -> end(entry.id(), new RequestStatus.Refused(problem)));
+        return refusal.isPresent() ? Optional.empty() : Optional.of(new Route(current.target(), client));
+    }
+
+    /** Sends a request for a lock of our own, once it stands in the audit trail. */
+    private void send(
+            Route route,
+            RequestEntry entry,
+            KeySet keys,
+            Function<TicketingClient, CompletableFuture<RequestStatus>> request) {
+        audit.begin(route.target(), nodeOf(route.client()), entry, keys)
+                .ifPresentOrElse(
+                        why -> end(entry.id(), new RequestStatus.Refused(AppProblem.of("audit.unsent", why))), () -> {
+                            var _ = request.apply(route.client()).thenAccept(status -> end(entry.id(), status));
+                        });
     }
 
     private Optional<Target> target() {
@@ -242,10 +266,6 @@ public final class IntentRunner implements AutoCloseable {
         return client.connection() instanceof ConnectionState.Connected connected
                 ? connected.address().toString()
                 : "";
-    }
-
-    private void start(RequestEntry entry) {
-        store.dispatch(new Action.RequestStarted(entry));
     }
 
     private void end(long id, RequestStatus status) {

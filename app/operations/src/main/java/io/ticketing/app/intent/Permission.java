@@ -1,5 +1,6 @@
 package io.ticketing.app.intent;
 
+import io.ticketing.app.release.Releaser;
 import io.ticketing.app.state.Safeguards;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.words.AppProblem;
@@ -36,9 +37,7 @@ public record Permission(boolean readOnly, Function<List<HostPort>, Safeguards> 
         if (readOnly) {
             return Optional.of(AppProblem.of("readonly.console"));
         }
-        return target.safeguards().readOnly()
-                ? Optional.of(AppProblem.of("readonly.profile", target.name()))
-                : Optional.empty();
+        return Releaser.whyReadOnly(target);
     }
 
     /** Why a request that was made while this server was shown, or none, may not be sent to the target, or empty. */
@@ -46,12 +45,5 @@ public record Permission(boolean readOnly, Function<List<HostPort>, Safeguards> 
         return shown.filter(target::equals).isPresent()
                 ? Optional.empty()
                 : Optional.of(AppProblem.of("elsewhere", target.name()));
-    }
-
-    /** Why this may not be sent, whatever else is allowed there, or empty. */
-    Optional<Problem> whyNot(Target target, Intent.ForceRelease wanted) {
-        return target.safeguards().production() && !wanted.isConfirmed()
-                ? Optional.of(AppProblem.of("production", target.name()))
-                : Optional.empty();
     }
 }

@@ -38,7 +38,9 @@ public record RequestEntry(
     public enum Kind {
         ACQUIRE,
         RELEASE,
-        FORCE_RELEASE
+        FORCE_RELEASE,
+        /** Of several locks at once. The entry's key is the first of them, and its status is a batch. */
+        FORCE_RELEASE_BATCH
     }
 
     /**
@@ -78,7 +80,14 @@ public record RequestEntry(
 
     /** Whether it still waits for its outcome. */
     public boolean isRunning() {
-        return status instanceof RequestStatus.Running;
+        return status instanceof RequestStatus.Batch(List<RequestEntry> releases)
+                ? releases.getLast().isRunning()
+                : status instanceof RequestStatus.Running;
+    }
+
+    /** The requests to the server that this entry stands for: the releases of a batch, or else the entry itself. */
+    public List<RequestEntry> parts() {
+        return status instanceof RequestStatus.Batch(List<RequestEntry> releases) ? releases : List.of(this);
     }
 
     /** Whether it asked for a lock, rather than gave one back. */
@@ -86,8 +95,8 @@ public record RequestEntry(
         return kind == Kind.ACQUIRE;
     }
 
-    /** With its outcome; a second one changes nothing. */
-    RequestEntry ended(RequestStatus end, long nowNanos) {
+    /** With its outcome; a second one changes nothing. A batch takes outcomes until all its releases have ended. */
+    public RequestEntry ended(RequestStatus end, long nowNanos) {
         return isRunning() ? with(end.given(shown), shown, nowNanos, frames) : this;
     }
 

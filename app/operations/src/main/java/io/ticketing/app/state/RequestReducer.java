@@ -16,12 +16,21 @@ import java.util.stream.Collectors;
 final class RequestReducer {
     private static final int KEPT = 200;
 
+    /** Batches are large, so the list also ends where its entries stand for this many requests. */
+    private static final int KEPT_PARTS = 100_000;
+
     private RequestReducer() {}
 
     static List<RequestEntry> started(List<RequestEntry> requests, RequestEntry entry) {
         List<RequestEntry> next = new ArrayList<>(requests.size() + 1);
         next.add(entry);
-        requests.stream().limit(KEPT - 1).forEach(next::add);
+        int parts = 0;
+        for (RequestEntry earlier : requests) {
+            parts += earlier.parts().size();
+            if (next.size() < KEPT && parts <= KEPT_PARTS) {
+                next.add(earlier);
+            }
+        }
         return List.copyOf(next);
     }
 
@@ -33,9 +42,15 @@ final class RequestReducer {
         return each(requests, entry -> entry.id() == id ? change.apply(entry) : entry);
     }
 
-    /** The connection was given up: no reply will come, and what another server shows says nothing about these. */
+    /** The connection was given up: no reply will come, and what another server shows says nothing about these. A batch keeps
+     * the outcomes that it has, and gets the rest when its closed client fails them.
+     */
     static List<RequestEntry> left(List<RequestEntry> requests) {
-        return each(requests, entry -> entry.isRunning() ? entry.withStatus(new RequestStatus.Left()) : entry);
+        return each(
+                requests,
+                entry -> entry.status() instanceof RequestStatus.Running
+                        ? entry.withStatus(new RequestStatus.Left())
+                        : entry);
     }
 
     /** A server without a data directory was started anew, and has forgotten every lock. */

@@ -1,6 +1,7 @@
 package io.ticketing.app.state;
 
 import io.ticketing.problem.Problem;
+import java.util.List;
 
 /** Where a request stands, and afterwards what the server's state and events told about it. Immutable. */
 public sealed interface RequestStatus {
@@ -48,6 +49,21 @@ public sealed interface RequestStatus {
     /** The console left the server before the reply came; nothing will tell any more. */
     record Left() implements RequestStatus {}
 
+    /**
+     * Where a force release of several locks stands.
+     *
+     * @param releases one for each lock; they end in this order
+     */
+    record Batch(List<RequestEntry> releases) implements RequestStatus {
+        /** How many of the releases have a status of this type. */
+        public long count(Class<? extends RequestStatus> type) {
+            return releases.stream()
+                    .map(RequestEntry::status)
+                    .filter(type::isInstance)
+                    .count();
+        }
+    }
+
     /** What holds a key after a release. */
     sealed interface After {
         /** The server has not shown it yet. */
@@ -72,7 +88,7 @@ public sealed interface RequestStatus {
             case NoLongerHeld _ when shown instanceof NoLongerHeld known -> known;
             case Unknown _, NotHeld _, StillHeld _ -> shown instanceof Running ? this : shown;
             case Granted _, Released _, NotCurrent _, NoLongerHeld _ -> this;
-            case Running _, TimedOut _, Busy _, Refused _, Left _ -> this;
+            case Running _, TimedOut _, Busy _, Refused _, Left _, Batch _ -> this;
         };
     }
 
@@ -82,7 +98,7 @@ public sealed interface RequestStatus {
             case Granted granted -> new Granted(granted.fencingToken(), false);
             case Unknown _ -> isAcquire ? this : new NoLongerHeld(new After.NotYetKnown());
             case Released _, NotCurrent _, NoLongerHeld _, NotHeld _, StillHeld _ -> this;
-            case Running _, TimedOut _, Busy _, Refused _, Left _ -> this;
+            case Running _, TimedOut _, Busy _, Refused _, Left _, Batch _ -> this;
         };
     }
 
@@ -92,8 +108,16 @@ public sealed interface RequestStatus {
             case Released released -> released.after() instanceof After.NotYetKnown;
             case NotCurrent notCurrent -> notCurrent.now() instanceof After.NotYetKnown;
             case NoLongerHeld gone -> gone.now() instanceof After.NotYetKnown;
-            case Running _, Granted _, TimedOut _, Busy _, Refused _, Unknown _, NotHeld _, StillHeld _, Left _ ->
-                false;
+            case Running _,
+                    Granted _,
+                    TimedOut _,
+                    Busy _,
+                    Refused _,
+                    Unknown _,
+                    NotHeld _,
+                    StillHeld _,
+                    Left _,
+                    Batch _ -> false;
         };
     }
 }

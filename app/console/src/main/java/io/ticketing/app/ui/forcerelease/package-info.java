@@ -1,4 +1,4 @@
-/** The dialog that releases somebody else's lock, and only that lock. */
+/** The dialogs that release somebody else's locks, and only the locks that they show. */
 @NullMarked
 package io.ticketing.app.ui.forcerelease;
 

@@ -2,6 +2,7 @@ package io.ticketing.app.ui.keys;
 
 import io.ticketing.app.names.Names;
 import io.ticketing.app.names.Service;
+import io.ticketing.app.release.HolderStates;
 import io.ticketing.app.table.KeyStatus;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
@@ -10,15 +11,21 @@ import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Stream;
 
 /**
  * Which rows are shown. The text is looked for in the key, the holder's address, owner and token, and their services;
  * between slashes it is
  * a regular expression. Immutable.
  */
-public record KeyFilter(String text, boolean contendedOnly, boolean expiredOnly, boolean oursOnly) {
+public record KeyFilter(String text, boolean contendedOnly, boolean expiredOnly, boolean oursOnly, boolean goneOnly) {
     /** Everything. */
     public static final KeyFilter NONE = new KeyFilter("", false, false, false);
+
+    /** Whether the holders are gone or not. */
+    public KeyFilter(String text, boolean contendedOnly, boolean expiredOnly, boolean oursOnly) {
+        this(text, contendedOnly, expiredOnly, oursOnly, false);
+    }
 
     /** Why the text is no regular expression, or empty when nothing is wrong with it. */
     public String problem() {
@@ -40,12 +47,14 @@ public record KeyFilter(String text, boolean contendedOnly, boolean expiredOnly,
         return text.substring(1, text.length() - 1);
     }
 
-    /** Whether a row passes at this instant. A wrong expression lets everything pass. */
-    Predicate<KeyRow> at(long nowNanos, Names names) {
+    /** Whether a row passes at this instant. A wrong expression lets everything pass. Reads all keys if gone holders are wanted. */
+    Predicate<KeyRow> at(long nowNanos, Names names, LiveKeys keys) {
+        HolderStates holders = HolderStates.among(goneOnly ? keys::states : Stream::empty);
         Predicate<String> matcher = matcher();
         return row -> (!contendedOnly || row.state().waiters() > 0)
                 && (!expiredOnly || row.status(nowNanos) == KeyStatus.EXPIRED)
                 && (!oursOnly || row.isOurs())
+                && (!goneOnly || holders.isGone(keys.corrected(row.state())))
                 && (matches(row, matcher) || (!names.isEmpty() && matchesService(row.state(), names, matcher)));
     }
 

@@ -29,6 +29,9 @@ public final class KeyRow {
     /** Of {@link SteadyRows}, while it arranges. */
     boolean isSteady;
 
+    /** Of {@link MarkedRows}. */
+    boolean isMarked;
+
     KeyRow(ObservedKey state, LongPredicate isOurToken) {
         this.isOurToken = isOurToken;
 

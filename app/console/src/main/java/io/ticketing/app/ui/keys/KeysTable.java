@@ -6,6 +6,7 @@ import io.ticketing.app.table.KeyColumns;
 import io.ticketing.app.ui.kit.LiveTable;
 import io.ticketing.app.ui.kit.WholeNumbers;
 import io.ticketing.protocol.Key;
+import java.util.Objects;
 import java.util.function.Supplier;
 import javafx.collections.ListChangeListener;
 import javafx.scene.Node;
@@ -22,6 +23,8 @@ final class KeysTable extends LiveTable<KeyRow> {
 
     private final KeysViewModel model;
 
+    private final MarkingGestures marking;
+
     private boolean restoring;
     private boolean restoreDue;
     private boolean focusDue;
@@ -31,6 +34,12 @@ final class KeysTable extends LiveTable<KeyRow> {
         super("keys-table", KeyColumns.ALL, model.shown(), KeyRow::state, () -> now.get()
                 .nowNanos());
         this.model = model;
+        this.marking = new MarkingGestures(model);
+        marking.addTo(this);
+        rowState("marked", row -> row.isMarked);
+        getStylesheets()
+                .add(Objects.requireNonNull(KeysTable.class.getResource("keys.css"))
+                        .toExternalForm());
         setTableMenuButtonVisible(true);
         new KeyCells(now, model::state, this::names).addTo(this);
         arrange(choice, 1);
@@ -76,6 +85,7 @@ final class KeysTable extends LiveTable<KeyRow> {
         getSelectionModel().selectedItemProperty().addListener((_, _, row) -> {
             if (!restoring && !restoreDue && !model.shown().isSwapping() && row != null) {
                 model.selectedKeyProperty().set(row.key());
+                marking.movedTo(row);
             }
         });
         model.selectedKeyProperty().addListener((_, _, _) -> {

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javafx.beans.binding.Bindings;
+import javafx.beans.property.ReadOnlyIntegerProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.css.PseudoClass;
@@ -40,8 +41,8 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 public final class KeysView extends BorderPane {
     private static final PseudoClass WRONG = PseudoClass.getPseudoClass("wrong");
     // In a narrower view the filter needs their room.
-    private static final double TITLE_EMS = 50;
-    private static final double CHIPS_EMS = 34;
+    private static final double TITLE_EMS = 64;
+    private static final double CHIPS_EMS = 42;
 
     private final Texts texts = Texts.beside(KeysView.class);
     private final KeysViewModel model;
@@ -50,7 +51,8 @@ public final class KeysView extends BorderPane {
     private final ToggleButton contended = new ToggleButton(texts.text("filter.contended"));
     private final ToggleButton expired = new ToggleButton(texts.text("filter.expired"));
     private final ToggleButton ours = new ToggleButton(texts.text("filter.ours"));
-    private final List<ToggleButton> switches = List.of(contended, expired, ours);
+    private final ToggleButton gone = new ToggleButton(texts.text("filter.gone"));
+    private final List<ToggleButton> switches = List.of(contended, expired, gone, ours);
     private final Tooltip filterProblem = new Tooltip();
     private final Runnable connect;
     private final EmptyView empty;
@@ -89,7 +91,9 @@ public final class KeysView extends BorderPane {
                 model.passingProperty(),
                 model.totalProperty());
 
-        HBox chips = new HBox(contended, expired, ours);
+        HBox chips = new HBox(contended, expired, gone, ours);
+        gone.setId("filter-gone");
+        gone.setTooltip(new Tooltip(texts.text("filter.gone.hint")));
         chips.getStyleClass().add("chips");
         chips.setMinWidth(Region.USE_PREF_SIZE);
 
@@ -123,7 +127,11 @@ public final class KeysView extends BorderPane {
         if (!isShowingFilter) {
             model.filterProperty()
                     .set(new KeyFilter(
-                            filterField.getText(), contended.isSelected(), expired.isSelected(), ours.isSelected()));
+                            filterField.getText(),
+                            contended.isSelected(),
+                            expired.isSelected(),
+                            ours.isSelected(),
+                            gone.isSelected()));
         }
     }
 
@@ -135,6 +143,7 @@ public final class KeysView extends BorderPane {
         contended.setSelected(filter.contendedOnly());
         expired.setSelected(filter.expiredOnly());
         ours.setSelected(filter.oursOnly());
+        gone.setSelected(filter.goneOnly());
         isShowingFilter = false;
         showProblem(filter.problem());
     }
@@ -173,10 +182,30 @@ public final class KeysView extends BorderPane {
         }
         menu.getItems()
                 .addAll(
+                        selectAllItem(),
+                        new SeparatorMenuItem(),
                         copyItem("copy.key", row -> KeyText.forField(row.key())),
                         copyItem("copy.token", row -> ofHolder(row, ObservedHolder::fencingToken)),
                         copyItem("copy.owner", row -> ofHolder(row, ObservedHolder::owner)));
         return menu;
+    }
+
+    private MenuItem selectAllItem() {
+        MenuItem item = new MenuItem(texts.text("select.all"));
+        item.setOnAction(_ -> model.markAll());
+        return item;
+    }
+
+    /** Offers this below the table while several rows are selected. */
+    public void offerForSeveral(Node action) {
+        ReadOnlyIntegerProperty marked = model.marked().countProperty();
+        Label count = Labels.of("");
+        count.setId("keys-selected");
+        Retranslation.bind(count.textProperty(), () -> texts.text("select.count", marked.get()), marked);
+        HBox bar = Panes.bar(count, Panes.spacer(), action);
+        bar.visibleProperty().bind(marked.greaterThan(1));
+        bar.managedProperty().bind(bar.visibleProperty());
+        setBottom(bar);
     }
 
     private MenuItem copyItem(String name, Function<KeyRow, String> value) {
@@ -220,12 +249,22 @@ public final class KeysView extends BorderPane {
             empty.say("empty.none");
             empty.offer(texts.text("empty.none.button"), connect);
         } else if (model.totalProperty().get() > 0) {
-            empty.say("empty.filtered");
+            empty.say(nameForHiddenKeys(state.link()));
             empty.offer(texts.text("empty.filtered.button"), () -> narrow(KeyFilter.NONE));
         } else {
             empty.offer("", connect);
             explainNoKeys(state);
         }
+    }
+
+    /** Without a live link, an empty table must not suggest that no key is contended or held. */
+    private String nameForHiddenKeys(Link link) {
+        if (!link.isLive()) {
+            return "empty.stale";
+        }
+        boolean isOnlyScope = model.filterProperty().get().equals(KeyFilter.NONE)
+                && model.scopeProperty().get() != null;
+        return isOnlyScope ? "empty.scope" : "empty.filtered";
     }
 
     /** Only a live link can tell that no key is held, and not before those that came stand in order. */
@@ -234,7 +273,7 @@ public final class KeysView extends BorderPane {
             case Link.Live _ when !model.isEmpty() -> empty.say("empty.wait");
             case Link.Live _ -> empty.say("empty.calm");
             case Link.Refused refused ->
-                empty.say(texts.text("empty.blind.title"), texts.text("empty.blind.text", refused.problem()));
+                empty.say(texts.text("empty.unseen.title"), texts.text("empty.blind.text", refused.problem()));
             case Link.Lost lost ->
                 empty.say(texts.text("empty.unseen.title"), texts.text("empty.unseen.text", lost.reason()));
             case Link.NoLeader _ ->

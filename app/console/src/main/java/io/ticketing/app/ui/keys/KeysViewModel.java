@@ -15,7 +15,9 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyIntegerProperty;
 import javafx.beans.property.ReadOnlyIntegerWrapper;
@@ -44,6 +46,7 @@ public final class KeysViewModel {
 
     private final KeyRows rows = new KeyRows(this::isOurToken);
     private final RowOrder rowOrder = new RowOrder();
+    private final MarkedRows marked = new MarkedRows();
     private final RowList shown = new RowList();
     private final ReadOnlyIntegerWrapper total = new ReadOnlyIntegerWrapper();
     private final ObjectProperty<@Nullable Key> selectedKey = new SimpleObjectProperty<>();
@@ -73,6 +76,8 @@ public final class KeysViewModel {
     private KeyFilter filterBeforeScope = KeyFilter.NONE;
 
     private boolean selectsFirstOfScope;
+    private int examinations;
+    private long examinedNanos;
 
     private Runnable revealed = () -> {};
     private volatile Set<Long> ourTokens = Set.of();
@@ -90,7 +95,17 @@ public final class KeysViewModel {
         this.orderedNanos = clocks.paceNanos() - RESORT_EVERY_NANOS;
         this.names = names;
         this.steady = new SteadyRows(clocks.pace());
-        filter.addListener((_, _, _) -> orderAfresh());
+        this.examinedNanos = orderedNanos;
+        filter.addListener((_, _, _) -> {
+            marked.clear();
+            orderAfresh();
+        });
+        scope.addListener((_, _, _) -> marked.clear());
+        selectedKey.addListener((_, _, key) -> {
+            if (key == null) {
+                marked.clear();
+            }
+        });
     }
 
     /** The rows in the order in which they are shown. */
@@ -124,12 +139,17 @@ public final class KeysViewModel {
             showOnly(KeyText.escaped(key), key::equals);
         }
         selectsFirstOfScope = false;
+        marked.clear();
         selectedKey.set(key);
         revealed.run();
     }
 
+    /** Whether a holder is gone takes a look at all keys to tell, so that filter counts as hiding any key that it does not show yet. */
     private boolean isHidden(Key key) {
-        return isNarrowed() && rows.find(key).filter(passes()).isEmpty();
+        if (filter.get().goneOnly()) {
+            return shown.placeOf(key) < 0;
+        }
+        return isNarrowed() && rows.find(key).filter(passes().get()).isEmpty();
     }
 
     /**
@@ -170,10 +190,16 @@ public final class KeysViewModel {
         return scope.get() != null || !filter.get().equals(KeyFilter.NONE);
     }
 
-    private Predicate<KeyRow> passes() {
-        Predicate<KeyRow> filtered = filter.get().at(clocks.shownNanos(), names);
+    /** The test for the filter and the scope of this moment; it may be built and used on the worker. */
+    private Supplier<Predicate<KeyRow>> passes() {
+        KeyFilter wanted = filter.get();
         KeyScope within = scope.get();
-        return within == null ? filtered : row -> within.keys().test(row.key()) && filtered.test(row);
+        long now = clocks.shownNanos();
+        LiveKeys keys = liveKeys();
+        return () -> {
+            Predicate<KeyRow> filtered = wanted.at(now, names, keys);
+            return within == null ? filtered : row -> within.keys().test(row.key()) && filtered.test(row);
+        };
     }
 
     void onReveal(Runnable action) {
@@ -185,11 +211,13 @@ public final class KeysViewModel {
         int mine = searches.incrementAndGet();
         KeyFilter wanted = filter.get();
         long now = clocks.shownNanos();
+        LiveKeys keys = liveKeys();
         worker.execute(() -> {
             if (mine == searches.get()) {
-                List<Key> found = rowOrder.first(
-                        most,
-                        wanted.at(now, names).and(row -> row.key().toString().contains(part)));
+                List<Key> found =
+                        rowOrder.first(most, wanted.at(now, names, keys).and(row -> row.key()
+                                .toString()
+                                .contains(part)));
                 fx.execute(() -> {
                     if (mine == searches.get()) {
                         answer.accept(found);
@@ -199,16 +227,48 @@ public final class KeysViewModel {
         });
     }
 
-    /** Has the worker find all keys that pass this test, whatever the filter. The answer is sorted by name. */
-    public void collect(Predicate<ObservedKey> test, Consumer<List<ObservedKey>> answer) {
+    /** For looking up single keys. Whatever reads all of them belongs into {@link #examine}. */
+    public LiveKeys liveKeys() {
+        return new LiveKeys(rows, state.inherited());
+    }
+
+    /**
+     * Has the worker look at all keys, whatever the filter.
+     *
+     * @param work returns what to do with its result on the JavaFX thread
+     */
+    public void examine(Function<LiveKeys, Runnable> work) {
+        examinations++;
+        LiveKeys keys = liveKeys();
         worker.execute(() -> {
-            List<ObservedKey> found = rows.all().stream()
-                    .map(KeyRow::state)
-                    .filter(test)
-                    .sorted(Comparator.comparing(ObservedKey::key))
-                    .toList();
-            fx.execute(() -> answer.accept(found));
+            Runnable answer = work.apply(keys);
+            fx.execute(() -> {
+                examinations--;
+                examinedNanos = clocks.paceNanos();
+                answer.run();
+            });
         });
+    }
+
+    /** The same for work that is offered at every frame. It is skipped until the worker has had a pause that suits the table's size. */
+    public void examineWhenRested(Function<LiveKeys, Runnable> work) {
+        long rest = Math.max(STRUCTURE_EVERY_NANOS, total.get() * REST_NANOS_A_ROW);
+        if (examinations == 0 && clocks.paceNanos() - examinedNanos >= rest) {
+            examine(work);
+        }
+    }
+
+    /** The selection of several rows. It ends when the filter changes, so that it never includes rows that the operator has hidden. */
+    public MarkedRows marked() {
+        return marked;
+    }
+
+    /** Selects all rows that pass the filter. */
+    public void markAll() {
+        if (!shown.isEmpty() && shown.placeOf(selectedKey.get()) < 0) {
+            selectedKey.set(shown.getFirst().key());
+        }
+        marked.set(shown);
     }
 
     /** The key with the most waiters, whatever the filter. */
@@ -320,7 +380,7 @@ public final class KeysViewModel {
         List<KeyRow> changed = rows.takeChanged();
         boolean sortsAll = isNewColumn;
         isNewColumn = false;
-        Optional<Predicate<KeyRow>> wanted = isNarrowed() ? Optional.of(passes()) : Optional.empty();
+        Optional<Supplier<Predicate<KeyRow>>> wanted = isNarrowed() ? Optional.of(passes()) : Optional.empty();
         long now = clocks.shownNanos();
         boolean isAfresh = startsAfresh;
         startsAfresh = false;
@@ -329,7 +389,8 @@ public final class KeysViewModel {
                 : KeyColumns.ALL.get(sortColumn).order(ascending, now);
         worker.execute(() -> {
             List<KeyRow> all = rowOrder.update(changed, byColumn, sortsAll);
-            List<KeyRow> passed = wanted.map(rowOrder::passing).orElse(all);
+            List<KeyRow> passed =
+                    wanted.map(Supplier::get).map(rowOrder::passing).orElse(all);
             fx.execute(() -> ordered(passed, all.size(), isAfresh));
         });
     }

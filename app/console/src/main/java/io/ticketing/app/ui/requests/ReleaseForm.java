@@ -22,7 +22,7 @@ public record ReleaseForm(String key, String token) {
     }
 
     /** What is wanted, or empty while something is wrong. */
-    public Optional<Intent> intent() {
+    public Optional<Intent.Release> intent() {
         return keyProblem().isPresent() || fencingToken().isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Intent.Release(

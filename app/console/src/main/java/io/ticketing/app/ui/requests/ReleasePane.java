@@ -12,12 +12,12 @@ final class ReleasePane extends RequestPane {
     private final TextField token = new TextField();
     private final Button send = new Button(texts.text("send.release"));
 
-    ReleasePane(Consumer<Intent> intents) {
+    ReleasePane(Consumer<Intent.Release> releases) {
         super("release");
         key.setId("release-key");
         token.setId("release-token");
         send.setId("release-button");
-        send.setOnAction(_ -> typed().intent().ifPresent(intents));
+        send.setOnAction(_ -> typed().intent().ifPresent(releases));
         List.of(key, token).forEach(field -> field.setOnAction(_ -> send.fire()));
         field("key", key, () -> keyProblem(key, typed().keyProblem()));
         field(

@@ -22,7 +22,6 @@ final class RequestCard extends VBox {
 
     private final Texts texts = Texts.beside(RequestCard.class);
     private final RequestStatusWords words;
-    private final Names names;
     private final Label what = Labels.title("");
     private final Label asked = new Label();
     private final Label elapsed = Labels.uncut("", "muted");
@@ -34,7 +33,6 @@ final class RequestCard extends VBox {
     private List<RequestEntry.Frame> shownFrames = List.of();
 
     RequestCard(RequestEntry first, Names names, Consumer<Intent> intents) {
-        this.names = names;
         this.words = new RequestStatusWords(names);
         entry = first;
         getStyleClass().add("card");
@@ -49,7 +47,9 @@ final class RequestCard extends VBox {
         HBox top = Panes.row(8, what, Panes.spacer(), elapsed, giveBack);
         getChildren().addAll(top, asked, status, lease, bytes);
         giveBack.setOnAction(_ -> intents.accept(new Intent.Release(entry.key(), entry.fencingToken())));
-        bytes.getChildren().setAll(noBytes());
+        if (first.kind() != RequestEntry.Kind.FORCE_RELEASE_BATCH) {
+            bytes.getChildren().setAll(noBytes());
+        }
         Retranslation.whenDone(this, this::showAgain);
     }
 
@@ -62,7 +62,7 @@ final class RequestCard extends VBox {
 
     void show(RequestEntry next) {
         entry = next;
-        what.setText(String.join("  ", texts.text("kind." + entry.kind()), names.key(entry.key())));
+        what.setText(String.join("  ", texts.text("kind." + entry.kind()), words.subjectOf(entry)));
         asked.setText(askedOf(entry));
         status.setText(words.of(entry.status()));
         status.getStyleClass().setAll("label", words.styleOf(entry.status()));
@@ -89,6 +89,10 @@ final class RequestCard extends VBox {
                 request.reason().isEmpty()
                         ? texts.text("asked.force", Formats.unsigned(request.fencingToken()))
                         : texts.text("asked.force.reason", Formats.unsigned(request.fencingToken()), request.reason());
+            case FORCE_RELEASE_BATCH ->
+                request.reason().isEmpty()
+                        ? texts.text("asked.batch")
+                        : texts.text("asked.batch.reason", request.reason());
         };
     }
 

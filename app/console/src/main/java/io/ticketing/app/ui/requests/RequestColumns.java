@@ -39,6 +39,7 @@ final class RequestColumns extends Columns<RequestEntry> {
             case RequestStatus.Refused _ -> "REFUSED";
             case RequestStatus.Unknown _ -> "UNKNOWN";
             case RequestStatus.Left _ -> "LEFT_BEFORE_THE_REPLY";
+            case RequestStatus.Batch _ -> throw new IllegalArgumentException("A batch is exported as its releases.");
         };
     }
 }

@@ -1,10 +1,13 @@
 package io.ticketing.app.ui.requests;
 
 import io.ticketing.app.names.Names;
+import io.ticketing.app.state.RequestEntry;
 import io.ticketing.app.state.RequestStatus;
 import io.ticketing.app.state.RequestStatus.After;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
+import java.util.ArrayList;
+import java.util.List;
 
 /** What became of a request, in words. */
 public final class RequestStatusWords {
@@ -17,7 +20,7 @@ public final class RequestStatusWords {
         this.names = names;
     }
 
-    /** A sentence without its full stop. */
+    /** A sentence without its full stop; for a batch, several whole sentences. */
     public String of(RequestStatus status) {
         return switch (status) {
             case RequestStatus.Running _ -> texts.text("status.running");
@@ -35,7 +38,42 @@ public final class RequestStatusWords {
             case RequestStatus.Left _ -> texts.text("status.left");
             case RequestStatus.Refused refused -> texts.text("status.refused", refused.problem());
             case RequestStatus.Unknown unknown -> texts.text("status.unknown", unknown.problem());
+            case RequestStatus.Batch batch -> of(batch);
         };
+    }
+
+    private String of(RequestStatus.Batch batch) {
+        long all = batch.releases().size();
+        List<String> sentences = new ArrayList<>();
+        sentences.add(texts.text("batch.released", batch.count(RequestStatus.Released.class), all));
+        addCount(sentences, "batch.running", batch.count(RequestStatus.Running.class));
+        addCount(sentences, "batch.notcurrent", batch.count(RequestStatus.NotCurrent.class));
+        addCount(sentences, "batch.unknown", batch.count(RequestStatus.Unknown.class));
+        batch.releases().stream()
+                .map(RequestEntry::status)
+                .filter(RequestStatus.Refused.class::isInstance)
+                .findFirst()
+                .ifPresent(first -> sentences.add(
+                        texts.text("batch.refused", batch.count(RequestStatus.Refused.class), of(first))));
+        return String.join(" ", sentences);
+    }
+
+    private void addCount(List<String> sentences, String name, long count) {
+        if (count > 0) {
+            sentences.add(texts.text(name, count));
+        }
+    }
+
+    /** The outcome of one release of a batch, which says nothing about the next holder. */
+    public String briefly(RequestStatus status) {
+        return status instanceof RequestStatus.Released ? texts.text("status.released.briefly") : of(status);
+    }
+
+    /** The key of the request, and for a batch how many more locks it is about. */
+    public String subjectOf(RequestEntry entry) {
+        int others = entry.parts().size() - 1;
+        String key = names.key(entry.key());
+        return others == 0 ? key : texts.text("batch.subject", key, others);
     }
 
     private String after(String name, After after) {
@@ -45,7 +83,7 @@ public final class RequestStatusWords {
             case After.HeldBy by ->
                 texts.text(
                         name + ".held",
-                        names.client(by.address()),
+                        by.address().isEmpty() ? texts.text("somebody") : names.client(by.address()),
                         Formats.shortOwner(by.owner()),
                         Formats.unsigned(by.fencingToken()));
         };
@@ -57,6 +95,13 @@ public final class RequestStatusWords {
             case RequestStatus.Granted _, RequestStatus.Released _ -> "status-good";
             case RequestStatus.Unknown _, RequestStatus.NoLongerHeld _, RequestStatus.Left _ -> "status-unknown";
             case RequestStatus.Running _ -> "muted";
+            case RequestStatus.Batch batch ->
+                batch.releases().stream()
+                        .map(RequestEntry::status)
+                        .filter(each -> !(each instanceof RequestStatus.Released))
+                        .findFirst()
+                        .map(this::styleOf)
+                        .orElse("status-good");
             case RequestStatus.TimedOut _,
                     RequestStatus.Busy _,
                     RequestStatus.NotCurrent _,

@@ -42,6 +42,7 @@ public final class RequestsView extends BorderPane implements View {
     private final Button clear = new Button(texts.text("clear"));
     private final Map<Long, RequestCard> cards = new HashMap<>();
     private List<RequestEntry> shown = List.of();
+    private Consumer<Intent.Release> typedReleases;
 
     /**
      * A view whose wishes go to {@code intents}.
@@ -51,8 +52,9 @@ public final class RequestsView extends BorderPane implements View {
     public RequestsView(Consumer<Intent> intents, Names names, LongSupplier owners) {
         this.names = names;
         this.intents = intents;
+        this.typedReleases = intents::accept;
         this.acquire = new AcquirePane(intents, owners);
-        this.release = new ReleasePane(intents);
+        this.release = new ReleasePane(typed -> typedReleases.accept(typed));
         getStyleClass().add("requests-view");
         setLeft(forms());
         setCenter(requests());
@@ -80,6 +82,11 @@ public final class RequestsView extends BorderPane implements View {
         return pane;
     }
 
+    /** Hands typed releases to this, which asks the operator first if the lock is somebody else's. */
+    public void releaseThrough(Consumer<Intent.Release> guard) {
+        typedReleases = guard;
+    }
+
     /** Empties the keys and the token that were typed. */
     public void clearForms() {
         acquire.clear();
@@ -95,7 +102,8 @@ public final class RequestsView extends BorderPane implements View {
 
     @Override
     public List<Exportable> exports(Supplier<Instants> now) {
-        return List.of(new Exportable.Table("requests", () -> new RequestColumns().sheet(shown, now.get())));
+        return List.of(new Exportable.Table("requests", () -> new RequestColumns()
+                .sheet(shown.stream().flatMap(entry -> entry.parts().stream()).toList(), now.get())));
     }
 
     @SuppressWarnings("ReferenceEquality") // An unchanged value is the same object, and a large one.

@@ -2,12 +2,10 @@ package io.ticketing.app.ui.shell;
 
 import io.ticketing.app.intent.Intent;
 import io.ticketing.app.names.Names;
-import io.ticketing.app.release.Holders;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Safeguards;
 import io.ticketing.app.state.Target;
-import io.ticketing.app.ui.forcerelease.ForceRelease;
-import io.ticketing.app.ui.forcerelease.ForceReleaseDialog;
+import io.ticketing.app.ui.forcerelease.ForceReleases;
 import io.ticketing.app.ui.keys.KeyRow;
 import io.ticketing.app.ui.keys.KeysViewModel;
 import io.ticketing.app.ui.kit.Icons;
@@ -16,7 +14,6 @@ import io.ticketing.app.words.Texts;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.protocol.Key;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -39,19 +36,16 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 final class KeyActions {
     private final Texts texts = Texts.beside(KeyActions.class);
     private final KeysViewModel keys;
-    private final Names names;
+    private final ForceReleases dialogs;
     private final Supplier<ConsoleState> state;
     private final Consumer<Intent> intents;
     private final Consumer<Optional<Key>> prepareAcquire;
-    private final Supplier<@Nullable Window> window;
     private final ReadOnlyStringWrapper releaseOff = new ReadOnlyStringWrapper("");
     private final ReadOnlyStringWrapper forceOff = new ReadOnlyStringWrapper("");
+    private final ReadOnlyStringWrapper clientOff = new ReadOnlyStringWrapper("");
     private final ReadOnlyStringWrapper acquireOff = new ReadOnlyStringWrapper("");
     /** Whether a recording is shown: what is over cannot be changed. */
     private final boolean isPast;
-
-    private @Nullable ForceReleaseDialog dialog;
-    private Optional<Target> dialogTarget = Optional.empty();
 
     KeyActions(
             KeysViewModel keys,
@@ -61,13 +55,13 @@ final class KeyActions {
             Supplier<@Nullable Window> window,
             Names names,
             boolean isPast) {
-        this.names = names;
+        this.dialogs = new ForceReleases(keys, state, intents, window, names);
         this.isPast = isPast;
         this.keys = keys;
         this.state = state;
         this.intents = intents;
         this.prepareAcquire = prepareAcquire;
-        this.window = window;
+        keys.marked().countProperty().addListener((_, _, _) -> refresh());
         keys.selectedKeyProperty().addListener(_ -> refresh());
         refresh();
     }
@@ -81,8 +75,9 @@ final class KeyActions {
         String held = never.isEmpty() ? whyNotHeld(row) : never;
         boolean ours = row.map(KeyRow::isOurs).orElse(false);
         releaseOff.set(held.isEmpty() && !ours ? texts.text("off.notours") : held);
-        forceOff.set(held);
-        updateDialog();
+        clientOff.set(held);
+        forceOff.set(areSeveralSelected() && never.isEmpty() && isLive() ? "" : held);
+        dialogs.refresh();
     }
 
     private Optional<String> whyNever() {
@@ -102,28 +97,18 @@ final class KeyActions {
 
     /** Acquiring goes by nothing that is shown, so it is possible all the same. */
     private String whyNotHeld(Optional<KeyRow> row) {
+        if (!isLive()) {
+            return texts.text("off.stale");
+        }
         if (row.isEmpty()) {
             return texts.text("off.gone");
         }
-        if (row.get().holder() == null) {
-            return texts.text("off.free");
-        }
-        return isLive() ? "" : texts.text("off.stale");
+        return row.get().holder() == null ? texts.text("off.free") : "";
     }
 
     private Optional<KeyRow> selectedRow() {
         Key selected = keys.selectedKeyProperty().get();
         return selected == null ? Optional.empty() : keys.row(selected);
-    }
-
-    /** What was seen of one server is no reason to ask another one. */
-    private void updateDialog() {
-        if (!state.get().target().equals(dialogTarget)) {
-            closeDialog();
-        }
-        if (dialog != null && dialog.isShowing()) {
-            dialog.update(keys.row(dialog.key()).map(KeyRow::state).orElse(null), isLive());
-        }
     }
 
     void acquire() {
@@ -145,20 +130,35 @@ final class KeyActions {
         }
     }
 
+    /** A release that the operator typed goes out at once only if the lock is this console's own. */
+    void releaseTyped(Intent.Release typed) {
+        boolean willBeRefused = state.get().target().isEmpty() || whyNever().isPresent();
+        if (willBeRefused || typed.isOursIn(state.get())) {
+            intents.accept(typed);
+        } else {
+            dialogs.askAboutTyped(typed.key(), typed.fencingToken());
+        }
+    }
+
+    /** Asks whether to release the selected key, or all selected keys if there are several. */
     void forceRelease() {
-        if (!forceOff.get().isEmpty() || (dialog != null && dialog.isShowing())) {
+        if (!forceOff.get().isEmpty()) {
             return;
         }
-        selectedRow().flatMap(row -> ForceRelease.of(row.state())).ifPresent(model -> {
-            dialogTarget = state.get().target();
-            dialog = new ForceReleaseDialog(model, safeguards().production(), names, window.get(), intents);
-            dialog.show();
-        });
+        if (areSeveralSelected()) {
+            dialogs.askAboutAll(keys.marked().states());
+        } else {
+            selectedRow().map(KeyRow::state).ifPresent(dialogs::askAbout);
+        }
+    }
+
+    private boolean areSeveralSelected() {
+        return keys.marked().countProperty().get() > 1;
     }
 
     /** Selects the key and asks, unless another token holds it by now. */
     void forceReleaseOf(Key key, long seenToken) {
-        keys.selectedKeyProperty().set(key);
+        keys.reveal(key);
         if (selectedRow()
                 .map(KeyRow::holder)
                 .filter(holder -> holder.fencingToken() == seenToken)
@@ -169,49 +169,39 @@ final class KeyActions {
 
     /** Asks whether to release exactly these keys, each with the token that it carries. */
     void forceReleaseAll(List<ObservedKey> seen) {
-        if (whyNever().isPresent() || (dialog != null && dialog.isShowing())) {
-            return;
-        }
-        askInTurn(seen.stream().flatMap(key -> ForceRelease.of(key).stream()).iterator());
-    }
-
-    private void askInTurn(Iterator<ForceRelease> rest) {
-        if (rest.hasNext()) {
-            dialogTarget = state.get().target();
-            dialog = new ForceReleaseDialog(rest.next(), safeguards().production(), names, window.get(), intent -> {
-                intents.accept(intent);
-                askInTurn(rest);
-            });
-            dialog.show();
+        if (!isPast) {
+            dialogs.askAboutAll(List.copyOf(seen).stream());
         }
     }
 
     /** Asks whether to release all keys that the holder of this key holds. */
     void forceReleaseClientOf(ObservedKey key) {
-        ObservedHolder holder = key.holder();
-        if (holder != null) {
-            keys.collect(
-                    other -> other.holder() != null && Holders.isSameClient(holder, other.holder()),
-                    this::forceReleaseAll);
+        if (!isPast) {
+            dialogs.askAboutClientOf(key);
+        }
+    }
+
+    private void forceReleaseSelectedClient() {
+        if (clientOff.get().isEmpty()) {
+            selectedRow().map(KeyRow::state).ifPresent(this::forceReleaseClientOf);
         }
     }
 
     /** Closes an open dialog without releasing. */
     void closeDialog() {
-        if (dialog != null && dialog.isShowing()) {
-            dialog.close();
-        }
+        dialogs.close();
     }
 
     List<MenuItem> menuItems() {
         return List.of(
-                item("action.acquire", acquireOff, this::acquire),
-                item("action.release", releaseOff, this::release),
-                item("action.force", forceOff, this::forceRelease));
+                item(texts.text("action.acquire"), acquireOff, this::acquire),
+                item(texts.text("action.release"), releaseOff, this::release),
+                item(texts.text("action.force"), forceOff, this::forceRelease),
+                item(dialogs.clientActionTitle(), clientOff, this::forceReleaseSelectedClient));
     }
 
-    private MenuItem item(String name, ReadOnlyStringWrapper off, Runnable action) {
-        MenuItem item = new MenuItem(texts.text(name));
+    private static MenuItem item(String title, ReadOnlyStringWrapper off, Runnable action) {
+        MenuItem item = new MenuItem(title);
         item.disableProperty().bind(off.isNotEmpty());
         item.setOnAction(_ -> action.run());
         return item;
@@ -222,20 +212,33 @@ final class KeyActions {
         return List.of(
                 command("action.acquire", "A", acquireOff, this::acquire),
                 command("action.release", "R", releaseOff, this::release),
-                command("action.force", "F", forceOff, this::forceRelease));
+                command("action.force", "F", forceOff, this::forceRelease),
+                new PaletteCommand(dialogs.clientActionTitle(), "", clientOff.get(), this::forceReleaseSelectedClient));
     }
 
     private PaletteCommand command(String name, String shortcut, ReadOnlyStringWrapper off, Runnable action) {
         return new PaletteCommand(texts.text(name), shortcut, off.get(), action);
     }
 
-    List<Node> buttons() {
+    /** The button for a selection of several rows. */
+    Node buttonForSeveral() {
+        return forceButton("action-force-selected");
+    }
+
+    private Node forceButton(String id) {
         Node force = button("action.force", MaterialDesignL.LOCK_OPEN_ALERT_OUTLINE, forceOff, this::forceRelease);
-        force.lookupAll(".button").forEach(node -> node.getStyleClass().add("danger-button"));
+        force.lookupAll(".button").forEach(node -> {
+            node.setId(id);
+            node.getStyleClass().add("danger-button");
+        });
+        return force;
+    }
+
+    List<Node> buttons() {
         return List.of(
                 button("action.acquire", MaterialDesignL.LOCK_PLUS_OUTLINE, acquireOff, this::acquire),
                 button("action.release", MaterialDesignL.LOCK_OPEN_OUTLINE, releaseOff, this::release),
-                force);
+                forceButton("action-force"));
     }
 
     /** The hint hangs on the place of the button, since a disabled button shows none. */

@@ -65,6 +65,8 @@ final class KeysPage implements View {
         tables.keepIn(layouts, "events");
         view.keepIn(layouts, "details");
         keys.offer(actions.menuItems());
+        keys.offerForSeveral(actions.buttonForSeveral());
+        navigation.requests().releaseThrough(actions::releaseTyped);
         details.offer(actions.buttons());
         layouts.add(new LayoutPerServer.Part(this::noteTable, this::arrangeTable));
     }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class AuditViewModelTest {
-    private static final int MORE_THAN_IS_READ_BYTES = 5 << 20;
+    private static final int MORE_THAN_IS_READ_BYTES = 17 << 20;
 
     @TempDir
     private Path folder;

@@ -6,7 +6,7 @@ import static io.ticketing.app.state.Observations.waiter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.Observed;
-import io.ticketing.app.intent.Intent;
+import io.ticketing.app.release.SeenLock;
 import io.ticketing.app.state.Observations;
 import io.ticketing.app.ui.forcerelease.ForceRelease.Standing;
 import io.ticketing.observer.ObservedKey;
@@ -30,8 +30,7 @@ class ForceReleaseTest {
     @Test
     void itCarriesTheTokenThatWasSeen() {
         assertThat(opened.isAllowed()).isTrue();
-        assertThat(opened.intent("  holder is dead  ", ""))
-                .isEqualTo(new Intent.ForceRelease(KEY, KeySet.of(KEY), 5012, "holder is dead", ""));
+        assertThat(opened.lock()).isEqualTo(new SeenLock(KEY, 5012));
     }
 
     @Test
@@ -48,7 +47,7 @@ class ForceReleaseTest {
         ForceRelease later = opened.with(held(KEY, 5013, 2, "10.0.3.8:1"), true);
         assertThat(later.standing()).isEqualTo(new Standing.HeldByOther(Observations.holder(5013, 2, "10.0.3.8:1")));
         assertThat(later.isAllowed()).isFalse();
-        assertThat(later.intent("", "")).isEqualTo(new Intent.ForceRelease(KEY, KeySet.of(KEY), 5012, "", ""));
+        assertThat(later.lock()).isEqualTo(new SeenLock(KEY, 5012));
     }
 
     @Test
@@ -58,8 +57,8 @@ class ForceReleaseTest {
                         Observed.inSet(Observed.held("order:2026-1042", 5012, 1), "order:2026-1042", "stock:A"))
                 .orElseThrow();
 
-        assertThat(set.keysThatGoWithIt()).containsExactly(other);
-        assertThat(set.intent("", "")).isEqualTo(new Intent.ForceRelease(KEY, KeySet.of(KEY, other), 5012, "", ""));
+        assertThat(set.lock().otherKeys()).containsExactly(other);
+        assertThat(set.lock()).isEqualTo(new SeenLock(KEY, KeySet.of(KEY, other), 5012));
     }
 
     @Test
@@ -81,6 +80,11 @@ class ForceReleaseTest {
         assertThat(opened.with(last, false).standing()).isEqualTo(new Standing.Unseen());
         assertThat(opened.with(last, false).isAllowed()).isFalse();
         assertThat(opened.with(last, false).with(last, true).isAllowed()).isTrue();
+    }
+
+    @Test
+    void aKeyThatIsMissingDuringAnOutageIsNotSaidToBeFree() {
+        assertThat(opened.with(null, false).standing()).isEqualTo(new Standing.Unseen());
     }
 
     @Test

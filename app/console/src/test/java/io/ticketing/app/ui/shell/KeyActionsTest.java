@@ -75,7 +75,8 @@ class KeyActionsTest {
                 .satisfiesExactly(
                         acquire -> assertThat(acquire).isEmpty(),
                         release -> assertThat(release).startsWith("The data is not live"),
-                        force -> assertThat(force).startsWith("The data is not live"));
+                        force -> assertThat(force).startsWith("The data is not live"),
+                        client -> assertThat(client).startsWith("The data is not live"));
         assertThat(intents).isEmpty();
         assertThat(acquires).containsExactly(Optional.of(OURS.key()));
     }

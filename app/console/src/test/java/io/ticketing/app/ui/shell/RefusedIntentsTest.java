@@ -95,6 +95,11 @@ class RefusedIntentsTest {
     }
 
     @Test
+    void aPlainReleaseOfSomebodyElsesLockIsNotSent() {
+        isRefused(ended(new Safeguards(true, false), new Intent.Release(KEY, 12)), "Use Force release");
+    }
+
+    @Test
     void theMarkOfAnotherProfileWithThatAddressCounts() {
         runner.run(new Intent.Connect(ClusterObservations.cluster()));
 

@@ -1,6 +1,5 @@
-package io.ticketing.app.intent;
+package io.ticketing.app.state;
 
-import io.ticketing.app.state.RequestStatus;
 import io.ticketing.app.state.RequestStatus.After;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.client.AcquireOutcome;

@@ -1,0 +1,69 @@
+package io.ticketing.app.cli;
+
+import io.ticketing.app.release.ReleaseOrder;
+import io.ticketing.app.release.ReleaseResult;
+import io.ticketing.app.release.SeenLock;
+import io.ticketing.app.state.Target;
+import io.ticketing.client.ClientOptions;
+import io.ticketing.client.NettyTicketingClient;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** The question and the sending that {@code force-release} has for one lock and for many. */
+final class ForceReleaseRun {
+    private static final long POLL_MILLIS = 50;
+
+    private final ServerOption server;
+    private final ObservedTable observed;
+    private final String reason;
+    private final Printer errors;
+    private Optional<String> answer = Optional.empty();
+
+    ForceReleaseRun(ServerOption server, ObservedTable observed, String reason, Printer errors) {
+        this.server = server;
+        this.observed = observed;
+        this.reason = reason;
+        this.errors = errors;
+    }
+
+    /** Asks the operator. A production server wants the key or the number of locks, which nobody types out of habit. */
+    boolean isConfirmed(String question, List<SeenLock> locks) throws InterruptedException {
+        boolean production = markedTarget().safeguards().production();
+        errors.line(question + " A holder is not told and may still be working. Type "
+                + (production ? ReleaseOrder.confirmationOf(locks) : "yes") + " to release:");
+        CompletableFuture<String> typed =
+                CompletableFuture.supplyAsync(StandardStreams::readLine, Thread::startVirtualThread);
+        // The leader may change while somebody thinks.
+        while (!typed.isDone()) {
+            var _ = observed.next(POLL_MILLIS);
+        }
+        answer = Optional.of(typed.join());
+        return production ? order(locks).isConfirmed() : typed.join().equals("yes");
+    }
+
+    /** A script that is not asked has named every token, and that counts as its confirmation. */
+    private ReleaseOrder order(List<SeenLock> locks) {
+        return new ReleaseOrder(locks, reason, answer.orElseGet(() -> ReleaseOrder.confirmationOf(locks)));
+    }
+
+    private Target markedTarget() {
+        return server.markedTarget(observed.clientAddresses());
+    }
+
+    /** Releases the locks; there is a result for each, in their order. */
+    List<ReleaseResult> send(Audit audit, ClientOptions options, List<SeenLock> locks) {
+        try (NettyTicketingClient client = NettyTicketingClient.open(toLeader(options))) {
+            return audit.force(markedTarget(), client, order(locks));
+        }
+    }
+
+    /** What was typed may be the only way there, such as a tunnel: it stays if it has the leader and differs from what nodes tell. */
+    private ClientOptions toLeader(ClientOptions typed) {
+        boolean hasLeader = typed.addresses().size() >= observed.nodes().all().size()
+                || observed.nodes().leader().filter(leader -> !leader.told()).isPresent();
+        return hasLeader && !observed.clientAddresses().containsAll(typed.addresses())
+                ? typed
+                : typed.withAddresses(observed.clientAddresses());
+    }
+}

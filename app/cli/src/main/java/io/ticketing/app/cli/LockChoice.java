@@ -1,0 +1,136 @@
+package io.ticketing.app.cli;
+
+import io.ticketing.app.release.HolderClient;
+import io.ticketing.app.release.HolderStates;
+import io.ticketing.app.release.SeenLock;
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ObservedKey;
+import io.ticketing.protocol.Key;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** Which locks {@code force-release} is about, to be mixed in. */
+final class LockChoice extends CommandPart {
+    @Option(names = "--same-client", description = "All keys of the client that holds KEY.")
+    private boolean sameClient;
+
+    @Option(names = "--gone", description = "Instead of KEY: the keys whose holder's connections have closed.")
+    private boolean gone;
+
+    @Option(
+            names = "--prefix",
+            paramLabel = "TEXT",
+            description = "Instead of KEY: the keys that begin with this. It also narrows --gone and --same-client.")
+    private String prefix = "";
+
+    @Option(
+            names = "--from",
+            paramLabel = "FILE",
+            description =
+                    "Instead of KEY: the keys and tokens in a file, as --dry-run prints them; - is standard input.")
+    private @Nullable String from;
+
+    private Optional<Key> key = Optional.empty();
+    private Optional<Long> token = Optional.empty();
+    private String beginning = "";
+    private List<SeenLock> listed = List.of();
+
+    /** Checks that the options fit each other and the command's key and token, and reads the file. */
+    void read(Optional<Key> namedKey, Optional<Long> namedToken, UnaryOperator<String> likeKey) {
+        key = namedKey;
+        token = namedToken;
+        beginning = likeKey.apply(prefix);
+        checkCombination();
+        if (from != null) {
+            listed = LockListFile.read(from, this::wrong);
+        }
+    }
+
+    private void checkCombination() {
+        boolean isFiltered = gone || !prefix.isEmpty();
+        if (isGiven("--prefix") && prefix.isEmpty()) {
+            throw wrong("--prefix is empty, which would match every key. Name the beginning of the keys.");
+        }
+        if (isListed() && (key.isPresent() || isFiltered || sameClient)) {
+            throw wrong("--from names the locks exactly. Give it without KEY, --same-client, --gone and --prefix.");
+        }
+        if (key.isEmpty() && (sameClient || token.isPresent())) {
+            throw wrong((sameClient ? "--same-client" : "--token") + " needs a KEY.");
+        }
+        if (key.isEmpty() && !isFiltered && !isListed()) {
+            throw wrong("Name a KEY, or choose locks with --gone, --prefix or --from.");
+        }
+        if (key.isPresent() && isFiltered && !sameClient) {
+            throw wrong("Give either a KEY or --gone and --prefix. With --same-client they can be combined.");
+        }
+    }
+
+    boolean isOneKey() {
+        return key.isPresent() && !sameClient;
+    }
+
+    boolean isListed() {
+        return from != null;
+    }
+
+    boolean isOnStandardInput() {
+        return LockListFile.STANDARD_INPUT.equals(from);
+    }
+
+    /** Whether the choice depends on the holders' addresses and connections. */
+    boolean goesByClients() {
+        return gone || sameClient;
+    }
+
+    /** The chosen locks. Those of a file keep its order and its tokens, even if the keys have other holders by now. */
+    List<SeenLock> among(List<ObservedKey> keys) {
+        if (isListed()) {
+            Map<Key, ObservedKey> byKey = keys.stream().collect(Collectors.toMap(ObservedKey::key, state -> state));
+            return SeenLock.distinct(listed.stream().map(lock -> Optional.ofNullable(byKey.get(lock.key()))
+                    .flatMap(SeenLock::of)
+                    .filter(now -> now.fencingToken() == lock.fencingToken())
+                    .orElse(lock)));
+        }
+        return SeenLock.allOf(keys.stream()
+                .filter(state -> state.key().text().startsWith(beginning))
+                .filter(gone ? HolderStates.among(keys::stream)::isGone : _ -> true)
+                .filter(key.map(named -> chosenBy(named, keys)).orElse(_ -> true))
+                .sorted(Comparator.comparing(ObservedKey::key)));
+    }
+
+    private Predicate<ObservedKey> chosenBy(Key named, List<ObservedKey> keys) {
+        Optional<ObservedHolder> holder = keys.stream()
+                .filter(state -> state.key().equals(named))
+                .findAny()
+                .map(ObservedKey::holder)
+                .filter(found -> token.isEmpty() || token.get() == found.fencingToken());
+        if (holder.isEmpty()) {
+            return _ -> false;
+        }
+        if (sameClient && holder.get().address().isEmpty()) {
+            warn("the server has not seen the holder of " + named + " since a change of leader or a restart, so its"
+                    + " other keys cannot be identified. Choose them with --prefix instead.");
+        }
+        return sameClient
+                ? HolderClient.of(holder.get())::holds
+                : state -> state.key().equals(named);
+    }
+
+    /** Why {@link #among} found nothing. */
+    String whyNone() {
+        if (isListed()) {
+            return "The list names no lock.";
+        }
+        if (key.isEmpty() || gone || !prefix.isEmpty()) {
+            return "No held key matches.";
+        }
+        return "Nobody holds " + key.get() + (token.isPresent() ? " with this token." : ".");
+    }
+}

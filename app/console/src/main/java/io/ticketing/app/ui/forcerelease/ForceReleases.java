@@ -1,0 +1,183 @@
+package io.ticketing.app.ui.forcerelease;
+
+import io.ticketing.app.intent.Intent;
+import io.ticketing.app.names.Names;
+import io.ticketing.app.release.ReleaseOrder;
+import io.ticketing.app.release.SeenLock;
+import io.ticketing.app.state.ConsoleState;
+import io.ticketing.app.state.Target;
+import io.ticketing.app.ui.keys.KeyRow;
+import io.ticketing.app.ui.keys.KeysViewModel;
+import io.ticketing.app.ui.keys.LiveKeys;
+import io.ticketing.app.ui.kit.Dialogs;
+import io.ticketing.app.ui.kit.Ems;
+import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.words.Texts;
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ObservedKey;
+import io.ticketing.problem.Problem;
+import io.ticketing.protocol.Key;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javafx.scene.control.ButtonBar;
+import javafx.scene.control.ButtonType;
+import javafx.scene.control.Dialog;
+import javafx.scene.control.Label;
+import javafx.stage.Window;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Opens the dialogs that release somebody else's locks, one at a time, and keeps the open one up to date. Whatever has to look at
+ * many keys is left to the worker. On the JavaFX thread.
+ */
+public final class ForceReleases {
+    private final Texts texts = Texts.beside(ForceReleases.class);
+    private final KeysViewModel keys;
+    private final Supplier<ConsoleState> state;
+    private final Consumer<Intent> intents;
+    private final Supplier<@Nullable Window> window;
+    private final Names names;
+    private @Nullable FollowingDialog dialog;
+    private Optional<Target> dialogTarget = Optional.empty();
+
+    /** With no dialog open. */
+    public ForceReleases(
+            KeysViewModel keys,
+            Supplier<ConsoleState> state,
+            Consumer<Intent> intents,
+            Supplier<@Nullable Window> window,
+            Names names) {
+        this.keys = keys;
+        this.state = state;
+        this.intents = intents;
+        this.window = window;
+        this.names = names;
+    }
+
+    /** Asks about this key, with the token that it carries. */
+    public void askAbout(ObservedKey seen) {
+        context().ifPresent(context -> ForceRelease.of(keys.liveKeys().corrected(seen))
+                .ifPresent(model -> open(new ForceReleaseDialog(model, context, () -> askAboutClientOf(seen)))));
+    }
+
+    /** Asks about these keys, each with the token that it carries. The stream is read on the worker. */
+    public void askAboutAll(Stream<ObservedKey> seen) {
+        prepare(_ -> SeenLock.allOf(seen), ReleaseListDialog.Origin.SEEN);
+    }
+
+    /** Asks about all keys of the client that holds this key. */
+    public void askAboutClientOf(ObservedKey seen) {
+        ObservedHolder then = seen.holder();
+        if (then == null) {
+            return;
+        }
+        prepare(
+                now -> {
+                    // The server may have learned or lost the holder's address since the key was seen.
+                    ObservedHolder holder = SeenLock.of(seen)
+                            .flatMap(lock -> lock.holderIn(now.state(lock.key())))
+                            .orElse(then);
+                    return SeenLock.allOf(now.heldBy(now.clientOf(seen.key(), holder))
+                            .sorted(Comparator.comparing(ObservedKey::key)));
+                },
+                ReleaseListDialog.Origin.SEEN);
+    }
+
+    /** What a menu calls {@link #askAboutClientOf}. */
+    public String clientActionTitle() {
+        return texts.text("client.action");
+    }
+
+    /** Asks about a key and a token that the operator typed. */
+    public void askAboutTyped(Key key, long fencingToken) {
+        SeenLock typed = new SeenLock(key, fencingToken);
+        Optional<ObservedKey> seen = keys.row(key).map(KeyRow::state);
+        if (state.get().link().isLive() && typed.holderIn(seen).isPresent()) {
+            askAbout(seen.orElseThrow());
+        } else {
+            prepare(_ -> List.of(typed), ReleaseListDialog.Origin.TYPED);
+        }
+    }
+
+    private void prepare(Function<LiveKeys, List<SeenLock>> choice, ReleaseListDialog.Origin origin) {
+        context()
+                .ifPresent(context -> keys.examine(now -> {
+                    Runnable opening = opening(choice.apply(now), now, origin, context);
+                    return () -> {
+                        // Another server may be shown by now, or another dialog.
+                        if (context().map(ReleaseContext::server).equals(Optional.of(context.server()))) {
+                            opening.run();
+                        }
+                    };
+                }));
+    }
+
+    /** On the worker. */
+    private Runnable opening(
+            List<SeenLock> locks, LiveKeys now, ReleaseListDialog.Origin origin, ReleaseContext context) {
+        Optional<Problem> tooMany = ReleaseOrder.whyTooMany(locks.size());
+        if (tooMany.isPresent()) {
+            return () -> refuse(Texts.said(tooMany.get()));
+        }
+        if (locks.isEmpty()) {
+            return () -> refuse(texts.text(state.get().link().isLive() ? "list.none" : "list.stale"));
+        }
+        ReleaseList list = ReleaseList.of(locks, now);
+        return () -> open(new ReleaseListDialog(list, origin, context));
+    }
+
+    private void refuse(String why) {
+        Dialog<ButtonType> message = new Dialog<>();
+        Dialogs.adopt(message, window.get());
+        message.setTitle(texts.text("title"));
+        Label text = Labels.note("force-refusal");
+        text.setText(why);
+        Ems.prefWidth(text, 420);
+        message.getDialogPane().setContent(text);
+        message.getDialogPane()
+                .getButtonTypes()
+                .add(new ButtonType(texts.text("close"), ButtonBar.ButtonData.CANCEL_CLOSE));
+        message.show();
+    }
+
+    /** Empty without a server, and while a dialog is open. */
+    private Optional<ReleaseContext> context() {
+        return openDialog().isPresent()
+                ? Optional.empty()
+                : state.get().target().map(server -> new ReleaseContext(server, keys, names, intents, window.get()));
+    }
+
+    private Optional<FollowingDialog> openDialog() {
+        return Optional.ofNullable(dialog).filter(known -> known.question().isShowing());
+    }
+
+    private void open(FollowingDialog next) {
+        dialog = next;
+        dialogTarget = state.get().target();
+        next.update(state.get());
+        next.show();
+        keys.examine(next::survey);
+    }
+
+    /** Brings an open dialog up to date. It closes when another server is shown, because its locks are not that server's. */
+    public void refresh() {
+        if (!state.get().target().equals(dialogTarget)) {
+            close();
+        }
+        openDialog().ifPresent(open -> {
+            open.update(state.get());
+            keys.examineWhenRested(open::survey);
+        });
+    }
+
+    /** Closes an open dialog without releasing anything more. */
+    public void close() {
+        openDialog().ifPresent(open -> open.question().close());
+        dialog = null;
+    }
+}

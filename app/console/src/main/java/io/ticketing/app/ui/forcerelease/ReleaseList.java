@@ -1,0 +1,76 @@
+package io.ticketing.app.ui.forcerelease;
+
+import io.ticketing.app.release.HolderClient;
+import io.ticketing.app.release.HolderState;
+import io.ticketing.app.release.HolderStates;
+import io.ticketing.app.release.SeenLock;
+import io.ticketing.app.ui.keys.LiveKeys;
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.protocol.Key;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The locks that a dialog lists, and how each of them stood when the keys were last looked at. The locks and their tokens never
+ * change. Immutable; it is built on the worker.
+ *
+ * @param counts how many of the locks are still held by a holder in each state
+ * @param clients how many different clients hold them
+ * @param keys how many keys the locks cover, which is more than their number if some cover a set
+ */
+record ReleaseList(List<Row> rows, Map<HolderState, Long> counts, long clients, int keys) {
+    /**
+     * One lock of the list.
+     *
+     * @param address of its holder when that was last known; may be empty
+     * @param holder empty if the key is not held with the lock's token
+     */
+    record Row(SeenLock lock, String address, Optional<HolderState> holder) {}
+
+    static ReleaseList of(List<SeenLock> locks, LiveKeys now) {
+        return of(locks.stream().map(lock -> new Row(lock, "", Optional.empty())), now);
+    }
+
+    /** The same locks as they stand by now. */
+    ReleaseList at(LiveKeys now) {
+        return of(rows.stream(), now);
+    }
+
+    private static ReleaseList of(Stream<Row> before, LiveKeys now) {
+        HolderStates states = HolderStates.among(now::states);
+        Set<HolderClient> clients = new HashSet<>();
+        List<Row> rows = new ArrayList<>();
+        before.forEachOrdered(row -> {
+            Optional<ObservedHolder> holder =
+                    row.lock().holderIn(now.state(row.lock().key()));
+            Key key = row.lock().key();
+            Optional<ObservedHolder> located =
+                    holder.filter(known -> !now.addressOf(key, known).isEmpty());
+            located.ifPresent(known -> clients.add(now.clientOf(key, known)));
+            String address = located.map(known -> now.addressOf(key, known)).orElse(row.address());
+            rows.add(new Row(row.lock(), address, holder.map(states::of)));
+        });
+        return new ReleaseList(
+                List.copyOf(rows),
+                rows.stream()
+                        .flatMap(row -> row.holder().stream())
+                        .collect(Collectors.groupingBy(state -> state, Collectors.counting())),
+                clients.size(),
+                rows.stream().mapToInt(row -> row.lock().keys().size()).sum());
+    }
+
+    List<SeenLock> locks() {
+        return rows.stream().map(Row::lock).toList();
+    }
+
+    /** How many of the locks are still held with their tokens. */
+    long held() {
+        return counts.values().stream().mapToLong(Long::longValue).sum();
+    }
+}

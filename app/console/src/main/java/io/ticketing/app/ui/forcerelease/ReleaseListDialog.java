@@ -1,0 +1,203 @@
+package io.ticketing.app.ui.forcerelease;
+
+import io.ticketing.app.intent.Intent;
+import io.ticketing.app.release.ReleaseOrder;
+import io.ticketing.app.state.ConsoleState;
+import io.ticketing.app.state.RequestEntry;
+import io.ticketing.app.state.RequestStatus;
+import io.ticketing.app.ui.keys.LiveKeys;
+import io.ticketing.app.ui.kit.Ems;
+import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.LiveTable;
+import io.ticketing.app.ui.names.ContactPane;
+import io.ticketing.app.ui.requests.RequestStatusWords;
+import io.ticketing.app.words.Texts;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javafx.collections.FXCollections;
+import javafx.scene.control.Label;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lists exact pairs of key and token, says whether their holders are gone, and asks once whether to release them all. It then shows
+ * the outcome of each.
+ */
+final class ReleaseListDialog implements FollowingDialog {
+    private static final double WIDTH = 570;
+    private static final double ROW_HEIGHT = 24;
+    private static final int MAX_ROWS_IN_SIGHT = 8;
+
+    /** Where the tokens come from. */
+    enum Origin {
+        /** From the console's table, so they can only be trusted while that is live. */
+        SEEN,
+        /** The operator typed them, which also has to work for a server whose keys cannot be seen. */
+        TYPED
+    }
+
+    private final Texts texts = Texts.beside(ReleaseListDialog.class);
+    private final ReleaseListWords words = new ReleaseListWords();
+    private final Label sentence = Labels.note("force-sentence", "force-sentence");
+    private final Label holders = Labels.note("force-holder");
+    private final Label standing = Labels.note("force-standing", "problem");
+    private final ReleaseContext context;
+    private final Origin origin;
+    private final ReleaseQuestion question;
+    private final LiveTable<Integer> table;
+    private volatile ReleaseList list;
+    private boolean isLive;
+
+    /** The id of the newest request before the red button was pressed. */
+    private long lastIdBefore;
+
+    /** Null until the red button is pressed. */
+    private @Nullable RequestStatus outcome;
+
+    ReleaseListDialog(ReleaseList list, Origin origin, ReleaseContext context) {
+        this.list = list;
+        this.origin = origin;
+        this.context = context;
+        this.question = new ReleaseQuestion(list.locks(), context.server(), context.owner(), this::release);
+        this.table = new LiveTable<>(
+                "force-locks",
+                new ReleaseListColumns(context.names()),
+                FXCollections.observableArrayList(places().toList()),
+                this::line,
+                () -> 0);
+    }
+
+    private Stream<Integer> places() {
+        return IntStream.range(0, list.rows().size()).boxed();
+    }
+
+    private ReleaseListColumns.Line line(int place) {
+        return new ReleaseListColumns.Line(list.rows().get(place), isLive, outcomeAt(place));
+    }
+
+    private Optional<RequestStatus> outcomeAt(int place) {
+        return outcome instanceof RequestStatus.Batch(List<RequestEntry> releases)
+                ? Optional.of(releases.get(place).status())
+                : Optional.ofNullable(outcome);
+    }
+
+    private void release(ReleaseOrder order) {
+        context.intents().accept(new Intent.ForceRelease(order));
+        if (order.locks().size() == 1) {
+            // The console reports the outcome of a single request in a notice.
+            question.close();
+            return;
+        }
+        outcome = new RequestStatus.Running();
+        question.stopAsking();
+        render();
+        question.fit();
+    }
+
+    @Override
+    public ReleaseQuestion question() {
+        return question;
+    }
+
+    @Override
+    public void show() {
+        table.getStyleClass().add("keys-table");
+        table.setAccessibleText(texts.text("list.table"));
+        table.fillWidth(0.5);
+        Ems.prefHeight(table, ROW_HEIGHT * (Math.min(list.rows().size(), MAX_ROWS_IN_SIGHT) + 1.5));
+        ContactPane contact = new ContactPane(context.names());
+        ReleaseList.Row first = list.rows().getFirst();
+        if (list.clients() == 1) {
+            contact.show(first.address(), first.lock().key());
+        }
+        render();
+        question.show(WIDTH, sentence, holders, contact, table, standing);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // An unchanged status is the same object, and a large one.
+    @Override
+    public void update(ConsoleState state) {
+        boolean wasLive = isLive;
+        RequestStatus before = outcome;
+        isLive = state.link().isLive();
+        if (before == null) {
+            lastIdBefore = state.requests().isEmpty()
+                    ? lastIdBefore
+                    : state.requests().getFirst().id();
+        } else {
+            state.requests().stream()
+                    .filter(entry -> entry.id() > lastIdBefore && entry.kind() == RequestEntry.Kind.FORCE_RELEASE_BATCH)
+                    .filter(entry ->
+                            entry.key().equals(list.rows().getFirst().lock().key()))
+                    .findFirst()
+                    .filter(entry -> entry.status() != before)
+                    .ifPresent(this::takeOutcome);
+        }
+        if (wasLive != isLive || before != outcome) {
+            render();
+        }
+    }
+
+    /** In the end the locks that were not released come first, because they need the operator's attention. */
+    private void takeOutcome(RequestEntry entry) {
+        outcome = entry.status();
+        if (!entry.isRunning()) {
+            table.getItems()
+                    .setAll(places().sorted(Comparator.comparing(this::isReleased))
+                            .toList());
+            table.scrollTo(0);
+        }
+    }
+
+    private boolean isReleased(int place) {
+        return outcomeAt(place).filter(RequestStatus.Released.class::isInstance).isPresent();
+    }
+
+    @Override
+    public Runnable survey(LiveKeys keys) {
+        ReleaseList next = list.at(keys);
+        return () -> {
+            list = next;
+            render();
+        };
+    }
+
+    private void render() {
+        List<String> before = said();
+        RequestStatus known = outcome;
+        if (known == null) {
+            sentence.setText(words.question(list, context.server()));
+            holders.setText(isLive ? words.holders(list) : "");
+            standing.setText(obstacle().orElseGet(() -> isLive ? "" : texts.text("list.blind")));
+            question.setPossible(obstacle().isEmpty());
+        } else {
+            sentence.setText(new RequestStatusWords(context.names()).of(known));
+            holders.setText(texts.text("list.audited", ReleaseQuestion.nameOf(context.server())));
+            standing.setText("");
+        }
+        table.render(0);
+        if (!said().equals(before)) {
+            question.fit();
+        }
+    }
+
+    private List<String> said() {
+        return List.of(sentence.getText(), holders.getText(), standing.getText());
+    }
+
+    /** Why the red button is off, or empty. */
+    private Optional<String> obstacle() {
+        if (context.server().safeguards().readOnly()) {
+            return Optional.of(texts.text("list.readonly"));
+        }
+        if (origin == Origin.TYPED) {
+            return Optional.empty();
+        }
+        if (!isLive) {
+            return Optional.of(texts.text("list.stale"));
+        }
+        return list.held() == 0 ? Optional.of(texts.text("list.none")) : Optional.empty();
+    }
+}

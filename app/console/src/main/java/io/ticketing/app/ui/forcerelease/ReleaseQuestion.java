@@ -1,0 +1,155 @@
+package io.ticketing.app.ui.forcerelease;
+
+import io.ticketing.app.release.ReleaseOrder;
+import io.ticketing.app.release.SeenLock;
+import io.ticketing.app.state.Target;
+import io.ticketing.app.ui.kit.Dialogs;
+import io.ticketing.app.ui.kit.Ems;
+import io.ticketing.app.ui.kit.Icons;
+import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.words.Texts;
+import java.util.List;
+import java.util.function.Consumer;
+import javafx.beans.binding.Bindings;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.SimpleBooleanProperty;
+import javafx.event.ActionEvent;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.ButtonBar;
+import javafx.scene.control.ButtonType;
+import javafx.scene.control.Dialog;
+import javafx.scene.control.DialogPane;
+import javafx.scene.control.Label;
+import javafx.scene.control.TextField;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
+import javafx.stage.Window;
+import org.jspecify.annotations.Nullable;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
+
+/**
+ * What every dialog for a force release has: the warning, the reason, the confirmation that production requires, and the buttons.
+ * Cancel is the default, so Enter never releases unless the red button itself has the focus.
+ */
+final class ReleaseQuestion {
+    private final Texts texts = Texts.beside(ReleaseQuestion.class);
+    private final Dialog<ButtonType> dialog = new Dialog<>();
+    private final ButtonType cancelType = new ButtonType(texts.text("cancel"), ButtonBar.ButtonData.CANCEL_CLOSE);
+    private final Button release;
+    private final Button cancel;
+    private final TextField reason = new TextField();
+    private final TextField confirmation = new TextField();
+    private final VBox form = new VBox(10);
+    private final BooleanProperty isPossible = new SimpleBooleanProperty();
+    private final List<SeenLock> locks;
+    private final boolean production;
+
+    /** @param confirmed is given the order when the red button is pressed; the dialog stays open */
+    ReleaseQuestion(List<SeenLock> locks, Target server, @Nullable Window owner, Consumer<ReleaseOrder> confirmed) {
+        this.locks = locks;
+        this.production = server.safeguards().production();
+        Dialogs.adopt(dialog, owner);
+        dialog.setTitle(texts.text("title"));
+        pane().setId("force-release-dialog");
+        release = addButton("force-release", new ButtonType(texts.text("release"), ButtonBar.ButtonData.OTHER), () -> {
+            isPossible.set(false);
+            confirmed.accept(order());
+        });
+        release.setGraphic(Icons.of(MaterialDesignL.LOCK_OPEN_ALERT_OUTLINE));
+        release.getStyleClass().addAll("danger-button", "armed");
+        release.disableProperty()
+                .bind(Bindings.createBooleanBinding(
+                        () -> !isPossible.get() || (production && !order().isConfirmed()),
+                        isPossible,
+                        confirmation.textProperty()));
+        cancel = addButton("force-cancel", cancelType, this::close);
+        dialog.setOnShown(_ -> cancel.requestFocus());
+        buildForm();
+    }
+
+    /** The name of the server, with its address if the name is not the address. */
+    static String nameOf(Target server) {
+        String address = server.client().toString();
+        return server.name().equals(address) ? address : server.name() + " (" + address + ")";
+    }
+
+    /** Adds a button that runs the action and does not close the dialog by itself. */
+    Button addButton(String id, ButtonType type, Runnable action) {
+        pane().getButtonTypes().add(type);
+        Button button = (Button) pane().lookupButton(type);
+        button.setId(id);
+        // As wide as its words, in any size: the bar would measure it before styles have made it larger.
+        ButtonBar.setButtonUniformSize(button, false);
+        button.setMinWidth(Region.USE_PREF_SIZE);
+        button.managedProperty().bind(button.visibleProperty());
+        button.addEventFilter(ActionEvent.ACTION, event -> {
+            event.consume();
+            action.run();
+        });
+        return button;
+    }
+
+    private void buildForm() {
+        Label warning = Labels.paragraph(texts.text("warning"), "warning-line");
+        warning.setGraphic(Icons.of(MaterialDesignA.ALERT, "waiting-icon"));
+        reason.setId("force-reason");
+        reason.setPromptText(texts.text("reason.prompt"));
+        form.getChildren().addAll(warning, Labels.naming(texts.text("reason"), reason), reason);
+        if (production) {
+            String expected = ReleaseOrder.confirmationOf(locks);
+            Label ask = Labels.paragraph(texts.text(locks.size() == 1 ? "production" : "production.several", expected));
+            ask.setLabelFor(confirmation);
+            confirmation.setId("force-typed-key");
+            form.getChildren().addAll(ask, confirmation);
+        }
+    }
+
+    private ReleaseOrder order() {
+        return new ReleaseOrder(
+                locks, reason.getText().strip(), confirmation.getText().strip());
+    }
+
+    private DialogPane pane() {
+        return dialog.getDialogPane();
+    }
+
+    /** Opens the dialog with these parts above the form, without holding up the console. The width is in pixels at the usual size. */
+    void show(double width, Node... parts) {
+        VBox content = new VBox(10, parts);
+        content.getChildren().add(form);
+        Ems.prefWidth(content, width);
+        pane().setContent(content);
+        // Only now, because the pane chooses its default button anew whenever a button is added.
+        cancel.setDefaultButton(true);
+        dialog.show();
+    }
+
+    void setPossible(boolean possible) {
+        isPossible.set(possible);
+    }
+
+    /** Leaves only a button that closes the dialog. */
+    void stopAsking() {
+        form.setVisible(false);
+        form.setManaged(false);
+        release.setVisible(false);
+        cancel.setText(texts.text("close"));
+        cancel.requestFocus();
+    }
+
+    /** Adapts the dialog's size to texts that have changed. */
+    void fit() {
+        Dialogs.fit(pane());
+    }
+
+    boolean isShowing() {
+        return dialog.isShowing();
+    }
+
+    void close() {
+        dialog.setResult(cancelType);
+        dialog.close();
+    }
+}

@@ -1,0 +1,82 @@
+package io.ticketing.app.ui.keys;
+
+import io.ticketing.app.release.HolderClient;
+import io.ticketing.app.state.InheritedHolders;
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ObservedKey;
+import io.ticketing.protocol.Key;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * All keys of the server as they were last observed, whatever the filter. It may be read on the worker while the keys keep changing.
+ *
+ * <p>A new leader can take a forked worker on another host for the holder of a lock. Where the console knows that the lock was
+ * granted to a different host, the holder counts here as not seen.
+ */
+public final class LiveKeys {
+    private final KeyRows rows;
+    private final InheritedHolders inherited;
+
+    LiveKeys(KeyRows rows, InheritedHolders inherited) {
+        this.rows = rows;
+        this.inherited = inherited;
+    }
+
+    /** The key, or empty if the server has none of this name. */
+    public Optional<ObservedKey> state(Key key) {
+        return rows.find(key).map(row -> corrected(row.state()));
+    }
+
+    /** All keys, in no particular order. */
+    public Stream<ObservedKey> states() {
+        return rows.all().stream().map(row -> corrected(row.state()));
+    }
+
+    /** The key without the connection and the address that the server has wrongly attributed to its holder. */
+    public ObservedKey corrected(ObservedKey key) {
+        ObservedHolder holder = key.holder();
+        if (holder == null
+                || holder.address().isEmpty()
+                || inherited.lastAddress(key.key(), holder).isEmpty()) {
+            return key;
+        }
+        ObservedHolder unseen = new ObservedHolder(
+                holder.fencingToken(),
+                holder.owner(),
+                0,
+                "",
+                holder.leaseMillis(),
+                holder.leaseEndsNanos(),
+                holder.grantedNanos(),
+                holder.wire());
+        return new ObservedKey(
+                key.key(),
+                key.holding(),
+                unseen,
+                key.waiters(),
+                key.oldestWaiterSinceNanos(),
+                key.changedNanos(),
+                key.lastRow(),
+                key.queue(),
+                key.setKeys());
+    }
+
+    /** The holder's present or last known address; empty if neither is known. */
+    public String addressOf(Key key, ObservedHolder holder) {
+        return inherited.lastAddress(key, holder).orElse(holder.address());
+    }
+
+    /** The holder's client, by its present or last known address. */
+    public HolderClient clientOf(Key key, ObservedHolder holder) {
+        return HolderClient.at(addressOf(key, holder), holder);
+    }
+
+    /** The keys that this client holds, in no particular order. */
+    public Stream<ObservedKey> heldBy(HolderClient client) {
+        return states().filter(key -> {
+            ObservedHolder holder = key.holder();
+            return holder != null && clientOf(key.key(), holder).equals(client);
+        });
+    }
+}

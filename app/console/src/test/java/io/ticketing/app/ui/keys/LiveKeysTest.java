@@ -1,0 +1,59 @@
+package io.ticketing.app.ui.keys;
+
+import static io.ticketing.app.Observed.heldBy;
+import static io.ticketing.protocol.WireVersion.V0_3;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.fx.Frame;
+import io.ticketing.app.names.NameTable;
+import io.ticketing.app.state.Action;
+import io.ticketing.app.state.Steps;
+import io.ticketing.app.state.Target;
+import io.ticketing.app.ui.kit.WindowClocks;
+import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ObserverSignal;
+import io.ticketing.protocol.HostPort;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class LiveKeysTest {
+    private static final Target SERVER = Target.at(new HostPort("10.0.3.1", 5225));
+    private static final long BASE = 7L << 32;
+
+    private final Steps steps = new Steps(() -> 0);
+    private final KeysViewModel model =
+            new KeysViewModel(WindowClocks.ofPresent(() -> 0), NameTable.EMPTY, Runnable::run, Runnable::run);
+
+    private void observe(ObservedKey... keys) {
+        steps.reduce(new Action.Observed(SERVER, new ObserverSignal.Snapshot(List.of(keys), keys.length, 0)));
+        model.accept(new Frame(
+                steps.state(),
+                true,
+                false,
+                Stream.of(keys).collect(Collectors.toMap(ObservedKey::key, Optional::of)),
+                List.of(),
+                0));
+    }
+
+    @Test
+    void forkedWorkersThatANewLeaderTakesForOneHostStayDifferentClients() {
+        steps.reduce(new Action.TargetChosen(SERVER, false));
+        observe(
+                heldBy("a", 1, "10.0.0.1:4000", BASE + 1, 5, V0_3),
+                heldBy("b1", 2, "10.0.0.2:4000", BASE + 2, 6, V0_3),
+                heldBy("b2", 3, "10.0.0.2:4001", BASE + 3, 7, V0_3));
+        ObservedKey b1 = heldBy("b1", 2, "10.0.0.1:4100", BASE + 2, 0, V0_3);
+        observe(heldBy("a", 1, "10.0.0.1:4100", BASE + 1, 0, V0_3), b1, heldBy("b2", 3, "", BASE + 3, 0, V0_3));
+        LiveKeys keys = model.liveKeys();
+
+        assertThat(keys.heldBy(keys.clientOf(b1.key(), Objects.requireNonNull(b1.holder()))))
+                .extracting(key -> key.key().text())
+                .containsExactlyInAnyOrder("b1", "b2");
+        model.filterProperty().set(new KeyFilter("", false, false, false, true));
+        assertThat(model.shown()).extracting(row -> row.key().text()).containsExactly("a");
+    }
+}

@@ -1,0 +1,51 @@
+package io.ticketing.app.intent;
+
+import io.ticketing.app.release.ReleaseResult;
+import io.ticketing.app.state.RequestEntry;
+import io.ticketing.app.state.RequestStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongSupplier;
+
+/**
+ * How a force release appears in the list of requests. Several locks make one entry, because an entry for each would push all other
+ * requests out of the list.
+ */
+final class ListedReleases {
+    private final List<RequestEntry> releases;
+    private final RequestEntry entry;
+
+    /** @param nextId numbers the entry of a batch */
+    ListedReleases(List<RequestEntry> releases, LongSupplier nextId) {
+        this.releases = new ArrayList<>(releases);
+        RequestEntry first = releases.getFirst();
+        this.entry = releases.size() == 1
+                ? first
+                : RequestEntry.release(
+                        nextId.getAsLong(),
+                        RequestEntry.Kind.FORCE_RELEASE_BATCH,
+                        first.key(),
+                        0,
+                        first.reason(),
+                        first.startedNanos());
+    }
+
+    RequestEntry entry() {
+        return entry;
+    }
+
+    boolean isBatch() {
+        return releases.size() > 1;
+    }
+
+    /** The entry's status when the first releases have these results. */
+    RequestStatus status(List<ReleaseResult> results, long nowNanos) {
+        if (!isBatch()) {
+            return results.getFirst().status();
+        }
+        for (int i = results.size() - 1; i >= 0 && releases.get(i).isRunning(); i--) {
+            releases.set(i, releases.get(i).ended(results.get(i).status(), nowNanos));
+        }
+        return new RequestStatus.Batch(List.copyOf(releases));
+    }
+}

@@ -1,0 +1,58 @@
+package io.ticketing.app.release;
+
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ObservedKey;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Tells which holders are gone. A closed connection alone does not show that, because a client on wire 0.3 has several connections
+ * and replaces those that break. Immutable.
+ */
+public final class HolderStates {
+    private final Set<HolderClient> stillConnected;
+
+    private HolderStates(Set<HolderClient> stillConnected) {
+        this.stillConnected = stillConnected;
+    }
+
+    /** Reads the keys twice, so a large table needs a worker thread. */
+    public static HolderStates among(Supplier<Stream<ObservedKey>> keys) {
+        // Comparing numbers first avoids building a client for each of a million connected holders.
+        Set<Long> closed = holders(keys, ObservedHolder.Presence.GONE)
+                .map(HolderClient::ownerBase)
+                .collect(Collectors.toSet());
+        return new HolderStates(holders(keys, ObservedHolder.Presence.CONNECTED)
+                .filter(holder -> closed.contains(HolderClient.ownerBase(holder)))
+                .map(HolderClient::of)
+                .collect(Collectors.toSet()));
+    }
+
+    private static Stream<ObservedHolder> holders(
+            Supplier<Stream<ObservedKey>> keys, ObservedHolder.Presence presence) {
+        return keys.get().<ObservedHolder>mapMulti((key, found) -> {
+            ObservedHolder holder = key.holder();
+            if (holder != null && holder.presence() == presence) {
+                found.accept(holder);
+            }
+        });
+    }
+
+    /** The state of the holder of one of those keys. */
+    public HolderState of(ObservedHolder holder) {
+        return switch (holder.presence()) {
+            case CONNECTED -> HolderState.CONNECTED;
+            case NOT_SEEN -> HolderState.NOT_SEEN;
+            case GONE ->
+                stillConnected.contains(HolderClient.of(holder)) ? HolderState.CONNECTED_ELSEWHERE : HolderState.GONE;
+        };
+    }
+
+    /** Whether the key is held by a client that is {@link HolderState#GONE}. */
+    public boolean isGone(ObservedKey key) {
+        ObservedHolder holder = key.holder();
+        return holder != null && of(holder) == HolderState.GONE;
+    }
+}

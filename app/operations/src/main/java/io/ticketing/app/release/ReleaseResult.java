@@ -1,0 +1,28 @@
+package io.ticketing.app.release;
+
+import io.ticketing.app.state.RequestStatus;
+import io.ticketing.app.state.RequestStatuses;
+import io.ticketing.app.words.AppProblem;
+import io.ticketing.client.ReleaseOutcome;
+import io.ticketing.problem.Problem;
+
+/** What became of one lock of a {@link ReleaseOrder}. */
+public sealed interface ReleaseResult {
+    /** The release was written to the audit file and handed to the client. */
+    record Attempted(ReleaseOutcome outcome) implements ReleaseResult {}
+
+    /** The release was not sent, because a mark or the limit forbids it or because the audit file cannot be written. */
+    record Forbidden(Problem problem) implements ReleaseResult {}
+
+    /** The release was not sent, because the server did not answer the releases before it. */
+    record Skipped() implements ReleaseResult {}
+
+    /** The result as the list of requests and the audit file show it. */
+    default RequestStatus status() {
+        return switch (this) {
+            case Attempted(ReleaseOutcome outcome) -> RequestStatuses.release(outcome);
+            case Forbidden(Problem problem) -> new RequestStatus.Refused(problem);
+            case Skipped _ -> new RequestStatus.Refused(AppProblem.of("release.skipped"));
+        };
+    }
+}

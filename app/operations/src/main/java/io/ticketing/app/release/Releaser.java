@@ -1,0 +1,158 @@
+package io.ticketing.app.release;
+
+import io.ticketing.app.audit.AuditTrail;
+import io.ticketing.app.state.RequestEntry;
+import io.ticketing.app.state.RequestStatus;
+import io.ticketing.app.state.Target;
+import io.ticketing.app.words.AppProblem;
+import io.ticketing.client.ReleaseOutcome;
+import io.ticketing.client.TicketingClient;
+import io.ticketing.client.WireTap;
+import io.ticketing.problem.Problem;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/**
+ * The only code that releases somebody else's locks, for the console and the command line alike. It checks the server's marks,
+ * writes each release to the audit file, sends it with the token that was seen, and writes down the outcome.
+ *
+ * <p>It works in rounds, so that a long order needs few writes to the disk and does not flood the server. It must be called on the
+ * audit trail's thread, which it never blocks to wait for the server.
+ */
+public final class Releaser {
+    static final int LOCKS_PER_ROUND = 250;
+
+    private final Target target;
+    private final TicketingClient client;
+    private final Supplier<String> node;
+    private final AuditTrail audit;
+    private final Executor thread;
+
+    /**
+     * @param target the server, with the marks of all its nodes
+     * @param node gives the address that the audit file names for a request
+     * @param thread the audit trail's thread
+     */
+    public Releaser(Target target, TicketingClient client, Supplier<String> node, AuditTrail audit, Executor thread) {
+        this.target = target;
+        this.client = client;
+        this.node = node;
+        this.audit = audit;
+        this.thread = thread;
+    }
+
+    /** Why no request at all may be sent to this server, or empty. */
+    public static Optional<Problem> whyReadOnly(Target target) {
+        return target.safeguards().readOnly()
+                ? Optional.of(AppProblem.of("readonly.profile", target.name()))
+                : Optional.empty();
+    }
+
+    /**
+     * Carries the order out. The future never fails, and has a result for each lock in the order's sequence.
+     *
+     * @param requests what {@link ReleaseOrder#requests} returned
+     * @param tap is shown the bytes of all requests
+     * @param progress is given the results so far after each round but the last, on the audit trail's thread
+     */
+    public CompletableFuture<List<ReleaseResult>> release(
+            ReleaseOrder order, List<RequestEntry> requests, WireTap tap, Consumer<List<ReleaseResult>> progress) {
+        Run run = new Run(order.locks(), requests, tap, progress);
+        whyReadOnly(target)
+                .or(() -> ReleaseOrder.whyTooMany(order.locks().size()))
+                .or(() -> whyUnconfirmed(order))
+                .ifPresentOrElse(problem -> run.endWith(new ReleaseResult.Forbidden(problem)), run::sendRound);
+        return run.end;
+    }
+
+    private Optional<Problem> whyUnconfirmed(ReleaseOrder order) {
+        if (!target.safeguards().production() || order.isConfirmed()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                order.locks().size() == 1
+                        ? AppProblem.of("production", target.name())
+                        : AppProblem.of("production.several", target.name()));
+    }
+
+    private static boolean isAnswer(ReleaseOutcome outcome) {
+        return switch (outcome) {
+            case ReleaseOutcome.Released _, ReleaseOutcome.NotCurrent _, ReleaseOutcome.OtherKeySet _ -> true;
+            case ReleaseOutcome.Moved _, ReleaseOutcome.Refused _, ReleaseOutcome.Unknown _ -> false;
+        };
+    }
+
+    /** One order on its way. */
+    private final class Run {
+        private final List<SeenLock> locks;
+        private final List<RequestEntry> requests;
+        private final WireTap tap;
+        private final Consumer<List<ReleaseResult>> progress;
+        private final List<ReleaseResult> results = new ArrayList<>();
+        private final CompletableFuture<List<ReleaseResult>> end = new CompletableFuture<>();
+
+        Run(List<SeenLock> locks, List<RequestEntry> requests, WireTap tap, Consumer<List<ReleaseResult>> progress) {
+            this.locks = locks;
+            this.requests = requests;
+            this.tap = tap;
+            this.progress = progress;
+        }
+
+        void sendRound() {
+            int from = results.size();
+            int to = Math.min(from + LOCKS_PER_ROUND, locks.size());
+            List<AuditTrail.Request> round = IntStream.range(from, to)
+                    .mapToObj(i ->
+                            new AuditTrail.Request(requests.get(i), locks.get(i).keys()))
+                    .toList();
+            Optional<Problem> unwritten = audit.begin(target, node.get(), round);
+            if (unwritten.isPresent()) {
+                endWith(new ReleaseResult.Forbidden(AppProblem.of("audit.unsent", unwritten.get())));
+                return;
+            }
+            List<CompletableFuture<ReleaseOutcome>> replies = locks.subList(from, to).stream()
+                    .map(lock -> client.release(lock.request(), tap))
+                    .toList();
+            var _ = CompletableFuture.allOf(replies.toArray(CompletableFuture<?>[]::new))
+                    .thenRunAsync(
+                            () -> endRound(replies.stream()
+                                    .map(CompletableFuture::join)
+                                    .toList()),
+                            thread);
+        }
+
+        private void endRound(List<ReleaseOutcome> outcomes) {
+            Map<Long, RequestStatus> statuses = new LinkedHashMap<>();
+            for (ReleaseOutcome outcome : outcomes) {
+                ReleaseResult result = new ReleaseResult.Attempted(outcome);
+                statuses.put(requests.get(results.size()).id(), result.status());
+                results.add(result);
+            }
+            audit.ended(statuses);
+            if (locks.size() > 1) {
+                // Only a single release is followed further, to note who holds the key next.
+                audit.forget(statuses.keySet());
+            }
+            if (results.size() < locks.size() && outcomes.stream().anyMatch(Releaser::isAnswer)) {
+                progress.accept(List.copyOf(results));
+                sendRound();
+            } else {
+                endWith(new ReleaseResult.Skipped());
+            }
+        }
+
+        void endWith(ReleaseResult ofTheRest) {
+            results.addAll(Collections.nCopies(locks.size() - results.size(), ofTheRest));
+            end.complete(List.copyOf(results));
+        }
+    }
+}
