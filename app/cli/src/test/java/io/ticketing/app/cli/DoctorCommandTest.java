@@ -9,6 +9,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
@@ -44,6 +45,21 @@ class DoctorCommandTest {
                 .startsWith(address())
                 .contains("ok   wire            0.3")
                 .contains("0 failed");
+    }
+
+    @Test
+    @Tag("slow")
+    void aCommandRefusesTheObserverPortOfAnotherServerButNotAnotherNameOfItsOwn() {
+        try (TicketingServer other = Servers.start()) {
+            String foreign = other.observerAddress().orElseThrow().toString();
+
+            assertThat(run("keys", "--server", address(), "--observer", foreign))
+                    .isEqualTo(ExitCode.USAGE.number());
+            assertThat(err.toString()).contains(foreign + " belongs to another server");
+            assertThat(run("keys", "--observer", foreign)).isZero();
+            assertThat(run("keys", "--server", address().replace("127.0.0.1", "localhost"), "--observer", observer()))
+                    .isZero();
+        }
     }
 
     @Test

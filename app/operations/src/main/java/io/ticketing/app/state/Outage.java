@@ -9,7 +9,7 @@ import java.util.Optional;
  * One step of an outage, such as a lost connection or a new leader. It is shown as a line among the events. Immutable.
  *
  * @param what says it in a sentence; its code begins with the prefix of one {@link Kind}
- * @param wallMillis when it was noticed, in milliseconds since 1970; 0 if no clock was known
+ * @param wallMillis when it was noticed, or when a new leader took over, in milliseconds since 1970; 0 if no clock was known
  */
 public record Outage(Problem what, long wallMillis) {
     /** What happened. The names are exported. */

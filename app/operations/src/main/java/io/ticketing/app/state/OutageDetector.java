@@ -54,8 +54,16 @@ final class OutageDetector {
         }
         leadership(before.leadership(), after).ifPresent(found::add);
         return found.stream()
-                .map(what -> new Outage(what, wallMillis(after, signal, nowNanos)))
+                .map(what -> dated(new Outage(what, wallMillis(after, signal, nowNanos)), after))
                 .toList();
+    }
+
+    /** A leader tells when it took over, which is a moment before the console hears of it. */
+    private static Outage dated(Outage noticed, Nodes nodes) {
+        return noticed.kind() == Outage.Kind.NEW_LEADER
+                ? new Outage(
+                        noticed.what(), nodes.leadership().changes().getFirst().wallMillis())
+                : noticed;
     }
 
     private Optional<Problem> back(NodeState node, Problem name) {

@@ -37,9 +37,9 @@ final class ClusterTimeline {
     private final Map<HostPort, NodeLane> lanes = new HashMap<>();
     private final NavigableMap<Long, Integer> grantsByTenth = new TreeMap<>();
     /** Between two grants of a busy cluster: outages only if the leader changed meanwhile. */
-    private final List<Outage> pauses = new ArrayList<>();
+    private final List<Downtime> pauses = new ArrayList<>();
     /** Between two grants under a load of our own, which never pauses. */
-    private final List<Outage> certain = new ArrayList<>();
+    private final List<Downtime> certain = new ArrayList<>();
 
     private final Set<Injection> faults = new HashSet<>();
     private Nodes nodes = Nodes.NONE;
@@ -83,7 +83,7 @@ final class ClusterTimeline {
             return;
         }
         if (atNanos - before > PAUSE_NANOS && (wasLoadedAt(before) || wasBusyAt(before))) {
-            (wasLoadedAt(before) ? certain : pauses).add(new Outage(Outage.Kind.GRANT, before, atNanos));
+            (wasLoadedAt(before) ? certain : pauses).add(new Downtime(Downtime.Kind.GRANT, before, atNanos));
         }
         grantsByTenth.merge(tenthOf(atNanos), 1, Integer::sum);
         lastGrant = OptionalLong.of(Math.max(before, atNanos));
@@ -111,16 +111,17 @@ final class ClusterTimeline {
     void measured(DrillResult result) {
         result.firstGrantMillis().ifPresent(millis -> {
             long endNanos = result.injection().atNanos() + TimeUnit.MILLISECONDS.toNanos(millis);
-            Outage outage = new Outage(Outage.Kind.GRANT, endNanos - Math.round(result.outageMillis() * 1e6), endNanos);
+            Downtime outage =
+                    new Downtime(Downtime.Kind.GRANT, endNanos - Math.round(result.outageMillis() * 1e6), endNanos);
             certain.removeIf(outage::overlaps);
             certain.add(outage);
         });
     }
 
     /** Those that are over, oldest first. */
-    List<Outage> outages(long nowNanos) {
-        List<Outage> all = new ArrayList<>(certain);
-        Optional<Outage> ongoing = ongoing(nowNanos);
+    List<Downtime> outages(long nowNanos) {
+        List<Downtime> all = new ArrayList<>(certain);
+        Optional<Downtime> ongoing = ongoing(nowNanos);
         leaderless()
                 .filter(time -> time.toNanos() > nowNanos - KEPT_NANOS
                         && ongoing.filter(time::overlaps).isEmpty())
@@ -132,30 +133,30 @@ final class ClusterTimeline {
                                 .orElse(time));
                     }
                 });
-        all.sort(Comparator.comparingLong(Outage::toNanos));
+        all.sort(Comparator.comparingLong(Downtime::toNanos));
         return all;
     }
 
-    private Stream<Outage> leaderless() {
+    private Stream<Downtime> leaderless() {
         return nodes.leadership().changes().stream()
                 .filter(change -> change.withoutNanos() > 0)
                 .map(change ->
-                        new Outage(Outage.Kind.LEADER, change.atNanos() - change.withoutNanos(), change.atNanos()));
+                        new Downtime(Downtime.Kind.LEADER, change.atNanos() - change.withoutNanos(), change.atNanos()));
     }
 
     /** The one that lasts until now. */
-    Optional<Outage> ongoing(long nowNanos) {
+    Optional<Downtime> ongoing(long nowNanos) {
         ObservedLeadership leadership = nodes.leadership();
         boolean isLeaderless = !leadership.hasLeader() && leadership.slot() != NodeState.NO_SLOT && !isBlind();
         if (lastGrant.isPresent()) {
             long last = lastGrant.getAsLong();
             boolean endedWithLeader = isLeaderless && wasBusyAt(last) && leadership.seenNanos() - last < PAUSE_NANOS;
             if (endedWithLeader || (wasLoadedAt(last) && nowNanos - last > OVERDUE_NANOS)) {
-                return Optional.of(new Outage(Outage.Kind.GRANT, last, nowNanos));
+                return Optional.of(new Downtime(Downtime.Kind.GRANT, last, nowNanos));
             }
         }
         return isLeaderless
-                ? Optional.of(new Outage(Outage.Kind.LEADER, leadership.seenNanos(), nowNanos))
+                ? Optional.of(new Downtime(Downtime.Kind.LEADER, leadership.seenNanos(), nowNanos))
                 : Optional.empty();
     }
 

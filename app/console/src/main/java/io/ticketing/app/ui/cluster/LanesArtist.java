@@ -202,10 +202,10 @@ final class LanesArtist {
     }
 
     private void outages(double labelY) {
-        List<Outage> all = new ArrayList<>(timeline.outages(now.nowNanos()));
+        List<Downtime> all = new ArrayList<>(timeline.outages(now.nowNanos()));
         timeline.ongoing(now.nowNanos()).ifPresent(all::add);
         double free = right;
-        for (Outage outage : all.reversed()) {
+        for (Downtime outage : all.reversed()) {
             double from = x(outage.fromNanos());
             double to = x(outage.toNanos());
             double width = sketch.widthOf(outage.length()) + em;

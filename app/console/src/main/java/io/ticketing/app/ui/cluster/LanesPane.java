@@ -59,7 +59,7 @@ final class LanesPane extends VBox {
     void show(ClusterTimeline shown, LabStatus status, long nowNanos) {
         timeline = shown;
         lab = status;
-        Optional<Outage> ongoing = timeline.ongoing(nowNanos);
+        Optional<Downtime> ongoing = timeline.ongoing(nowNanos);
         headline.setText(ongoing.map(outage -> explained(
                         texts.text("ongoing." + outage.kind(), Formats.seconds(nowNanos - outage.fromNanos()))))
                 .orElseGet(() -> calm(nowNanos)));
@@ -92,7 +92,7 @@ final class LanesPane extends VBox {
                 .map(node -> texts.text("calm", node.name(), heard, all.size()))
                 .or(() -> timeline.nodes().missingLeader().map(missing -> Texts.said(missing.problem())))
                 .orElseGet(() -> texts.text("calm.leaderless", heard, all.size()));
-        List<Outage> outages = timeline.outages(nowNanos);
+        List<Downtime> outages = timeline.outages(nowNanos);
         return outages.isEmpty()
                 ? leader
                 : texts.text(

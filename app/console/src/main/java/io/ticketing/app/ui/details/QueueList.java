@@ -47,6 +47,6 @@ final class QueueList extends VBox {
             rows.get(i).show(clients.get(i), waiters, now);
         }
         int hidden = inAll - clients.stream().mapToInt(List::size).sum();
-        rest.setText(hidden > 0 ? texts.text("queue.more", Formats.count(hidden)) : "");
+        rest.setText(hidden > 0 && !clients.isEmpty() ? texts.text("queue.more", Formats.count(hidden)) : "");
     }
 }

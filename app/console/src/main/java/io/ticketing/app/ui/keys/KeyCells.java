@@ -30,6 +30,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 
@@ -77,8 +78,14 @@ final class KeyCells {
         ObservedHolder holder = row.holder();
         Optional<String> last =
                 holder == null ? Optional.empty() : state.get().inherited().lastAddress(row.key(), holder);
-        last.ifPresent(address -> cell.setText(KeyColumns.ALL.lastKnown(address, names.get())));
-        boolean isGone = last.isEmpty() && holder != null && holder.presence() == ObservedHolder.Presence.GONE;
+
+        if (last.isPresent()) {
+            cell.setText(KeyColumns.ALL.lastKnown(last.get(), names.get()));
+            cell.icon(MaterialDesignH.HISTORY, "set-icon");
+            cell.hint(cell.getText(), cell::getText);
+            return;
+        }
+        boolean isGone = holder != null && holder.presence() == ObservedHolder.Presence.GONE;
         cell.icon(isGone ? MaterialDesignL.LINK_VARIANT_OFF : null, "mark-alarm");
         cell.hint(isGone, () -> isGone ? texts.text("gone.hint") : "");
     }

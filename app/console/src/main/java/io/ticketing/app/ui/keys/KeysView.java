@@ -66,6 +66,7 @@ public final class KeysView extends BorderPane {
     public KeysView(KeysViewModel model, Supplier<Instants> now, ColumnChoice columns, Runnable connect) {
         this.model = model;
         this.table = new KeysTable(model, now, columns);
+
         this.connect = connect;
         this.empty = new EmptyView(MaterialDesignL.LOCK_OUTLINE, texts, "empty.none");
         empty.offer(texts.text("empty.none.button"), connect);
@@ -74,6 +75,8 @@ public final class KeysView extends BorderPane {
         table.setMinHeight(0);
         setCenter(table);
         table.setPlaceholder(empty);
+        // The count follows the frame, and a refused link sends no further one.
+        model.totalProperty().addListener(_ -> explainEmptiness(model.state()));
         table.setAccessibleText(texts.text("title"));
 
         table.setContextMenu(menu(List.of()));

@@ -16,7 +16,8 @@ import java.util.function.ToLongFunction;
  * @param isOfAnotherLeader whether it names another leader than the one that leads, or than others do where none leads
  * @param isOfAnotherTerm whether it is in an earlier term than others
  * @param differs whether its state was found to differ at an equal index
- * @param behind how many entries it is behind the highest commit that is known; empty unless it speaks now
+ * @param behind how many entries it is behind the highest commit that is known; empty unless it speaks now,
+ *     and where a node that is not seen may be further
  * @param seenByLeader what the leader says of it, at the leader itself nothing
  */
 public record NodeRow(
@@ -73,7 +74,12 @@ public record NodeRow(
             return OptionalLong.empty();
         }
         long commit = highest(nodes, other -> other.facts().figures().getCommitIndex());
-        return OptionalLong.of(Math.max(0, commit - node.facts().figures().getAppliedIndex()));
+        long entries = Math.max(0, commit - node.facts().figures().getAppliedIndex());
+        // Without the leader, a node that is not seen may be further than all that are.
+        boolean isInDoubt = entries == 0
+                && nodes.leader().isEmpty()
+                && !nodes.all().stream().allMatch(NodeRow::speaks);
+        return isInDoubt ? OptionalLong.empty() : OptionalLong.of(entries);
     }
 
     private static long highest(Nodes nodes, ToLongFunction<NodeState> value) {

@@ -124,7 +124,10 @@ public final class ConnectionBar extends VBox {
     }
 
     static String age(ConsoleState state, long nowNanos) {
-        return Formats.duration(nowNanos - state.facts().asOfNanos());
+        // A former leader goes on sending its figures, but it no longer knows what happens to the keys.
+        long asOfNanos = state.facts().asOfNanos();
+        return Formats.duration(nowNanos
+                - (state.link() instanceof Link.NoLeader none ? Math.min(none.sinceNanos(), asOfNanos) : asOfNanos));
     }
 
     /** A shape for each standing, so that the colour is not all that tells. */

@@ -14,14 +14,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.settings.Settings;
+import io.ticketing.app.state.Observations;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.proto.NodeFigures;
+import io.ticketing.protocol.Key;
 import java.nio.file.Path;
 import java.util.List;
 import javafx.scene.Node;
+import javafx.scene.control.Label;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.ListView;
+import javafx.scene.control.TableCell;
 import javafx.scene.control.TableView;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
@@ -101,6 +105,31 @@ class ClusterUiTest {
         assertThat(robot.lookup("#leader-changes").<ListView<?>>query().getItems())
                 .hasSize(2);
         await().untilAsserted(() -> assertThat(isShown(robot, "term 6")).isTrue());
+    }
+
+    @Test
+    void withoutALeaderTheWaitersAreUnknownAndAfterwardsAHolderKeepsItsLastAddress() {
+        onFx(() -> {
+            console.window.keys().selectedKeyProperty().set(Key.of("order:1"));
+            return null;
+        });
+        await().until(() -> isShown(robot, "Nobody waits."));
+
+        network.say(observer(0), lost(0, System.nanoTime()));
+        await().until(() -> isShown(robot, "It is not known who waits now."));
+        await().untilAsserted(() -> assertThat(robot.lookup(".connection-bar .link-words")
+                        .<Labeled>query()
+                        .getText())
+                .contains("says that n0 leads, but this console cannot reach n0."));
+
+        say(2, leads(2, 6, 12));
+        await().until(() -> network.asked(observer(2)).keys());
+        network.say(observer(2), snapshot(Observations.held(Key.of("order:1"), 12, 12_000, "")));
+        await().untilAsserted(() -> assertThat(
+                        robot.lookup("10.0.3.12:4000 (last known)").queryAll())
+                .as("in the table and in the details")
+                .hasAtLeastOneElementOfType(TableCell.class)
+                .hasAtLeastOneElementOfType(Label.class));
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.state.Action;
 import io.ticketing.app.state.ClusterObservations;
+import io.ticketing.app.state.MissingLeader;
 import io.ticketing.app.state.Steps;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.ui.shell.ConnectionLosses.Loss;
@@ -91,6 +92,24 @@ class ConnectionLossesTest {
 
         assertThat(told).singleElement().isInstanceOfSatisfying(Loss.NodeLost.class, lost -> assertThat(lost.name())
                 .isEqualTo("n2"));
+    }
+
+    @Test
+    void aLeaderOutOfReachIsToldAsSuchAndALostMajorityAfterItIsNewsOnce() {
+        cluster();
+        node(0, ClusterObservations.lost(0, nowNanos));
+        passMillis(2_000);
+        node(2, ClusterObservations.lost(2, nowNanos));
+        for (int term = 6; term < 9; term++) {
+            node(1, ClusterObservations.says(ClusterObservations.follows(-1, term, 10), nowNanos));
+            passMillis(2_000);
+        }
+
+        assertThat(told)
+                .filteredOn(Loss.NoLeader.class::isInstance)
+                .containsExactly(
+                        new Loss.NoLeader(new MissingLeader.Unreachable("n1", "n0")),
+                        new Loss.NoLeader(new MissingLeader.NoMajority(1, 3)));
     }
 
     private void single(ObserverSignal signal) {

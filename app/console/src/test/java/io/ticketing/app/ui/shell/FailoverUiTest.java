@@ -87,7 +87,7 @@ class FailoverUiTest {
 
         pass(40, 2, 5, 1, 2);
         assertThat(robot.lookup("#cluster-lanes").query().getAccessibleText())
-                .isEqualTo("n0 away, n1 follows, n2 leads");
+                .isEqualTo("n0 not reached, n1 follows, n2 leads");
         assertThat(drawn("cluster-lanes")).contains("1,300 ms", "n0: Kill", "n2 elected", "then: term 1 · commit 121");
 
         keep(0, killed, 1_312);

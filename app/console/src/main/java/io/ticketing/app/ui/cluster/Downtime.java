@@ -3,7 +3,7 @@ package io.ticketing.app.ui.cluster;
 import io.ticketing.app.drill.ReportText;
 
 /** A time in which clients got nothing, by the local monotonic clock. */
-record Outage(Kind kind, long fromNanos, long toNanos) {
+record Downtime(Kind kind, long fromNanos, long toNanos) {
     /** What its ends are. */
     enum Kind {
         /** Two grants. */
@@ -12,7 +12,7 @@ record Outage(Kind kind, long fromNanos, long toNanos) {
         LEADER
     }
 
-    boolean overlaps(Outage other) {
+    boolean overlaps(Downtime other) {
         return fromNanos <= other.toNanos && other.fromNanos <= toNanos;
     }
 
