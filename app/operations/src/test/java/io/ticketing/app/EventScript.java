@@ -82,6 +82,11 @@ public final class EventScript {
         return add(Kind.EXPIRED, MatrixRow.EXPIRY, null, who, token, 0, 0, heldMillis, keys);
     }
 
+    /** A release that is answered N. */
+    public EventScript notCurrent(long who, long token, String... keys) {
+        return add(Kind.NOT_CURRENT, MatrixRow.R4, null, who, token, 0, 0, 0, keys);
+    }
+
     public EventScript timedOut(long who, long waitedMillis, String... keys) {
         MatrixRow row = waitedMillis == 0 ? MatrixRow.A3 : MatrixRow.A4;
         return add(Kind.TIMED_OUT, row, null, who, 0, 0, waitedMillis, 0, keys);

@@ -103,6 +103,7 @@ final class Statistics {
 
     private Counted count(InsightQuery query, long nowNanos) {
         OpenWaits open = tracker.openWaits();
+        patterns.update(nowNanos);
         return new Counted(
                 nowNanos,
                 query,

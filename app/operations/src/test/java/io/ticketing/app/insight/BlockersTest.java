@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.app.ScriptedLocks;
 import io.ticketing.app.insight.blocking.Blocker;
 import io.ticketing.app.insight.blocking.Blockers;
+import io.ticketing.app.insight.client.Subject;
 import io.ticketing.observer.ObservedHolder;
+import io.ticketing.protocol.Key;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class BlockersTest {
@@ -96,6 +99,55 @@ class BlockersTest {
         assertThat(worst())
                 .returns((2 + 3) * SECOND, Blocker::causedNanos)
                 .returns(START + 20 * SECOND, Blocker::sinceNanos);
+    }
+
+    @Test
+    void aConvoyIsOneEpisodeAtItsKeyAndOutranksAHolderWithOneWaiter() {
+        locks.hold(8, "slow").queue(9, "slow").hold(1, "hot");
+        for (long who = 2; who <= 5; who++) {
+            locks.queue(who, "hot");
+        }
+        for (long turn = 0; turn < 40; turn++) {
+            locks.after(1).release("hot").queue(1 + turn % 5, "hot");
+        }
+
+        assertThat(worst())
+                .returns(4 * 40 * SECOND, Blocker::causedNanos)
+                .returns(START, Blocker::sinceNanos)
+                .returns(Optional.of(new Blocker.Convoy(40, SECOND)), Blocker::convoy)
+                .returns(new Subject.OfKey(Key.of("hot")), blocker -> blocker.party()
+                        .subject())
+                .returns(false, Blocker::isGrowing);
+
+        locks.after(20);
+
+        assertThat(worst())
+                .as("the last holder hangs")
+                .returns(Optional.empty(), Blocker::convoy)
+                .returns(4 * 20 * SECOND, Blocker::causedNanos);
+    }
+
+    @Test
+    void victimsThatMoveAmongTheKeysOfOneHolderAreOneEpisodeThatDoesNotGrow() {
+        for (int shard = 0; shard < 200; shard++) {
+            locks.hold(1, "shard:" + shard);
+        }
+        for (int round = 0; round < 10; round++) {
+            for (int who = 2; who <= 4; who++) {
+                locks.queue(who, "shard:" + (3 * round + who));
+            }
+            locks.after(5);
+            for (int who = 2; round < 9 && who <= 4; who++) {
+                locks.timeOut("shard:" + (3 * round + who));
+            }
+            locks.after(round < 9 ? 1 : 0);
+        }
+
+        assertThat(worst())
+                .returns(200, Blocker::heldKeys)
+                .returns(START, Blocker::sinceNanos)
+                .returns(3 * 10 * 5 * SECOND, Blocker::causedNanos)
+                .returns(false, Blocker::isGrowing);
     }
 
     @Test

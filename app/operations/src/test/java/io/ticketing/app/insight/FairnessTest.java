@@ -94,6 +94,38 @@ class FairnessTest {
     }
 
     @Test
+    void theQueueOfALeaderEndsWithItsTermEvenIfTheSameNodeLeadsAgain() {
+        insight.leads(1, 1, script.now);
+        script.granted(1, 5, "k").queued(2, "k");
+        see();
+        insight.leads(1, 2, script.after(9 * SECOND).now);
+        script.queued(3, "k").released(MatrixRow.R1, 1, 5, 0, "k").handed(MatrixRow.R1, 3, 6, 5, 0, "k");
+
+        assertThat(fairness().errorsInAll()).isZero();
+    }
+
+    @Test
+    void anAccusationIsTakenBackWhenTheFiguresShowThatItsGrantWasOfANewTerm() {
+        insight.leads(1, 1, script.now);
+        script.granted(1, 5, "k").queued(2, "k").after(9 * SECOND);
+        script.queued(3, "k").released(MatrixRow.R1, 1, 5, 0, "k").handed(MatrixRow.R1, 3, 6, 5, 0, "k");
+        see();
+
+        insight.leads(1, 2, script.now);
+
+        assertThat(fairness().errorsInAll()).isZero();
+    }
+
+    @Test
+    void waitersThatALeaderTellsOfItsEarlierTermsAccuseNobody() {
+        script.granted(1, 5, "k").queued(2, "k").after(9 * SECOND);
+        insight.leads(1, 2, script.now);
+        script.queued(3, "k").released(MatrixRow.R1, 1, 5, 0, "k").handed(MatrixRow.R1, 3, 6, 5, 0, "k");
+
+        assertThat(fairness().errorsInAll()).isZero();
+    }
+
+    @Test
     void aSetAtTheHeadOfOneQueueIsOvertakenThere() {
         script.granted(1, 5, "a").granted(2, 6, "b").queued(3, "a", "b").queued(4, "a");
         script.released(MatrixRow.R1, 1, 5, 0, "a").handed(MatrixRow.R1, 4, 7, 5, 0, "a");

@@ -41,9 +41,6 @@ final class FedInsight {
     }
 
     void link(boolean isHeard, long atNanos) {
-        if (!isHeard) {
-            accept(Changes.NONE, atNanos);
-        }
         store.dispatch(new Action.Observed(
                 SINGLE,
                 isHeard ? new ObserverSignal.Snapshot(List.of(), 0, atNanos) : new ObserverSignal.Silent(atNanos)));

@@ -79,13 +79,41 @@ class WaitGraphTest {
         long ben = 0xFACE_1234_0000_0010L;
         hold("a", ada ^ 1, 101, 5, 30);
         hold("b", ben ^ 1, 102, 6, 30);
-        script.queued(ada ^ 2, "b").queued(ben ^ 2, "a");
+        script.from("10.0.3.101:4001")
+                .queued(ada ^ 2, "b")
+                .from("10.0.3.102:4001")
+                .queued(ben ^ 2, "a");
         graph();
         script.after(QUARTER);
         assertThat(graph().cycles()).singleElement().satisfies(cycle -> {
             assertThat(cycle.certain()).isFalse();
             assertThat(cycle.links()).hasSize(2);
         });
+    }
+
+    @Test
+    void forkedWorkersOnDifferentHostsAreNotOneClientThoughTheyShareTheirOwners() {
+        long shared = 0x5EED_1234_0000_0010L;
+        hold("a", shared, 101, 5, 30);
+        script.from("10.0.3.102:4000").queued(shared, "a");
+        graph();
+        script.after(QUARTER);
+
+        assertThat(graph().cycles()).isEmpty();
+        assertThat(graph().links())
+                .singleElement()
+                .matches(link -> link.waiter().number() != link.holder().number());
+    }
+
+    @Test
+    void forkedWorkersOnOneHostThatShareAnOwnerAreNoDeadlock() {
+        long shared = 0x5EED_1234_0000_0010L;
+        hold("a", shared, 101, 5, 30);
+        script.from("10.0.3.101:4001").queued(shared, "a");
+        graph();
+        script.after(QUARTER);
+
+        assertThat(graph().cycles()).isEmpty();
     }
 
     @Test
@@ -191,7 +219,7 @@ class WaitGraphTest {
     }
 
     @Test
-    void aHolderWhoseConnectionIsGoneIsItsOwnerAlone() {
+    void holdersWithoutAConnectionAreNotOneClient() {
         hold("a", 1, 0, 5, 30);
         hold("b", 2, 0, 6, 30);
         script.queued(3, "a").queued(4, "b");
@@ -208,7 +236,7 @@ class WaitGraphTest {
                 token,
                 owner,
                 connection,
-                "10.0.3." + connection + ":4000",
+                connection == 0 ? "" : "10.0.3." + connection + ":4000",
                 leaseSeconds * 1_000,
                 script.now + leaseSeconds * SECOND,
                 script.now,

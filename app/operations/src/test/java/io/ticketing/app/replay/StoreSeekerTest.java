@@ -39,14 +39,15 @@ class StoreSeekerTest {
                 assertThat(shown.insight().rows())
                         .hasSameElementsAs(seen.insight().rows());
                 assertThat(shown.insight().timeLine()).isEqualTo(seen.insight().timeLine());
-                // What was seen live has learnt since whether it can be certain.
+                // What was seen live has learnt since whether it can be certain, and more about its client. Clients are
+                // numbered as they are met.
                 assertThat(shown.insight().graph())
                         .usingRecursiveComparison()
-                        .ignoringFieldsMatchingRegexes(".*\\.certain")
+                        .ignoringFieldsMatchingRegexes(".*\\.(certain|client|number)")
                         .isEqualTo(seen.insight().graph());
                 assertThat(shown.insight().fairness())
                         .usingRecursiveComparison()
-                        .ignoringFieldsMatchingRegexes(".*\\.certain")
+                        .ignoringFieldsMatchingRegexes(".*\\.(certain|client|number)")
                         .isEqualTo(seen.insight().fairness());
                 assertThat(shown.nodes()).isEqualTo(seen.nodes());
             }
