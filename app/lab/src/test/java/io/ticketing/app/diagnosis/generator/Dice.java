@@ -1,0 +1,54 @@
+package io.ticketing.app.diagnosis.generator;
+
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.DoubleSupplier;
+
+/** The random choices of a run. Ranges include both ends. */
+final class Dice {
+    private final SplittableRandom random;
+
+    Dice(long seed) {
+        random = new SplittableRandom(seed);
+    }
+
+    long bits() {
+        return random.nextLong();
+    }
+
+    boolean chance(double probability) {
+        return random.nextDouble() < probability;
+    }
+
+    int count(int least, int most) {
+        return random.nextInt(least, most + 1);
+    }
+
+    double between(double least, double most) {
+        return least + random.nextDouble() * (most - least);
+    }
+
+    /** Each order of magnitude in the range is equally likely. */
+    double scale(double least, double most) {
+        return Math.exp(between(Math.log(least), Math.log(most)));
+    }
+
+    /** Durations of work: most are near the typical one, and none is beyond 2.5 times of it. */
+    DoubleSupplier around(double typical) {
+        double spread = between(0.05, 0.4);
+        return () -> typical * Math.clamp(Math.exp(spread * random.nextGaussian()), 0.4, 2.5);
+    }
+
+    /** Pauses between arrivals that are independent of each other. */
+    DoubleSupplier arrivals(double meanSeconds) {
+        return () -> meanSeconds * random.nextExponential();
+    }
+
+    <T> T oneOf(List<T> values) {
+        return values.get(random.nextInt(values.size()));
+    }
+
+    int oneOf(int... values) {
+        return values[random.nextInt(values.length)];
+    }
+}

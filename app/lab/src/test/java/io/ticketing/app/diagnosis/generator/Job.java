@@ -1,0 +1,11 @@
+package io.ticketing.app.diagnosis.generator;
+
+import java.util.function.DoubleSupplier;
+import java.util.function.Supplier;
+
+/**
+ * A round of work that a thread repeats: acquire, hold, release, pause. Durations are in seconds.
+ *
+ * @param pause follows each round, whether the key was granted or not
+ */
+record Job(Supplier<String> keys, int waitSeconds, int leaseSeconds, DoubleSupplier hold, DoubleSupplier pause) {}

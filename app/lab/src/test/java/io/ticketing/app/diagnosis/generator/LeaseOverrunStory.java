@@ -1,0 +1,62 @@
+package io.ticketing.app.diagnosis.generator;
+
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.DoubleSupplier;
+import java.util.function.Supplier;
+
+/** Some runs of a job take longer than its lease. The trouble can be seen from the first release that comes too late. */
+final class LeaseOverrunStory implements Story {
+    @Override
+    public List<String> kinds() {
+        return List.of("lease-overrun");
+    }
+
+    /** Until the late release comes, a slow run that others wait for cannot be told from one that hangs. */
+    @Override
+    public List<String> forerunners() {
+        return List.of("hanging-holder");
+    }
+
+    @Override
+    public void play(World world, Dice dice) {
+        // With a shorter lease, a failover alone would make a release late.
+        int lease = world.setup().hasFailover() ? dice.oneOf(8, 10) : dice.oneOf(1, 2, 3, 5, 5, 10);
+        boolean isShared = dice.chance(0.7);
+        String key = world.names().any();
+        Supplier<String> keys = isShared ? () -> key : world.names().fresh();
+        double slowShare = dice.between(0.2, 0.6);
+        AtomicBoolean isSlow = new AtomicBoolean();
+        // A single server still accepts a late release until its next sweep, unless somebody has taken the key.
+        DoubleSupplier hold = () -> isSlow.get() && dice.chance(slowShare)
+                ? lease * dice.between(1.2, 2) + (isShared ? 0 : 4)
+                : lease * dice.between(0.1, 0.5);
+        Job job = new Job(keys, 60, lease, hold, dice.around(lease * dice.between(0.1, 0.5)));
+        world.note(
+                "lease %d s, %s, %.2f of the runs are slow", lease, isShared ? key : "a key for each run", slowShare);
+        world.workers(isShared ? dice.count(2, 3) : dice.count(3, 20), Fleet.ANY)
+                .forEach(worker -> work(world, worker, job));
+        world.afterWarmUp(() -> {
+            world.calmEnds();
+            isSlow.set(true);
+        });
+    }
+
+    private static void work(World world, Program worker, Job job) {
+        Consumer<Boolean> released = wasCurrent -> {
+            if (!wasCurrent) {
+                world.troubleBegins();
+            }
+            work(world, worker, job);
+        };
+        worker.after(
+                job.pause().getAsDouble(),
+                () -> worker.insist(
+                        job.keys().get(),
+                        job.waitSeconds(),
+                        job.leaseSeconds(),
+                        ticket -> worker.after(
+                                job.hold().getAsDouble(), () -> worker.releaseAndCheck(ticket, released))));
+    }
+}

@@ -1,0 +1,187 @@
+package io.ticketing.app.diagnosis.generator;
+
+import io.ticketing.app.state.Action;
+import io.ticketing.app.state.Endpoint;
+import io.ticketing.app.state.Store;
+import io.ticketing.app.state.Target;
+import io.ticketing.app.state.Tokens;
+import io.ticketing.observer.FrameReader;
+import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.proto.Clock;
+import io.ticketing.problem.Problem;
+import io.ticketing.recording.RecordedSignal;
+import io.ticketing.server.observer.ObserverTap;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects the signals that a console's sessions would report. Like the console, it asks every node for figures, and asks for keys and
+ * events only the node that its store takes for the source.
+ */
+final class Observer {
+    private static final long SILENT_NANOS = 2 * VirtualTime.SECOND;
+    private static final long GIVE_UP_NANOS = 10 * VirtualTime.SECOND;
+    private static final long HEARTBEAT_NANOS = 3 * VirtualTime.SECOND / 4;
+    private static final long FIRST_BACKOFF_NANOS = VirtualTime.SECOND / 10;
+
+    private final Service service;
+    private final VirtualTime time;
+    private final Sampling sampling;
+    private final Dice delays;
+    private final Target target;
+    private final Store store;
+    private final List<Session> sessions;
+    private final List<RecordedSignal> signals = new ArrayList<>();
+    private long arrivedNanos;
+
+    /** @param delays its own dice, so that the sampling does not change what the clients do */
+    Observer(Service service, VirtualTime time, Sampling sampling, Dice delays) {
+        this.service = service;
+        this.time = time;
+        this.sampling = sampling;
+        this.delays = delays;
+        target = new Target(
+                "generated",
+                service.nodes().stream().map(node -> Endpoint.at(node.address)).toList(),
+                Tokens.NONE);
+        sessions = service.nodes().stream().map(Session::new).toList();
+        store = Store.ofCaller(time::nowNanos);
+        store.dispatch(new Action.TargetChosen(target, false));
+        time.execute(this::tick);
+    }
+
+    Target target() {
+        return target;
+    }
+
+    List<RecordedSignal> signals() {
+        return signals;
+    }
+
+    private void tick() {
+        arrivedNanos =
+                time.nowNanos() + (sampling == Sampling.LIVE ? VirtualTime.nanos(delays.scale(0.000_2, 0.01)) : 0);
+        FrameReader reader = new FrameReader(
+                Clock.newBuilder()
+                        .setMonotonicNanos(time.nowNanos())
+                        .setWallMillis(VirtualTime.wallAt(time.nowNanos()).toEpochMilli())
+                        .build(),
+                arrivedNanos);
+        sessions.forEach(session -> session.tick(reader));
+        time.after(sampling.everySeconds, this::tick);
+    }
+
+    private final class Session {
+        private final Node node;
+        private @Nullable ServerProcess connected;
+        private int attempt;
+        private long nextTryNanos;
+        private long backoffNanos = FIRST_BACKOFF_NANOS;
+        private long heardNanos;
+        private long figuresDueNanos;
+        private long heartbeatDueNanos;
+        private boolean isSilent;
+        /** The store's number for the reading of keys that this session serves, or -1. */
+        private int reading = -1;
+
+        Session(Node node) {
+            this.node = node;
+        }
+
+        void tick(FrameReader reader) {
+            if (connected == null && arrivedNanos >= nextTryNanos) {
+                connect(reader);
+            }
+            ServerProcess process = connected;
+            if (process == null) {
+                return;
+            }
+            if (node.route == Node.Route.DROPPED) {
+                hearNothing();
+            } else if (node.route == Node.Route.REFUSED || !process.equals(node.process)) {
+                lose(Problem.of("closed.server"));
+            } else {
+                heardNanos = arrivedNanos;
+                read(process.tap(), reader);
+            }
+        }
+
+        private void connect(FrameReader reader) {
+            report(new ObserverSignal.Connecting(node.observer(), ++attempt));
+            ServerProcess process = node.process;
+            if (node.route == Node.Route.DROPPED) {
+                nextTryNanos = arrivedNanos + GIVE_UP_NANOS;
+            } else if (process == null || node.route == Node.Route.REFUSED) {
+                lose(Problem.of("nobody.listens", node.observer()));
+            } else {
+                connected = process;
+                attempt = 0;
+                backoffNanos = FIRST_BACKOFF_NANOS;
+                figuresDueNanos = 0;
+                report(new ObserverSignal.Connected(
+                        node.observer(),
+                        service.welcomeOf(node, process)
+                                .setClock(reader.clock())
+                                .build()));
+            }
+        }
+
+        private void hearNothing() {
+            long quietNanos = arrivedNanos - heardNanos;
+            if (quietNanos >= GIVE_UP_NANOS) {
+                lose(Problem.of("silent.again", node.observer(), quietNanos / VirtualTime.SECOND));
+            } else if (quietNanos >= SILENT_NANOS && !isSilent) {
+                isSilent = true;
+                report(new ObserverSignal.Silent(heardNanos));
+            }
+        }
+
+        private void lose(Problem problem) {
+            connected = null;
+            isSilent = false;
+            reading = -1;
+            nextTryNanos = arrivedNanos + backoffNanos;
+            backoffNanos = Math.min(2 * backoffNanos, 32 * FIRST_BACKOFF_NANOS);
+            report(new ObserverSignal.Lost(node.observer(), problem, nextTryNanos));
+        }
+
+        private void read(ObserverTap tap, FrameReader reader) {
+            if (sampling == Sampling.HISTORY && isFollowingKeys()) {
+                tap.events(reader).ifPresent(this::report);
+            }
+            if (arrivedNanos >= figuresDueNanos) {
+                boolean isRare = sampling == Sampling.LIVE && service.nodes().size() == 1;
+                figuresDueNanos = arrivedNanos + VirtualTime.nanos(isRare ? 1 : 0.25);
+                report(tap.figures(reader));
+            }
+            if (store.state().nodes().isSource(node.observer())) {
+                readKeys(tap, reader);
+                tap.events(reader).ifPresent(this::report);
+            }
+        }
+
+        private boolean isFollowingKeys() {
+            return reading == store.state().nodes().reading();
+        }
+
+        private void readKeys(ObserverTap tap, FrameReader reader) {
+            if (!isFollowingKeys()) {
+                reading = store.state().nodes().reading();
+                report(tap.snapshot(reader));
+                return;
+            }
+            ObserverSignal.Delta delta = tap.delta(reader);
+            boolean isEmpty = delta.changed().isEmpty() && delta.gone().isEmpty();
+            if (!isEmpty || sampling == Sampling.HISTORY || arrivedNanos >= heartbeatDueNanos) {
+                heartbeatDueNanos = arrivedNanos + HEARTBEAT_NANOS;
+                report(delta);
+            }
+        }
+
+        private void report(ObserverSignal signal) {
+            signals.add(new RecordedSignal(arrivedNanos, node.observer(), signal));
+            store.dispatch(new Action.Observed(target, node.observer(), signal));
+        }
+    }
+}

@@ -1,0 +1,24 @@
+package io.ticketing.app.diagnosis.generator;
+
+import java.util.List;
+
+/** One node reports other checksums than the rest for the same places in the log. */
+final class ReplicasDifferStory implements Story {
+    @Override
+    public List<String> kinds() {
+        return List.of("replicas-differ");
+    }
+
+    @Override
+    public Setup adjust(Setup drawn, Dice dice) {
+        return drawn.asCluster();
+    }
+
+    @Override
+    public void play(World world, Dice dice) {
+        world.afterWarmUp(() -> {
+            world.troubleBegins();
+            dice.oneOf(world.service().followers()).hasDamagedReplica = true;
+        });
+    }
+}

@@ -1,0 +1,41 @@
+package io.ticketing.app.diagnosis.generator;
+
+import io.ticketing.app.recording.Recorder;
+import io.ticketing.app.state.Target;
+import io.ticketing.recording.RecordedSignal;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * What an observer saw of one story, and what really happened.
+ *
+ * @param notes the random choices that shaped it, for people
+ * @param calmUntilNanos until when everything was healthy
+ * @param troubleNanos when the incident could first be recognised; empty for a healthy story
+ * @param nodeLostNanos when a failover killed a node for good
+ */
+record Run(
+        Story story,
+        long seed,
+        String notes,
+        Target target,
+        List<RecordedSignal> signals,
+        long calmUntilNanos,
+        OptionalLong troubleNanos,
+        OptionalLong nodeLostNanos,
+        long endNanos) {
+
+    /** Writes a new file, as {@code ticketing record} would have. */
+    void record(Path file) throws IOException {
+        AtomicLong now = new AtomicLong(signals.getFirst().atNanos());
+        try (Recorder recorder = Recorder.create(file, Long.MAX_VALUE, now::get, () -> VirtualTime.wallAt(now.get()))) {
+            for (RecordedSignal entry : signals) {
+                now.set(entry.atNanos());
+                recorder.accept(entry.node(), entry.signal());
+            }
+        }
+    }
+}

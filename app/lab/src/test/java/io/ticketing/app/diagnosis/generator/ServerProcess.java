@@ -1,0 +1,78 @@
+package io.ticketing.app.diagnosis.generator;
+
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.WireVersion;
+import io.ticketing.server.loop.ConnectionInfo;
+import io.ticketing.server.loop.FrontEndFigures;
+import io.ticketing.server.loop.RowCounts;
+import io.ticketing.server.observer.FiguresSource;
+import io.ticketing.server.observer.NodeFacts;
+import io.ticketing.server.observer.ObserverTap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** One life of a server or a node, from its start until it is killed. */
+final class ServerProcess {
+    private final String id;
+    private final TableLoop loop;
+    private final ObserverTap tap;
+    private final int mostConnections;
+    private final int ownerOffset;
+    private final FrontEndFigures frontEnd = new FrontEndFigures();
+    private final Set<Connection> connections = new LinkedHashSet<>();
+
+    ServerProcess(Setup setup, NodeFacts facts, VirtualTime time, Dice dice) {
+        id = Long.toHexString(dice.bits());
+        ownerOffset = dice.count(1, Integer.MAX_VALUE / 2);
+        mostConnections = setup.limits().connections();
+        loop = new TableLoop(setup, time);
+        RowCounts rows = new RowCounts();
+        loop.watch(rows);
+        tap = new ObserverTap(new FiguresSource(loop, frontEnd, rows, facts));
+    }
+
+    String id() {
+        return id;
+    }
+
+    TableLoop loop() {
+        return loop;
+    }
+
+    ObserverTap tap() {
+        return tap;
+    }
+
+    /** The owner that observers see for a request of wire 0.4, as {@code Requests04} makes it. */
+    long ownerOf(ConnectionInfo connection, long requestId) {
+        return ((ownerOffset + connection.number()) << Integer.SIZE) | requestId;
+    }
+
+    /** Whether it takes one more connection. A refusal is counted. */
+    boolean admits() {
+        boolean hasRoom = frontEnd.openCount() < mostConnections;
+        if (!hasRoom) {
+            frontEnd.refused();
+        }
+        return hasRoom;
+    }
+
+    ConnectionInfo opened(Connection connection, HostPort remote, WireVersion wire) {
+        frontEnd.accepted();
+        connections.add(connection);
+        return loop.connect(remote, wire, connection);
+    }
+
+    void closed(Connection connection, ConnectionInfo info) {
+        connections.remove(connection);
+        frontEnd.closed();
+        loop.disconnect(info);
+        loop.flush();
+    }
+
+    void kill() {
+        loop.stop();
+        List.copyOf(connections).forEach(Connection::close);
+    }
+}

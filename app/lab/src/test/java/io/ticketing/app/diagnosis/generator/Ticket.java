@@ -1,0 +1,6 @@
+package io.ticketing.app.diagnosis.generator;
+
+import io.ticketing.protocol.KeySet;
+
+/** A grant as its client knows it. */
+record Ticket(KeySet keys, long token) {}

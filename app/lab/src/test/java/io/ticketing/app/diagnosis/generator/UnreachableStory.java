@@ -1,0 +1,29 @@
+package io.ticketing.app.diagnosis.generator;
+
+import java.util.List;
+
+/** The console loses its way to the server or to the leader, which goes on serving its clients. */
+final class UnreachableStory implements Story {
+    @Override
+    public List<String> kinds() {
+        return List.of("unreachable");
+    }
+
+    @Override
+    public Setup adjust(Setup drawn, Dice dice) {
+        return drawn.withoutFailover();
+    }
+
+    @Override
+    public void play(World world, Dice dice) {
+        Node.Route route = dice.oneOf(List.of(Node.Route.REFUSED, Node.Route.DROPPED));
+        List<Node> hidden = dice.chance(0.3)
+                ? world.service().nodes()
+                : List.of(world.service().leader());
+        world.note("%d nodes %s", hidden.size(), route);
+        world.afterWarmUp(() -> {
+            world.troubleBegins();
+            hidden.forEach(node -> node.route = route);
+        });
+    }
+}

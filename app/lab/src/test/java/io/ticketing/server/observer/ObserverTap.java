@@ -1,0 +1,104 @@
+package io.ticketing.server.observer;
+
+import io.ticketing.observer.FrameReader;
+import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.proto.Clock;
+import io.ticketing.protocol.Key;
+import io.ticketing.server.loop.LockService;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * An observer port without sockets or threads. It reads a lock loop with the server's own feed, mirror, ring and translators, and
+ * turns the result into signals with the client's own reader. It serves one observer, on the loop's thread.
+ */
+public final class ObserverTap {
+    private final ConnectionNames names = new ConnectionNames();
+    private final EventRing ring = new EventRing(ObserverHub.RING_EVENTS);
+    private final StateTranslator states = new StateTranslator(names);
+    private final EventTranslator events = new EventTranslator(names);
+    /** The keys that changed, and whether the observer knows an older state of each. */
+    private final Map<Key, Boolean> changed = new LinkedHashMap<>();
+
+    private final Mirror mirror = new Mirror(changed::putIfAbsent);
+    private final StateFeed feed;
+    private final FiguresSource figures;
+    private long nextEvent = 1;
+
+    /** Begins to watch the loop that the figures are read from. */
+    public ObserverTap(FiguresSource figures) {
+        this.figures = figures;
+        LockService loop = figures.loop();
+        feed = new StateFeed(loop);
+        names.beginWith(loop.state());
+        loop.watch(names);
+        loop.watch(ring);
+        loop.watch(feed);
+    }
+
+    /** The node's figures at the reader's instant. */
+    public ObserverSignal figures(FrameReader reader) {
+        return new ObserverSignal.Figures(
+                figures.read()
+                        .setChanges(mirror.changes())
+                        .setClock(reader.clock())
+                        .build(),
+                reader.arrivedNanos());
+    }
+
+    /** All keys. Deltas follow from here. */
+    public ObserverSignal snapshot(FrameReader reader) {
+        feed.activate(KeyScope.ALL);
+        read();
+        changed.clear();
+        return new ObserverSignal.Snapshot(
+                mirror.rows().map(row -> observed(row, reader)).toList(), mirror.keysInAll(), reader.arrivedNanos());
+    }
+
+    /** The keys that changed since the last snapshot or delta. A key that came and went in between is left out. */
+    public ObserverSignal.Delta delta(FrameReader reader) {
+        read();
+        List<ObservedKey> rows = new ArrayList<>();
+        List<Key> gone = new ArrayList<>();
+        changed.forEach((key, wasKnown) -> {
+            KeySnapshot row = mirror.find(key);
+            if (row != null) {
+                rows.add(observed(row, reader));
+            } else if (wasKnown) {
+                gone.add(key);
+            }
+        });
+        changed.clear();
+        return new ObserverSignal.Delta(rows, gone, mirror.keysInAll(), mirror.changes(), reader.arrivedNanos());
+    }
+
+    /** The events since the last call, if there are any. */
+    public Optional<ObserverSignal> events(FrameReader reader) {
+        long missed = Math.max(0, ring.oldest() - nextEvent);
+        List<ObservedEvent> read = new ArrayList<>();
+        for (nextEvent += missed; nextEvent <= ring.published(); nextEvent++) {
+            read.add(reader.event(events.translate(Objects.requireNonNull(ring.read(nextEvent)))));
+        }
+        return read.isEmpty() ? Optional.empty() : Optional.of(new ObserverSignal.Events(read, missed));
+    }
+
+    private void read() {
+        mirror.seriesChanged(names.series().takeChanged());
+        RowBatch batch;
+        do {
+            batch = feed.take();
+            mirror.apply(batch);
+        } while (!batch.complete());
+    }
+
+    private ObservedKey observed(KeySnapshot row, FrameReader reader) {
+        Clock clock = reader.clock();
+        return reader.key(states.translate(row, 0, clock.getMonotonicNanos()));
+    }
+}
