@@ -1,0 +1,73 @@
+package io.ticketing.app.diagnosis.generator;
+
+import io.ticketing.app.diagnosis.Finding;
+import io.ticketing.app.diagnosis.Severity;
+import io.ticketing.app.insight.Insight;
+import io.ticketing.app.recording.Recording;
+import io.ticketing.app.replay.StoreSeeker;
+import io.ticketing.app.state.Action;
+import io.ticketing.app.state.Store;
+import io.ticketing.recording.RecordedSignal;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
+
+/** The warnings and critical findings that stood at each second of a run, the most important first. */
+record Checkup(List<Look> looks) {
+    record Look(long atNanos, List<Finding> standing) {}
+
+    /** Feeds the signals to a store, as a console's sessions do. */
+    static Checkup of(Run run) {
+        AtomicLong now = new AtomicLong(run.signals().getFirst().atNanos());
+        Store store = Store.ofCaller(now::get);
+        Insight insight = new Insight();
+        store.listen((state, changes) -> insight.accept(state, changes, now.get()));
+        store.dispatch(new Action.TargetChosen(run.target(), false));
+        Deque<RecordedSignal> signals = new ArrayDeque<>(run.signals());
+        return eachSecond(run.endNanos(), insight, lookNanos -> {
+            while (!signals.isEmpty() && signals.element().atNanos() <= lookNanos) {
+                RecordedSignal next = signals.remove();
+                now.set(next.atNanos());
+                store.dispatch(new Action.Observed(run.target(), next.node(), next.signal()));
+            }
+        });
+    }
+
+    /** Plays a recording of a run up to an instant. */
+    static Checkup of(Recording recording, long endNanos) {
+        StoreSeeker seeker = new StoreSeeker(recording, endNanos);
+        Insight insight = new Insight();
+        seeker.store().listen((state, changes) -> insight.accept(state, changes, seeker.nowNanos()));
+        return eachSecond(endNanos, insight, lookNanos -> seeker.goTowards(lookNanos, Integer.MAX_VALUE));
+    }
+
+    private static Checkup eachSecond(long endNanos, Insight insight, LongConsumer feedUntil) {
+        List<Look> looks = new ArrayList<>();
+        long firstNanos = VirtualTime.START_NANOS
+                + VirtualTime.SECOND
+                + (endNanos - VirtualTime.START_NANOS) % VirtualTime.SECOND;
+        for (long atNanos = firstNanos; atNanos <= endNanos; atNanos += VirtualTime.SECOND) {
+            feedUntil.accept(atNanos);
+            looks.add(new Look(
+                    atNanos,
+                    insight.diagnosis(atNanos).standing().stream()
+                            .filter(finding -> finding.severity() != Severity.NOTICE)
+                            .toList()));
+        }
+        return new Checkup(looks);
+    }
+
+    /** Every kind that stood at some time. */
+    Set<String> kinds() {
+        return looks.stream()
+                .flatMap(look -> look.standing().stream())
+                .map(finding -> finding.kind().id())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+}

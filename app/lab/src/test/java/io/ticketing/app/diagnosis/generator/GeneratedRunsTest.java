@@ -1,0 +1,84 @@
+package io.ticketing.app.diagnosis.generator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.recording.Recording;
+import io.ticketing.testing.Seeds;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Examines the diagnosis on generated incidents and healthy look-alikes. docs/testing.md says how to choose stories and seeds. */
+class GeneratedRunsTest {
+    @TempDir
+    Path folder;
+
+    @Test
+    void incidentsAreFoundAndHealthyRunsGetNoWarning() {
+        examine(1, Sampling.LIVE);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @Tag("slow")
+    void incidentsAreFoundAndHealthyRunsGetNoWarningWithManySeeds(Sampling sampling) {
+        examine(40, sampling);
+    }
+
+    @Test
+    void anIncidentHasTheSameFindingsLiveFromARecordingAndFromTheHistory() throws IOException {
+        compareSources(Stories.named("dead-holder"), 0);
+    }
+
+    @Test
+    @Tag("slow")
+    void everyStoryHasTheSameFindingsLiveFromARecordingAndFromTheHistory() throws IOException {
+        for (Story story : Stories.chosen()) {
+            for (long seed : Seeds.first(3).toArray()) {
+                compareSources(story, seed);
+            }
+        }
+    }
+
+    private static void examine(int seeds, Sampling sampling) {
+        Scorecard card =
+                Scorecard.of(Stories.chosen(), Seeds.first(seeds).boxed().toList(), sampling);
+        System.out.println("Sampled as " + sampling + ":\n" + card.report());
+
+        assertThat(card.shareOfIncidentsFound())
+                .as("share of incidents with the right first finding")
+                .isGreaterThanOrEqualTo(0.95);
+        assertThat(card.falseAlarms()).isEmpty();
+    }
+
+    /** A recording has the very signals, so each second must agree. The history is coarser, so only the kinds must. */
+    private void compareSources(Story story, long seed) throws IOException {
+        Run run = World.play(story, seed, Sampling.LIVE);
+        String which = story.name() + ", seed " + seed + " (" + run.notes() + ")";
+        Checkup live = Checkup.of(run);
+
+        Path file = folder.resolve(story.name() + "-" + seed + ".rec");
+        run.record(file);
+        Checkup sampled = Checkup.of(World.play(story, seed, Sampling.HISTORY));
+
+        try (Recording recording = Recording.open(file)) {
+            assertThat(outline(Checkup.of(recording, run.endNanos())))
+                    .as("from a recording: " + which)
+                    .isEqualTo(outline(live));
+        }
+        assertThat(sampled.kinds()).as("from the history: " + which).isEqualTo(live.kinds());
+    }
+
+    private static List<String> outline(Checkup checkup) {
+        return checkup.looks().stream()
+                .flatMap(look -> look.standing().stream()
+                        .map(finding -> look.atNanos() + " " + finding.severity() + " "
+                                + finding.kind().id() + " " + finding.subject()))
+                .toList();
+    }
+}

@@ -1,0 +1,77 @@
+package io.ticketing.app.diagnosis.generator;
+
+import io.ticketing.app.diagnosis.Finding;
+import io.ticketing.app.diagnosis.FindingWords;
+import io.ticketing.app.export.Instants;
+import io.ticketing.app.names.NameTable;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.stream.Collectors;
+
+/**
+ * Whether the diagnosis of a run was right. It is right if nothing is warned of before the trouble, the story's kind comes to stand
+ * first in time, and no other kind takes the first place. A node that a failover killed for good may be reported at any time after that.
+ *
+ * @param foundAfterSeconds how long after the trouble's start the right finding first led the list
+ * @param fault what was wrong, for people; empty if the diagnosis was right
+ */
+record Verdict(Story story, long seed, OptionalDouble foundAfterSeconds, Optional<String> fault) {
+    static Verdict of(Run run, Checkup checkup) {
+        Story story = run.story();
+        long troubleNanos = run.troubleNanos().orElse(Long.MAX_VALUE);
+        OptionalDouble found = OptionalDouble.empty();
+        for (Checkup.Look look : checkup.looks()) {
+            List<Finding> findings = look.standing().stream()
+                    .filter(finding -> !isAboutTheLostNode(finding, run, look))
+                    .toList();
+            if (findings.isEmpty()) {
+                continue;
+            }
+            String first = findings.getFirst().kind().id();
+            boolean isInTrouble = look.atNanos() >= troubleNanos;
+            if (isInTrouble && story.kinds().contains(first)) {
+                found = OptionalDouble.of(found.orElse((double) (look.atNanos() - troubleNanos) / VirtualTime.SECOND));
+            } else if (look.atNanos() < run.calmUntilNanos()
+                    || found.isPresent()
+                    || !story.forerunners().contains(first)) {
+                return failed(run, describe(look, findings));
+            }
+        }
+        return story.isHealthy() || found.isPresent()
+                ? new Verdict(story, run.seed(), found, Optional.empty())
+                : failed(
+                        run,
+                        "not found; "
+                                + describe(
+                                        checkup.looks().getLast(),
+                                        checkup.looks().getLast().standing()));
+    }
+
+    private static boolean isAboutTheLostNode(Finding finding, Run run, Checkup.Look look) {
+        return finding.kind().id().equals("node-down")
+                && look.atNanos() >= run.nodeLostNanos().orElse(Long.MAX_VALUE);
+    }
+
+    private static Verdict failed(Run run, String what) {
+        String fault = run.story().name() + ", seed " + run.seed() + " (" + run.notes() + "): " + what;
+        return new Verdict(run.story(), run.seed(), OptionalDouble.empty(), Optional.of(fault));
+    }
+
+    private static String describe(Checkup.Look look, List<Finding> findings) {
+        FindingWords words = new FindingWords(
+                NameTable.EMPTY,
+                new Instants(look.atNanos(), VirtualTime.wallAt(look.atNanos()).toEpochMilli()));
+        return String.format(Locale.ROOT, "at %.1f s", VirtualTime.secondsAt(look.atNanos()))
+                + (findings.isEmpty() ? " no warning stands" : "")
+                + findings.stream()
+                        .map(finding -> "\n    " + finding.severity() + " "
+                                + finding.kind().id() + ": " + words.summary(finding))
+                        .collect(Collectors.joining());
+    }
+
+    boolean isRight() {
+        return fault.isEmpty();
+    }
+}
