@@ -26,7 +26,7 @@ public enum ExitCode {
     BROKEN(10),
     /** A drill or a check found what no lock service may do. */
     VIOLATED(11),
-    /** A threshold was passed while it was watched. */
+    /** A threshold was passed while it was watched, or a diagnosis has a critical finding or a warning. */
     ALARM(12),
     /** A drill or a check found nothing wrong, but could not look at everything; or a copy of locks may be incomplete. */
     UNCHECKED(13);

@@ -8,29 +8,18 @@ import io.ticketing.app.compare.RecordingTotals;
 import io.ticketing.app.export.Instants;
 import io.ticketing.app.names.NameTable;
 import io.ticketing.app.names.Names;
-import io.ticketing.app.recording.Flaw;
-import io.ticketing.app.recording.NoRecording;
 import io.ticketing.app.recording.Recording;
 import io.ticketing.app.replay.StoreSeeker;
 import io.ticketing.app.table.KeyColumns;
-import io.ticketing.app.time.TimeText;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObserverSignal;
-import io.ticketing.protocol.DurationText;
 import io.ticketing.protocol.Key;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.time.ZoneId;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -99,8 +88,7 @@ final class ReplayCommand extends BaseCommand {
             throw wrong("A comparison is printed as text or with --json, not with --csv.");
         }
         wanted = filter.checkedKeys();
-        try (Recording recording = Recording.open(file)) {
-            warn(file, recording.flaws());
+        return RecordingFile.read(file, this, recording -> {
             if (!recording.nodes().isEmpty()) {
                 names = SavedNames.of(StoreSeeker.targetOf(recording), this::warn);
             }
@@ -112,27 +100,12 @@ final class ReplayCommand extends BaseCommand {
                 keys(recording, instant(recording, at));
             }
             return ExitCode.OK;
-        } catch (NoSuchFileException missing) {
-            throw wrong("There is no file " + missing.getFile() + ".");
-        } catch (UncheckedIOException changed) {
-            if (changed.getCause() instanceof NoRecording none) {
-                throw wrong(String.valueOf(none.getMessage()));
-            }
-            throw wrong("Cannot read on: "
-                    + Objects.requireNonNull(changed.getCause()).getMessage()
-                    + ". Take a copy that is whole, and that nothing writes to.");
-        } catch (IOException unreadable) {
-            throw wrong(String.valueOf(unreadable.getMessage()));
-        }
-    }
-
-    private void warn(Path of, List<Flaw> flaws) {
-        flaws.forEach(flaw -> warn(of + ": " + flaw.problem()));
+        });
     }
 
     private void compare(Recording recording, Path second) throws IOException {
         try (Comparison comparison = Comparison.open(file, second)) {
-            warn(second, comparison.flawsOfSecond());
+            RecordingFile.warnOf(second, comparison.flawsOfSecond(), this);
             if (at == null) {
                 compareWholes(comparison);
             } else {
@@ -199,40 +172,7 @@ final class ReplayCommand extends BaseCommand {
     }
 
     private long instant(Recording recording, String time) {
-        long[] inside = readings(recording, time)
-                .filter(nanos -> nanos >= recording.startNanos() && nanos <= recording.endNanos())
-                .toArray();
-        if (inside.length == 0) {
-            throw wrong("--at " + time + " lies outside of the recording, which goes from "
-                    + Instant.ofEpochMilli(recording.startWallMillis()) + " to "
-                    + Instant.ofEpochMilli(recording.wallMillis(recording.endNanos())) + ".");
-        }
-        if (inside.length > 1) {
-            warn("--at " + time + " occurs twice in the recording, because the clocks went back. This is the first;"
-                    + " for the second, use --at " + Instant.ofEpochMilli(recording.wallMillis(inside[1])) + ".");
-        }
-        return inside[0];
-    }
-
-    private long offset(Recording recording, String time) {
-        return recording.startNanos()
-                + DurationText.read(time.strip().substring(1), ChronoUnit.SECONDS)
-                        .orElseThrow(() -> wrong("--at " + time + " is no duration, such as +12.5 or +2min."))
-                        .toNanos();
-    }
-
-    /** The instants that the text can mean, by the recording's clock and earliest first. */
-    private LongStream readings(Recording recording, String time) {
-        if (time.strip().startsWith("+")) {
-            return LongStream.of(offset(recording, time));
-        }
-        long[] wallMillis = new TimeText(ZoneId.systemDefault(), recording.wallMillis(recording.endNanos()))
-                .readings(time)
-                .toArray();
-        if (wallMillis.length == 0) {
-            throw wrong("--at " + time + " is no time, such as 19:25:48, 2026-03-02 12:03, +90s or -5m.");
-        }
-        return LongStream.of(wallMillis).map(recording::nanos);
+        return new MomentArgument(time, this).in(recording);
     }
 
     private void warnOfUnseen(Path recording) {

@@ -1,5 +1,7 @@
 package io.ticketing.app.cli;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Stream;
 import org.jline.utils.AttributedString;
 
@@ -21,6 +23,22 @@ final class TerminalText {
     /** How wide a column of these texts is made: that of the widest, within these bounds. */
     static int widest(Stream<String> texts, int least, int most) {
         return Math.clamp(texts.mapToInt(TerminalText::width).max().orElse(0), least, Math.max(least, most));
+    }
+
+    /** Breaks the text at spaces into lines of at most so many columns. A longer word gets a line of its own. */
+    static List<String> wrapped(String text, int columns) {
+        List<String> lines = new ArrayList<>();
+        String line = "";
+        for (String word : text.split(" ", -1)) {
+            if (!line.isEmpty() && width(line) + 1 + width(word) > columns) {
+                lines.add(line);
+                line = word;
+            } else {
+                line = line.isEmpty() ? word : line + " " + word;
+            }
+        }
+        lines.add(line);
+        return lines;
     }
 
     /** As many whole characters as the columns take. */

@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
         footer = {
             "  0 granted, released, done    5 not current          10 a node had to stop",
             "  1 a bug                      6 no connection        11 wrong result",
-            "  2 wrong flag, no start       7 outcome unknown      12 a threshold was passed",
+            "  2 wrong flag, no start       7 outcome unknown      12 a finding or an alarm",
             "  3 timed out                  8 declined             13 not all was checked",
             "  4 busy                       9 the command failed",
             "",
@@ -33,6 +33,7 @@ final class TicketingCommand extends CommandGroup {
             DrillCommand.class,
             DemoCommand.class,
             ConsoleCommand.class,
+            DiagnoseCommand.class,
             KeysCommand.class,
             WatchCommand.class,
             RecordCommand.class,

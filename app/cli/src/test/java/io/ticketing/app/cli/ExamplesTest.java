@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class ExamplesTest extends ExampleFixture {
     private static final Set<String> CLIENTS =
-            Set.of("acquire", "release", "force-release", "keys", "watch", "record", "doctor");
+            Set.of("acquire", "release", "force-release", "keys", "watch", "record", "doctor", "diagnose");
     private static final Set<String> SERVERS = Set.of("serve", "cluster", "demo");
     private static final Set<String> OFFLINE = Set.of("replay", "scenario", "support-bundle");
 
@@ -77,7 +77,11 @@ class ExamplesTest extends ExampleFixture {
         try (TicketingServer server =
                 start(arguments.contains("--tls-ca") ? ServerConfig.sandbox().withTls(tls) : ServerConfig.sandbox())) {
             Target target = targetOf(server);
-            aimAt(target);
+            if (example.command().equals("diagnose") && arguments.getLast().endsWith(".rec")) {
+                writeRecordings(target);
+            } else {
+                aimAt(target);
+            }
             switch (example.command()) {
                 case "watch", "record" -> set("--seconds", "3");
                 case "release", "force-release" -> holdItsKey(target);

@@ -8,11 +8,8 @@ import io.ticketing.app.state.Changes;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.EarlierEvents;
 import io.ticketing.app.state.LeaderChange;
-import io.ticketing.app.state.Link;
 import io.ticketing.app.state.NodeState;
 import io.ticketing.app.state.Store;
-import io.ticketing.app.state.Target;
-import io.ticketing.app.state.Tokens;
 import io.ticketing.app.threshold.AlarmFeed;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.problem.Problem;
@@ -21,9 +18,6 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -32,16 +26,7 @@ import org.jspecify.annotations.Nullable;
  * insight and alarms out anew, from the past and then from the steps seen live, and they take over between two steps of the store.
  */
 public final class Backfill implements AutoCloseable {
-    /** Steps, keys that changed and events which wait for the past: some 200 MB. */
-    private static final int MOST_WAITING = 1_000_000;
-
-    /** For the other nodes of a cluster to answer, after its leader. */
-    private static final long NODES_NANOS = 2_000_000_000L;
-
     private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(5);
-
-    /** The present comes first: about so long it takes to show each 100,000 keys. */
-    private static final long TABLE_NANOS = 300_000_000L;
 
     private final Store store;
     private final InsightFeed insights;
@@ -104,59 +89,31 @@ public final class Backfill implements AutoCloseable {
     private final class Run {
         private final ReplayInsights rebuilt =
                 ReplayInsights.ofPresent(insights.newest().query(), alarms.thresholds());
-        private final JoinedSteps joined =
-                new JoinedSteps(step -> rebuilt.accept(step.state(), step.changes(), step.atNanos()));
-        private final Queue<Step> waiting = new ConcurrentLinkedQueue<>();
-        private long weight;
-        private @Nullable Step firstLive;
+        private final HistoryJoin join = new HistoryJoin(rebuilt);
         private volatile @Nullable Thread reader;
         private volatile boolean hasFailed;
 
         void onStep(Step step) {
             if (!step.state().earlier().equals(EarlierEvents.NONE)) {
-                catchUp();
+                join.catchUp();
                 rebuilt.handOver(insights, alarms);
                 run = null;
             } else if (hasFailed) {
                 cancel();
-            } else if (weight > MOST_WAITING) {
+            } else if (join.isOverfull()) {
                 cancel();
                 problems.accept(AppProblem.of("past.unread", AppProblem.of("past.slow")));
             } else {
-                keep(step);
+                join.keep(step);
+                if (reader == null && join.isReady(step.state(), step.atNanos())) {
+                    begin(step.state());
+                }
             }
         }
 
-        private void keep(Step step) {
-            Changes changes = step.changes();
-            if (firstLive == null && step.state().link().isLive()) {
-                firstLive = step;
-            }
-            if (firstLive != null || !changes.events().isEmpty()) {
-                waiting.add(step);
-                weight += 1
-                        + changes.events().size()
-                        + (step.atNanos() == seamNanos() ? 0 : changes.keys().size());
-            }
-            if (firstLive != null && reader == null) {
-                beginWhenReady(step);
-            }
-        }
-
-        private long seamNanos() {
-            return firstLive == null ? 0 : firstLive.atNanos();
-        }
-
-        private void beginWhenReady(Step step) {
-            List<NodeState> nodes = step.state().nodes().all();
-            long liveNanos = step.atNanos() - seamNanos();
-            if (liveNanos < TABLE_NANOS * (step.state().facts().keysInAll() / 100_000)
-                    || (liveNanos < NODES_NANOS
-                            && nodes.stream().anyMatch(node -> node.link() instanceof Link.Connecting))) {
-                return;
-            }
-            if (nodes.stream().anyMatch(NodeState::offersPast)) {
-                reader = Thread.ofPlatform().name("console-backfill").daemon().start(() -> read(step.state()));
+        private void begin(ConsoleState live) {
+            if (live.nodes().all().stream().anyMatch(NodeState::offersPast)) {
+                reader = Thread.ofPlatform().name("console-backfill").daemon().start(() -> read(live));
                 readers.removeIf(earlier -> !earlier.isAlive());
                 readers.add(reader);
             } else {
@@ -165,48 +122,16 @@ public final class Backfill implements AutoCloseable {
         }
 
         private void read(ConsoleState live) {
-            try (FetchedPast history = FetchedPast.of(live, Duration.ZERO, PastRecordings.BYTES_TO_SHOW)) {
-                List<LeaderChange> leaderChanges = play(history, live);
-                EarlierEvents earlier = joined.earlier();
-                catchUp();
+            try {
+                List<LeaderChange> leaderChanges = join.read(live);
+                EarlierEvents earlier = join.earlier();
+                join.catchUp();
                 store.dispatch(new Action.PastRead(() -> equals(run), earlier, leaderChanges));
             } catch (IOException | UncheckedIOException | InterruptedException failed) {
                 if (equals(run)) {
                     problems.accept(AppProblem.of("past.unread", Problem.from(failed)));
                 }
                 hasFailed = true;
-            }
-        }
-
-        /** Up to the first live step, through a store of its own, which knows whose events count. */
-        private List<LeaderChange> play(FetchedPast history, ConsoleState live) throws IOException {
-            Target all = new Target(
-                    "", live.nodes().all().stream().map(NodeState::endpoint).toList(), Tokens.NONE);
-            Store past = Store.ofCaller(history::nowNanos);
-            past.dispatch(new Action.TargetChosen(all, false));
-            rebuilt.accept(
-                    ConsoleState.EMPTY.withTarget(live.target()),
-                    Changes.allGone(),
-                    history.isEmpty() ? seamNanos() : Math.min(history.nowNanos(), seamNanos()));
-            var _ = past.listen((state, changes) ->
-                    joined.addEarlier(new Step(state.withTarget(live.target()), changes, history.nowNanos())));
-            for (var entry = history.next();
-                    entry.isPresent() && history.nowNanos() < seamNanos();
-                    entry = history.next()) {
-                past.dispatch(
-                        new Action.Observed(all, entry.get().node(), entry.get().signal()));
-            }
-            return past.state().nodes().leadership().changes();
-        }
-
-        /** Events may come before the keys do; the server was not unheard for that. */
-        private void catchUp() {
-            Step seam = Objects.requireNonNull(firstLive);
-            for (Step step = waiting.poll(); step != null; step = waiting.poll()) {
-                joined.addLive(
-                        step.atNanos() < seam.atNanos()
-                                ? new Step(seam.state(), step.changes(), seam.atNanos())
-                                : step);
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.ticketing.app.past;
 
+import io.ticketing.app.recording.Recording;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.file.WholeFile;
 import io.ticketing.problem.Problem;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 
 /** Makes recordings of the past of the server that a state shows. Any thread; each call works on a thread of its own. */
 public final class PastRecordings {
@@ -47,6 +49,21 @@ public final class PastRecordings {
                 throw failed;
             }
         });
+    }
+
+    /**
+     * Downloads the time around a moment, and lets the reader read it as a recording that is dated by this machine's clocks. Unlike the
+     * other methods, this one blocks. The files are deleted when it returns.
+     *
+     * @param age how long ago the moment was
+     * @throws IOException if the server keeps no history, or it cannot be read
+     */
+    public static <T> T readAround(ConsoleState state, Duration age, Function<Recording, T> reader)
+            throws IOException, InterruptedException {
+        try (FetchedPast past = FetchedPast.of(state, age, BYTES_TO_SHOW);
+                Recording recording = Recording.open(past.record())) {
+            return reader.apply(recording);
+        }
     }
 
     private static Path write(Path recording, Path file) throws IOException {

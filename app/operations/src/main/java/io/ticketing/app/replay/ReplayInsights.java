@@ -1,5 +1,7 @@
 package io.ticketing.app.replay;
 
+import io.ticketing.app.diagnosis.Diagnosis;
+import io.ticketing.app.export.Instants;
 import io.ticketing.app.insight.Insight;
 import io.ticketing.app.insight.InsightFeed;
 import io.ticketing.app.insight.InsightQuery;
@@ -40,11 +42,15 @@ public final class ReplayInsights {
 
     /** For a past that leads up to now, on this machine's clocks. */
     public static ReplayInsights ofPresent(InsightQuery query, List<Threshold> thresholds) {
+        Instant origin = Instant.now().minusNanos(System.nanoTime());
+        return of(query, thresholds, nanos -> origin.plusNanos(nanos).toEpochMilli());
+    }
+
+    static ReplayInsights of(InsightQuery query, List<Threshold> thresholds, LongUnaryOperator wallMillis) {
         ReplayQueries queries = new ReplayQueries();
         queries.query(_ -> query);
         queries.watch(thresholds);
-        Instant origin = Instant.now().minusNanos(System.nanoTime());
-        return new ReplayInsights(queries, nanos -> origin.plusNanos(nanos).toEpochMilli());
+        return new ReplayInsights(queries, wallMillis);
     }
 
     /** Has the feeds go on from here, in place of what they knew. On their store's thread; this is not used afterwards. */
@@ -66,6 +72,20 @@ public final class ReplayInsights {
         if (nowNanos - judgedNanos >= JUDGE_EVERY_NANOS) {
             judge(nowNanos);
         }
+    }
+
+    /** Lets time pass, and returns the findings without the user's thresholds. This costs far less than {@link #assess}. */
+    public Diagnosis diagnosis(long nowNanos) {
+        return insight.diagnosis(nowNanos);
+    }
+
+    /** Returns all that can be said at this instant, which is not before the last step. */
+    public Assessment assess(long nowNanos) {
+        refresh(nowNanos);
+        return new Assessment(
+                snapshot.diagnosisWith(alarms),
+                snapshot.patterns(),
+                new Instants(nowNanos, wallMillis.applyAsLong(nowNanos)));
     }
 
     /** Works out what is asked for by now. */

@@ -102,7 +102,7 @@ public final class StoreSeeker {
         return nanos <= recording.endNanos() && store.state().link().isLive();
     }
 
-    private void goTo(long nanos) {
+    void goTo(long nanos) {
         boolean hasArrived = false;
         while (!hasArrived) {
             hasArrived = goTowards(nanos, Integer.MAX_VALUE);

@@ -1,0 +1,185 @@
+package io.ticketing.app.cli;
+
+import io.ticketing.app.diagnosis.Diagnosis;
+import io.ticketing.app.diagnosis.Finding;
+import io.ticketing.app.diagnosis.Scope;
+import io.ticketing.app.diagnosis.Severity;
+import io.ticketing.app.insight.InsightQuery;
+import io.ticketing.app.names.Names;
+import io.ticketing.app.past.PastRecordings;
+import io.ticketing.app.past.ServerAssessor;
+import io.ticketing.app.recording.Recording;
+import io.ticketing.app.replay.Assessment;
+import io.ticketing.app.replay.RecordingAssessor;
+import io.ticketing.app.replay.StoreSeeker;
+import io.ticketing.app.settings.AlarmSettings;
+import io.ticketing.app.settings.SavedThresholds;
+import io.ticketing.app.settings.SettingsFile;
+import io.ticketing.app.state.ConsoleState;
+import io.ticketing.app.state.NodeState;
+import io.ticketing.app.state.Target;
+import io.ticketing.app.threshold.Threshold;
+import io.ticketing.problem.Problem;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code ticketing diagnose}. */
+@CommandLine.Command(
+        name = "diagnose",
+        description = {
+            "Say what is wrong with a server's locks, what shows it, and what to do.",
+            "It reads the server's history, or a recording, and exits with 12 if it has a critical finding or a warning."
+        },
+        footer = {"  ticketing diagnose", "  ticketing diagnose --json", "  ticketing diagnose monday.rec"})
+final class DiagnoseCommand extends BaseCommand {
+    private static final List<String> SERVER_OPTIONS = List.of("--server", "--observer", "--profile");
+
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "FILE",
+            description =
+                    "A recording to diagnose instead of a server. Without --at, findings that have ended count too.")
+    private @Nullable Path file;
+
+    @Mixin
+    private ServerOption server = new ServerOption();
+
+    @Option(
+            names = "--at",
+            paramLabel = "TIME",
+            description = "Diagnose that moment: 19:25:48, 2026-03-02 12:03, ISO 8601, +90s from the beginning, or -5m"
+                    + " from now or from the end of the recording.")
+    private @Nullable String at;
+
+    @Option(names = "--json", description = "Print one JSON object for each finding, the most important first.")
+    private boolean json;
+
+    @Override
+    ExitCode run() throws InterruptedException {
+        English.speak();
+        if (file != null) {
+            SERVER_OPTIONS.stream().filter(this::isGiven).findFirst().ifPresent(option -> {
+                throw wrong("Give a recording or " + option + ", not both.");
+            });
+            return RecordingFile.read(file, this, this::diagnose);
+        }
+        long nowMillis = System.currentTimeMillis();
+        Optional<MomentArgument> moment = Optional.ofNullable(at).map(typed -> new MomentArgument(typed, this));
+        Duration age = moment.map(then -> then.age(nowMillis)).orElse(Duration.ZERO);
+        Target target = server.observedTarget();
+        Names names = server.names();
+        List<Threshold> thresholds = thresholdsOf(target);
+        try (ServerAssessor assessor = new ServerAssessor(
+                target, ObservedTable.overTcp(target), InsightQuery.FIRST.withPrefixes(names.prefixes()), thresholds)) {
+            if (moment.isEmpty()) {
+                return diagnoseNow(assessor, names);
+            }
+            assessor.awaitNodes();
+            if (!isSeen(assessor.state())) {
+                return diagnoseNow(assessor, names);
+            }
+            Assessment then = PastRecordings.readAround(
+                    assessor.state(),
+                    age.plusMillis(System.currentTimeMillis() - nowMillis),
+                    history -> RecordingAssessor.at(
+                            history, moment.get().inHistory(history, nowMillis), names.prefixes(), thresholds));
+            return reportMoment(then, names);
+        } catch (IOException | UncheckedIOException unread) {
+            return fail(ExitCode.NO_CONNECTION, "--at needs the server's history. " + Problem.from(unread));
+        }
+    }
+
+    private List<Threshold> thresholdsOf(Target target) {
+        Optional<SettingsFile> settings = SettingsFile.standard();
+        return settings.flatMap(saved -> SavedThresholds.of(target, saved)).orElseGet(() -> {
+            settings.ifPresent(saved -> warn(saved.path() + " cannot be read, so the default thresholds are used."));
+            return SavedThresholds.of(target, AlarmSettings.FIRST);
+        });
+    }
+
+    private static boolean isSeen(ConsoleState state) {
+        return state.nodes().all().stream().anyMatch(NodeState::isLive);
+    }
+
+    private ExitCode diagnoseNow(ServerAssessor assessor, Names names) throws InterruptedException {
+        Assessment now = assessor.assess();
+        FindingPrinter printer = printer(now, names);
+        printer.printMoment(finding -> ReleaseHint.commands(finding, serverArguments()));
+
+        if (!isSeen(assessor.state())) {
+            return fail(
+                    ExitCode.NO_CONNECTION,
+                    LinkProblem.of(assessor.state().nodes()).orElse("The server did not answer in time."));
+        }
+        HistoryNote.of(assessor.history()).ifPresent(this::warn);
+        warnIfUnobserved(now, printer);
+        return now.diagnosis().needsAttention() ? ExitCode.ALARM : ExitCode.OK;
+    }
+
+    /** Returns what was typed to name the server and reach it, so that a printed command goes to the same one. */
+    private List<String> serverArguments() {
+        return spec.commandLine().getParseResult().matchedOptionsSet().stream()
+                .filter(option -> !List.of("--json", "--at").contains(option.longestName()))
+                .flatMap(option -> option.arity().max() == 0
+                        ? Stream.of(option.longestName())
+                        : option.originalStringValues().stream()
+                                .flatMap(value -> Stream.of(option.longestName(), value)))
+                .toList();
+    }
+
+    private ExitCode diagnose(Recording recording) {
+        recording.requireNodes();
+        Target target = StoreSeeker.targetOf(recording);
+        Names names = SavedNames.of(target, this::warn);
+        if (at != null) {
+            long nanos = new MomentArgument(at, this).in(recording);
+            return reportMoment(RecordingAssessor.at(recording, nanos, names.prefixes(), thresholdsOf(target)), names);
+        }
+        Assessment whole = RecordingAssessor.whole(recording, names.prefixes(), thresholdsOf(target));
+        FindingPrinter printer = printer(whole, names);
+        List<Finding> all = Stream.concat(whole.diagnosis().standing().stream(), whole.diagnosis().ended().stream())
+                .sorted(Finding.MOST_IMPORTANT_FIRST)
+                .toList();
+        printer.printWhole(all);
+        warnIfUnobserved(whole, printer);
+        return all.stream().anyMatch(finding -> finding.severity().isAtLeast(Severity.WARNING))
+                ? ExitCode.ALARM
+                : ExitCode.OK;
+    }
+
+    private ExitCode reportMoment(Assessment then, Names names) {
+        FindingPrinter printer = printer(then, names);
+        printer.printMoment(_ -> List.of());
+        warnIfUnobserved(then, printer);
+        return then.diagnosis().needsAttention() ? ExitCode.ALARM : ExitCode.OK;
+    }
+
+    private FindingPrinter printer(Assessment assessment, Names names) {
+        return new FindingPrinter(new Printer(out(), json), assessment, names);
+    }
+
+    /** An empty output must not pass for a calm server. */
+    private void warnIfUnobserved(Assessment assessment, FindingPrinter printer) {
+        Diagnosis diagnosis = assessment.diagnosis();
+        if (diagnosis.scope().sight() != Scope.Sight.LIVE) {
+            warn("The locks were not observed at " + printer.moment() + ". " + printer.scope());
+        } else if (json && diagnosis.scope().unobservedNanos() >= TimeUnit.SECONDS.toNanos(1)) {
+            warn(printer.scope());
+        }
+        if (diagnosis.leftOut() > 0) {
+            warn(diagnosis.leftOut() + " more findings are not listed.");
+        }
+    }
+}

@@ -1,0 +1,180 @@
+package io.ticketing.app.cli;
+
+import io.ticketing.app.diagnosis.Diagnosis;
+import io.ticketing.app.diagnosis.Finding;
+import io.ticketing.app.diagnosis.FindingWords;
+import io.ticketing.app.diagnosis.Scope;
+import io.ticketing.app.export.Instants;
+import io.ticketing.app.insight.client.Party;
+import io.ticketing.app.names.Names;
+import io.ticketing.app.names.Service;
+import io.ticketing.app.replay.Assessment;
+import io.ticketing.protocol.Key;
+import java.net.URI;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Prints findings as paragraphs for people, or as one JSON object a line. */
+final class FindingPrinter {
+    private static final int MAX_JSON_KEYS = 100;
+    private static final int MAX_CONTACTS = 3;
+    private static final int COLUMNS = 100;
+    private static final String INDENT = "  ";
+
+    private final Printer out;
+    private final Diagnosis diagnosis;
+    private final Instants at;
+    private final Names names;
+    private final FindingWords words;
+
+    FindingPrinter(Printer out, Assessment assessment, Names names) {
+        this.out = out;
+        this.diagnosis = assessment.diagnosis();
+        this.at = assessment.at();
+        this.names = names;
+        this.words = new FindingWords(names, at);
+    }
+
+    /**
+     * Prints the findings that stand, and then those that have ended.
+     *
+     * @param commands gives the lines to print below a standing finding; they are not wrapped, so that they can be copied
+     */
+    void printMoment(Function<Finding, List<String>> commands) {
+        if (out.isJson()) {
+            diagnosis.standing().forEach(this::printJson);
+            diagnosis.ended().stream().sorted(Finding.MOST_IMPORTANT_FIRST).forEach(this::printJson);
+            return;
+        }
+        diagnosis.standing().forEach(finding -> printText(finding, true, commands.apply(finding)));
+        if (diagnosis.standing().isEmpty() && isObserved()) {
+            out.line("No trouble was found at " + moment() + ".");
+            out.line("");
+        }
+        if (!diagnosis.ended().isEmpty()) {
+            out.line("Ended in the hour before, the newest first:");
+            out.line("");
+            diagnosis.ended().forEach(finding -> printText(finding, false, List.of()));
+        }
+        printScope();
+    }
+
+    /** Prints these findings of a whole recording, in the given order. */
+    void printWhole(List<Finding> findings) {
+        if (out.isJson()) {
+            findings.forEach(this::printJson);
+            return;
+        }
+        findings.forEach(finding -> printText(finding, true, List.of()));
+        if (findings.isEmpty() && diagnosis.scope().sight() != Scope.Sight.NOT_YET) {
+            out.line("No trouble was found in the recording.");
+            out.line("");
+        }
+        printScope();
+    }
+
+    /** Returns the moment of the diagnosis, in a form that {@code --at} reads. */
+    String moment() {
+        return DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT)
+                .format(Instant.ofEpochMilli(at.nowWallMillis()).atZone(ZoneId.systemDefault()));
+    }
+
+    /** Returns what was looked at, or why nothing can be said. */
+    String scope() {
+        return words.scope(diagnosis.scope());
+    }
+
+    private boolean isObserved() {
+        return diagnosis.scope().sight() == Scope.Sight.LIVE;
+    }
+
+    private void printScope() {
+        out.lines(TerminalText.wrapped(scope(), COLUMNS).stream());
+    }
+
+    private void printText(Finding finding, boolean withAdvice, List<String> commands) {
+        out.line(finding.severity().id().toUpperCase(Locale.ROOT) + INDENT + words.title(finding) + ", "
+                + words.when(finding));
+        printParagraph(words.summary(finding));
+        if (withAdvice) {
+            printParagraph("What to do: " + words.advice(finding));
+            contacts(finding)
+                    .forEach(service -> printParagraph("Whom to call: " + service.summary()
+                            + service.runbookLink().map(link -> " · " + link).orElse("")));
+        }
+        out.lines(commands.stream().map(command -> INDENT + INDENT + command));
+        out.line("");
+    }
+
+    private void printParagraph(String text) {
+        out.lines(TerminalText.wrapped(text, COLUMNS - INDENT.length()).stream().map(INDENT::concat));
+    }
+
+    private Stream<Service> contacts(Finding finding) {
+        return Stream.concat(clientServices(finding), keyServices(finding))
+                .distinct()
+                .limit(MAX_CONTACTS);
+    }
+
+    private Stream<Service> clientServices(Finding finding) {
+        return addresses(finding).stream().flatMap(address -> names.ofAddress(address).stream());
+    }
+
+    private Stream<Service> keyServices(Finding finding) {
+        return finding.keys().stream().limit(MAX_JSON_KEYS).flatMap(key -> names.ofKey(key.text()).stream());
+    }
+
+    private static List<String> addresses(Finding finding) {
+        return finding.clients().stream()
+                .map(Party::address)
+                .filter(address -> !address.isEmpty())
+                .distinct()
+                .toList();
+    }
+
+    private void printJson(Finding finding) {
+        Map<String, Object> object = new LinkedHashMap<>();
+        object.put("kind", finding.kind().id());
+        object.put("severity", finding.severity().id());
+        object.put("subject", finding.subject());
+        object.put(
+                "clients",
+                finding.clients().stream().map(Party::host).distinct().toList());
+        object.put("addresses", addresses(finding));
+        object.put("since", time(finding.sinceNanos()));
+        finding.untilNanos().ifPresent(nanos -> object.put("until", time(nanos)));
+        object.put("summary", words.summary(finding));
+        object.put("advice", words.advice(finding));
+        object.put("evidence", finding.evidence());
+        object.put(
+                "keys",
+                finding.keys().stream().limit(MAX_JSON_KEYS).map(Key::text).toList());
+        if (!names.isEmpty()) {
+            putService(object, "keys", keyServices(finding).findFirst());
+            putService(object, "clients", clientServices(finding).findFirst());
+        }
+        out.document(object);
+    }
+
+    /** The fields are named as {@link NamedFields} names those of tables. */
+    private static void putService(Map<String, Object> object, String field, Optional<Service> service) {
+        object.put(field + "Service", service.map(Service::name).orElse(""));
+        object.put(field + "Team", service.map(Service::team).orElse(""));
+        object.put(field + "Contact", service.map(Service::contact).orElse(""));
+        object.put(
+                field + "Runbook",
+                service.flatMap(Service::runbookLink).map(URI::toString).orElse(""));
+    }
+
+    private String time(long nanos) {
+        return Instant.ofEpochMilli(at.wallMillisAt(nanos)).toString();
+    }
+}

@@ -1,0 +1,23 @@
+package io.ticketing.app.cli;
+
+import io.ticketing.app.past.ServerAssessor.History;
+import java.util.Optional;
+
+/** Says why a command that reads a server's history had to do without it. */
+final class HistoryNote {
+    private static final String INSTEAD = "only its keys and its last events were looked at.";
+
+    private HistoryNote() {}
+
+    /** Returns the warning; empty if the history was read, or if the server was not seen, which the command says itself. */
+    static Optional<String> of(History history) {
+        return switch (history) {
+            case History.Read _, History.NotReached _ -> Optional.empty();
+            case History.NotKept _ ->
+                Optional.of("The server keeps no history (it is of the first release, or runs with --history-memory 0),"
+                        + " so " + INSTEAD);
+            case History.Failed failed ->
+                Optional.of("The server's history could not be read, so " + INSTEAD + " " + failed.problem());
+        };
+    }
+}

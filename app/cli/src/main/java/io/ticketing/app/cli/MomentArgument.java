@@ -1,0 +1,94 @@
+package io.ticketing.app.cli;
+
+import io.ticketing.app.recording.Recording;
+import io.ticketing.app.time.TimeText;
+import io.ticketing.protocol.DurationText;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
+import java.util.stream.LongStream;
+
+/** The value of {@code --at}: a time of day or a date, an offset from the beginning ({@code +90s}) or one from the end ({@code -5m}). */
+final class MomentArgument {
+    /** A server's history that is read now may end so much earlier. */
+    private static final long HISTORY_LAG_MILLIS = 3_000;
+
+    private final String typed;
+    private final CommandPart command;
+
+    MomentArgument(String typed, CommandPart command) {
+        this.typed = typed;
+        this.command = command;
+    }
+
+    /** Returns the instant by the recording's clock. A time outside of the recording is a wrong argument. */
+    long in(Recording recording) {
+        return inside(
+                recording,
+                "the recording",
+                isOffset()
+                        ? LongStream.of(offset(recording))
+                        : wallMillis(recording.wallMillis(recording.endNanos())).map(recording::nanos));
+    }
+
+    /** Returns how long before {@code nowMillis} the moment was, to ask a server for the history around it. */
+    Duration age(long nowMillis) {
+        long ageMillis =
+                isOffset() ? 0 : nowMillis - wallMillis(nowMillis).min().orElseThrow();
+        if (ageMillis < 0) {
+            throw command.wrong("--at " + typed + " lies in the future.");
+        }
+        return Duration.ofMillis(ageMillis);
+    }
+
+    /** Returns the instant in a server's history, where {@code -5m} counts back from {@code nowMillis}. */
+    long inHistory(Recording history, long nowMillis) {
+        return inside(
+                history,
+                "the history that the server has around that time",
+                isOffset()
+                        ? LongStream.of(offset(history))
+                        : wallMillis(nowMillis)
+                                .map(millis -> nowMillis - millis < HISTORY_LAG_MILLIS
+                                        ? Math.min(history.nanos(millis), history.endNanos())
+                                        : history.nanos(millis)));
+    }
+
+    private long inside(Recording recording, String what, LongStream readings) {
+        long[] inside = readings.filter(nanos -> nanos >= recording.startNanos() && nanos <= recording.endNanos())
+                .toArray();
+        if (inside.length == 0) {
+            throw command.wrong("--at " + typed + " lies outside of " + what + ", which goes from "
+                    + Instant.ofEpochMilli(recording.startWallMillis()) + " to "
+                    + Instant.ofEpochMilli(recording.wallMillis(recording.endNanos())) + ".");
+        }
+        if (inside.length > 1) {
+            command.warn("--at " + typed + " occurs twice in " + what + ", because the clocks went back. This is the"
+                    + " first; for the second, use --at " + Instant.ofEpochMilli(recording.wallMillis(inside[1]))
+                    + ".");
+        }
+        return inside[0];
+    }
+
+    private boolean isOffset() {
+        return typed.strip().startsWith("+");
+    }
+
+    private long offset(Recording recording) {
+        return recording.startNanos()
+                + DurationText.read(typed.strip().substring(1), ChronoUnit.SECONDS)
+                        .orElseThrow(() -> command.wrong("--at " + typed + " is no duration, such as +12.5 or +2min."))
+                        .toNanos();
+    }
+
+    /** Returns the times that the text can mean, the earliest first. */
+    private LongStream wallMillis(long endMillis) {
+        long[] readings =
+                new TimeText(ZoneId.systemDefault(), endMillis).readings(typed).toArray();
+        if (readings.length == 0) {
+            throw command.wrong("--at " + typed + " is no time, such as 19:25:48, 2026-03-02 12:03, +90s or -5m.");
+        }
+        return LongStream.of(readings);
+    }
+}

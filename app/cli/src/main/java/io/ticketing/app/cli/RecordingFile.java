@@ -1,0 +1,43 @@
+package io.ticketing.app.cli;
+
+import io.ticketing.app.recording.Flaw;
+import io.ticketing.app.recording.NoRecording;
+import io.ticketing.app.recording.Recording;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+
+/** Opens the recording that a command was given, and turns what is wrong with it into warnings and wrong arguments. */
+final class RecordingFile {
+    private RecordingFile() {}
+
+    /** What a command does with a recording. */
+    interface Reader {
+        ExitCode read(Recording recording) throws IOException;
+    }
+
+    static ExitCode read(Path file, CommandPart command, Reader reader) {
+        try (Recording recording = Recording.open(file)) {
+            warnOf(file, recording.flaws(), command);
+            return reader.read(recording);
+        } catch (NoSuchFileException missing) {
+            throw command.wrong("There is no file " + missing.getFile() + ".");
+        } catch (UncheckedIOException changed) {
+            if (changed.getCause() instanceof NoRecording none) {
+                throw command.wrong(String.valueOf(none.getMessage()));
+            }
+            throw command.wrong("Cannot read on: "
+                    + Objects.requireNonNull(changed.getCause()).getMessage()
+                    + ". Take a copy that is whole, and that nothing writes to.");
+        } catch (IOException unreadable) {
+            throw command.wrong(String.valueOf(unreadable.getMessage()));
+        }
+    }
+
+    static void warnOf(Path file, List<Flaw> flaws, CommandPart command) {
+        flaws.forEach(flaw -> command.warn(file + ": " + flaw.problem()));
+    }
+}

@@ -1,0 +1,74 @@
+package io.ticketing.app.cli;
+
+import io.ticketing.app.diagnosis.Finding;
+import io.ticketing.app.diagnosis.FindingKind;
+import io.ticketing.app.diagnosis.NextStep;
+import io.ticketing.app.release.HolderClient;
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ObservedKey;
+import io.ticketing.protocol.KeyText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Writes the {@code force-release} commands that carry out a finding's next step. They name the token, and ask before they release. */
+final class ReleaseHint {
+    private static final int MAX_COMMANDS = 5;
+    private static final Pattern PLAIN = Pattern.compile("[\\w@%+=:,./-]+");
+
+    private ReleaseHint() {}
+
+    /**
+     * Returns lines for a POSIX shell; none if the next step is no release.
+     *
+     * @param serverArguments the options that name the server and say how to reach it
+     */
+    static List<String> commands(Finding finding, List<String> serverArguments) {
+        if (!(finding.nextStep() instanceof NextStep.Release release)) {
+            return List.of();
+        }
+        List<ObservedKey> keys =
+                release.keys().stream().filter(key -> key.holder() != null).toList();
+        // Other findings spare the keys that a living holder rightly has.
+        if (finding.kind() == FindingKind.DEAD_HOLDER && keys.size() > 1 && areOfOneClient(keys)) {
+            return List.of(command(keys.getFirst(), List.of("--same-client"), serverArguments));
+        }
+        List<String> lines = new ArrayList<>();
+        keys.stream().limit(MAX_COMMANDS).forEach(key -> lines.add(command(key, List.of(), serverArguments)));
+        if (keys.size() > MAX_COMMANDS) {
+            lines.add(
+                    "# and " + (keys.size() - MAX_COMMANDS) + " more; force-release --help shows how to release many");
+        }
+        return lines;
+    }
+
+    private static boolean areOfOneClient(List<ObservedKey> keys) {
+        return keys.stream().allMatch(HolderClient.of(holderOf(keys.getFirst()))::holds);
+    }
+
+    private static ObservedHolder holderOf(ObservedKey key) {
+        return Objects.requireNonNull(key.holder());
+    }
+
+    private static String command(ObservedKey key, List<String> options, List<String> serverArguments) {
+        String shown = KeyText.escaped(key.key());
+        List<String> words = new ArrayList<>(options);
+        words.addAll(List.of("--token", Long.toUnsignedString(holderOf(key).fencingToken())));
+        if (!shown.equals(key.key().text())) {
+            words.add("--escaped");
+        }
+        words.addAll(serverArguments);
+        if (shown.startsWith("-")) {
+            words.addAll(List.of("--", shown));
+        } else {
+            words.addFirst(shown);
+        }
+        return words.stream().map(ReleaseHint::quoted).collect(Collectors.joining(" ", "ticketing force-release ", ""));
+    }
+
+    private static String quoted(String word) {
+        return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
+    }
+}

@@ -1,0 +1,85 @@
+package io.ticketing.app.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.sandbox.Servers;
+import io.ticketing.app.state.Target;
+import io.ticketing.server.TicketingServer;
+import io.ticketing.server.config.ServerConfig;
+import io.ticketing.server.config.ServerFlags;
+import io.ticketing.server.config.ServerSettings;
+import io.ticketing.server.config.SettingValues;
+import io.ticketing.testing.TestPorts;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The commands that read a running server's history. A lease has to end, so these tests wait for real seconds. */
+@Tag("slow")
+class DiagnoseServerTest {
+    private static TicketingServer start(String historyMemory) {
+        ServerConfig plain = ServerConfig.sandbox();
+        return Servers.start(new ServerConfig(
+                plain.listeners(),
+                plain.observer(),
+                plain.limits(),
+                plain.clientToken(),
+                plain.observerToken(),
+                plain.log(),
+                plain.tls(),
+                plain.metrics(),
+                SettingValues.of(ServerFlags.NONE.with(ServerSettings.HISTORY_MEMORY, historyMemory), Map.of())));
+    }
+
+    private static RunningCommand run(TicketingServer server, String... words) {
+        Target target = ExampleFixture.targetOf(server);
+        return new RunningCommand(
+                Stream.concat(Stream.of(words), Stream.of("-s", target.clientText(), "-o", target.observerText()))
+                        .toArray(String[]::new));
+    }
+
+    private static void overrunALease(TicketingServer server) {
+        String token = run(server, "acquire", "job:1", "--lease", "1")
+                .endedWith(0)
+                .out()
+                .strip();
+        run(server, "acquire", "job:1", "--wait", "60", "--lease", "30").endedWith(0);
+        run(server, "release", "job:1", token).endedWith(ExitCode.NOT_CURRENT.number());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void whatHappenedBeforeTheCommandStartedIsFound(boolean keepsHistory) {
+        try (TicketingServer server = start(keepsHistory ? "16" : "0")) {
+            overrunALease(server);
+
+            RunningCommand command = run(server, "diagnose").endedWith(12);
+
+            assertThat(command.out()).startsWith("CRITICAL  Lease overrun");
+            assertThat(command.err().contains("The server keeps no history")).isEqualTo(!keepsHistory);
+        }
+    }
+
+    @Test
+    void anEarlierMomentIsDiagnosedFromTheHistory() {
+        try (TicketingServer server = start("16")) {
+            overrunALease(server);
+
+            assertThat(run(server, "diagnose", "--at", "+0.5").endedWith(0).out())
+                    .doesNotContain("Lease overrun");
+        }
+    }
+
+    @Test
+    void aServerThatCannotBeSeenIsAFindingAndExitCode6() {
+        String closed = TestPorts.next().toString();
+
+        assertThat(new RunningCommand("diagnose", "--json", "-s", closed, "-o", closed)
+                        .endedWith(6)
+                        .out())
+                .contains("\"kind\":\"unreachable\"");
+    }
+}

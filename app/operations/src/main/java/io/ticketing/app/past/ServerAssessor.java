@@ -1,0 +1,218 @@
+package io.ticketing.app.past;
+
+import io.ticketing.app.diagnosis.Diagnosis;
+import io.ticketing.app.diagnosis.FindingKind;
+import io.ticketing.app.diagnosis.Scope;
+import io.ticketing.app.insight.InsightQuery;
+import io.ticketing.app.intent.ObserveOnlyConnections;
+import io.ticketing.app.past.JoinedSteps.Step;
+import io.ticketing.app.replay.Assessment;
+import io.ticketing.app.replay.ReplayInsights;
+import io.ticketing.app.state.ConsoleState;
+import io.ticketing.app.state.Link;
+import io.ticketing.app.state.NodeState;
+import io.ticketing.app.state.Store;
+import io.ticketing.app.state.Target;
+import io.ticketing.app.threshold.Threshold;
+import io.ticketing.problem.Problem;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Observes a server for a command, only for as long as it takes to say what a console would show once it has read the history. Used by one
+ * thread, which also does the work.
+ */
+public final class ServerAssessor implements AutoCloseable {
+    private static final long POLL_MILLIS = 20;
+    private static final int MAX_PENDING = 10_000;
+
+    /** Longer than the diagnosis takes to report a missing node or leader, and than a late burst of events holds it up. */
+    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(8);
+
+    /** A first attempt to connect has ended by then. */
+    private static final long CONNECT_NANOS = TimeUnit.SECONDS.toNanos(15);
+
+    /** A table of a million keys has come by then. */
+    private static final long TABLE_NANOS = TimeUnit.SECONDS.toNanos(135);
+
+    private static final Set<FindingKind> OF_MISSING_NODES =
+            Set.of(FindingKind.UNREACHABLE, FindingKind.NO_LEADER, FindingKind.NODE_DOWN);
+
+    private final BlockingQueue<Step> pending = new ArrayBlockingQueue<>(MAX_PENDING);
+    private final Store store = new Store(System::nanoTime);
+    private final long beganNanos = System.nanoTime();
+    private final ObserveOnlyConnections connections;
+    private final Supplier<ReplayInsights> fresh;
+    private volatile boolean isClosed;
+
+    private ReplayInsights insights;
+    private @Nullable HistoryJoin join;
+    private History history = new History.NotReached();
+    private ConsoleState state = ConsoleState.EMPTY;
+    private long nowNanos = beganNanos;
+
+    /** What became of the server's history. */
+    public sealed interface History {
+        /** It was not asked for, because the server or its leader was not seen. */
+        record NotReached() implements History {}
+
+        /** The server keeps none. */
+        record NotKept() implements History {}
+
+        /** It could not be downloaded or read. */
+        record Failed(Problem problem) implements History {}
+
+        /** The assessment includes it. */
+        record Read() implements History {}
+    }
+
+    /** Begins to observe the target. */
+    public ServerAssessor(
+            Target target, ObserveOnlyConnections.Observing network, InsightQuery query, List<Threshold> thresholds) {
+        fresh = () -> ReplayInsights.ofPresent(query, thresholds);
+        insights = fresh.get();
+        var _ = store.listen((next, changes) -> put(new Step(next, changes, System.nanoTime())));
+        connections = new ObserveOnlyConnections(store, target, network);
+    }
+
+    /** While the caller reads the history, a full queue holds the server back. */
+    private void put(Step step) {
+        try {
+            boolean isTaken = false;
+            while (!isTaken && !isClosed) {
+                isTaken = pending.offer(step, POLL_MILLIS, TimeUnit.MILLISECONDS);
+            }
+        } catch (InterruptedException ending) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Reads the history and assesses the present. It takes some seconds longer where a node does not answer. Call it once. */
+    public Assessment assess() throws InterruptedException {
+        ReplayInsights joined = fresh.get();
+        HistoryJoin waiting = new HistoryJoin(joined);
+        join = waiting;
+        while (!waiting.isReady(state, nowNanos) && (state.link().isLive() || !hasGivenUp())) {
+            advance();
+        }
+        if (waiting.isReady(state, nowNanos)) {
+            history = readHistory(waiting);
+            if (history instanceof History.Read) {
+                insights = joined;
+            } else {
+                join = null;
+            }
+            long endNanos = System.nanoTime() + PATIENCE_NANOS;
+            do {
+                advance();
+            } while (nowNanos - endNanos < 0 && !isSettled(waiting.seamNanos()));
+        }
+        return insights.assess(nowNanos);
+    }
+
+    private History readHistory(HistoryJoin waiting) throws InterruptedException {
+        if (state.nodes().all().stream().noneMatch(NodeState::offersPast)) {
+            return new History.NotKept();
+        }
+        try {
+            var _ = waiting.read(state);
+            waiting.catchUp();
+            return new History.Read();
+        } catch (IOException | UncheckedIOException failed) {
+            return new History.Failed(Problem.from(failed));
+        }
+    }
+
+    /** Waits until the nodes have answered or failed to, which is enough to ask them for their history. */
+    public void awaitNodes() throws InterruptedException {
+        while (!hasGivenUp() && !(state.nodes().all().stream().anyMatch(NodeState::isLive) && hasHeardAll())) {
+            advance();
+        }
+    }
+
+    private boolean hasHeardAll() {
+        return nowNanos - beganNanos >= PATIENCE_NANOS
+                || state.nodes().all().stream().noneMatch(node -> node.link() instanceof Link.Connecting);
+    }
+
+    private boolean hasGivenUp() {
+        long waitedNanos = nowNanos - beganNanos;
+        if (state.link().isReading()) {
+            return waitedNanos >= TABLE_NANOS;
+        }
+        boolean isFirstAttempt = state.link().equals(new Link.Connecting(1));
+        return waitedNanos >= CONNECT_NANOS || (!isFirstAttempt && explainsMissingNodes(insights.diagnosis(nowNanos)));
+    }
+
+    /** The history of a large table lacks keys, so the checks must have run once on the live keys. */
+    private boolean isSettled(long seamNanos) {
+        Diagnosis now = insights.diagnosis(nowNanos);
+        boolean seesKeys =
+                now.scope().sight() == Scope.Sight.LIVE && now.scope().heardNanos() - seamNanos >= 0;
+        return state.link().isLive()
+                ? seesKeys && (missingNodes() == 0 || explainsMissingNodes(now))
+                : explainsMissingNodes(now);
+    }
+
+    private long missingNodes() {
+        return state.nodes().all().stream().filter(node -> !node.isLive()).count();
+    }
+
+    private boolean explainsMissingNodes(Diagnosis now) {
+        long findings = now.standing().stream()
+                .filter(finding -> OF_MISSING_NODES.contains(finding.kind()))
+                .count();
+        return findings >= (state.link().isLive() ? Math.max(1, missingNodes()) : 1);
+    }
+
+    /** Takes the steps that have come, or lets a moment pass. */
+    private void advance() throws InterruptedException {
+        List<Step> steps = new ArrayList<>();
+        Step first = pending.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
+        if (first == null) {
+            nowNanos = System.nanoTime();
+            return;
+        }
+        steps.add(first);
+        pending.drainTo(steps);
+        steps.forEach(this::take);
+    }
+
+    private void take(Step step) {
+        state = step.state();
+        nowNanos = Math.max(nowNanos, step.atNanos());
+        if (join != null) {
+            join.keep(new Step(state, step.changes(), nowNanos));
+        }
+        if (join != null && history instanceof History.Read) {
+            join.catchUp();
+        } else {
+            insights.accept(state, step.changes(), nowNanos);
+        }
+    }
+
+    /** Returns the state that was last taken in. */
+    public ConsoleState state() {
+        return state;
+    }
+
+    /** Returns what became of the history during {@link #assess}. */
+    public History history() {
+        return history;
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        connections.close();
+        store.close();
+    }
+}

@@ -1,0 +1,103 @@
+package io.ticketing.app.replay;
+
+import io.ticketing.app.diagnosis.Diagnosis;
+import io.ticketing.app.diagnosis.Finding;
+import io.ticketing.app.diagnosis.FindingKind;
+import io.ticketing.app.insight.InsightQuery;
+import io.ticketing.app.insight.series.TimeWindow;
+import io.ticketing.app.recording.Recording;
+import io.ticketing.app.threshold.Threshold;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Diagnoses a recording on the caller's thread, as the console does when it replays it. Instants are of the recording's clock. The methods
+ * throw {@link java.io.UncheckedIOException} if the file has no nodes or cannot be read any more.
+ */
+public final class RecordingAssessor {
+    private static final long MINUTE_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final int MAX_ENDED = 5_000;
+
+    private final StoreSeeker seeker;
+    private final ReplayInsights insights;
+
+    /** The findings that have ended, by their number. */
+    private final Map<Long, Finding> ended = new HashMap<>();
+
+    private long collectedNanos = Long.MIN_VALUE;
+    private final Set<Long> leftOut = new HashSet<>();
+
+    private RecordingAssessor(Recording recording, List<String> prefixes, List<Threshold> thresholds) {
+        seeker = new StoreSeeker(recording, TimeWindow.HOUR.nanos());
+        insights = ReplayInsights.of(InsightQuery.FIRST.withPrefixes(prefixes), thresholds, recording::wallMillis);
+        var _ = seeker.store().listen((state, changes) -> insights.accept(state, changes, seeker.nowNanos()));
+    }
+
+    /** Returns what stood at an instant of the recording, and what had ended in the hour before. */
+    public static Assessment at(Recording recording, long nanos, List<String> prefixes, List<Threshold> thresholds) {
+        RecordingAssessor assessor = new RecordingAssessor(recording, prefixes, thresholds);
+        assessor.seeker.goTo(nanos);
+        return assessor.insights.assess(nanos);
+    }
+
+    /**
+     * Returns what stood at the end of the recording, and all findings that had ended by then, however long before: the 5,000 most
+     * important of them. The scope covers the whole recording.
+     */
+    public static Assessment whole(Recording recording, List<String> prefixes, List<Threshold> thresholds) {
+        return new RecordingAssessor(recording, prefixes, thresholds).playWhole(recording);
+    }
+
+    private Assessment playWhole(Recording recording) {
+        WholeScope scope = new WholeScope();
+        seeker.goTo(recording.startNanos());
+        var _ = seeker.store()
+                .listen((_, _) ->
+                        scope.see(insights.diagnosis(seeker.nowNanos()).scope()));
+        while (true) {
+            long nanos = Math.min(recording.endNanos(), seeker.nowNanos() + MINUTE_NANOS / 2);
+            var _ = seeker.playTowards(nanos, Integer.MAX_VALUE);
+            Assessment now = insights.assess(nanos);
+            Diagnosis last = now.diagnosis();
+            if (nanos == recording.endNanos()) {
+                collect(last, Long.MAX_VALUE);
+                scope.see(last.scope());
+                return new Assessment(
+                        new Diagnosis(last.standing(), newestFirst(), last.leftOut() + leftOut.size(), scope.whole()),
+                        now.patterns(),
+                        now.at());
+            }
+            // A finding that has just ended may yet be withdrawn, because its cause is recognised later.
+            collect(last, nanos - MINUTE_NANOS);
+        }
+    }
+
+    private void collect(Diagnosis diagnosis, long untilNanos) {
+        for (Finding finding : diagnosis.ended()) {
+            long endNanos = finding.untilNanos().orElseThrow();
+            // An old alarm looks unexplained once the finding that explains it has left the hour.
+            boolean isOldAlarm = finding.kind() == FindingKind.THRESHOLD && endNanos <= collectedNanos;
+            if (endNanos <= untilNanos && !isOldAlarm && !leftOut.contains(finding.number())) {
+                ended.put(finding.number(), finding);
+            }
+        }
+        collectedNanos = untilNanos;
+        ended.values().stream()
+                .sorted(Finding.MOST_IMPORTANT_FIRST)
+                .skip(MAX_ENDED)
+                .forEach(finding -> leftOut.add(finding.number()));
+        ended.keySet().removeIf(leftOut::contains);
+    }
+
+    private List<Finding> newestFirst() {
+        return ended.values().stream()
+                .sorted(Comparator.comparingLong(
+                        finding -> -finding.untilNanos().orElseThrow()))
+                .toList();
+    }
+}
