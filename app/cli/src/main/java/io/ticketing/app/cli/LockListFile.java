@@ -10,6 +10,7 @@ import io.ticketing.protocol.KeyText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,6 +49,8 @@ final class LockListFile {
                 throw wrong.apply("--from: " + file + " is too large to be a list of locks.");
             }
             return TextFile.decode(bytes);
+        } catch (NoSuchFileException missing) {
+            throw wrong.apply("--from: there is no file " + file + ".");
         } catch (IOException | IllegalArgumentException unreadable) {
             throw wrong.apply("--from: " + AppProblem.of("file.unreadable", file, unreadable));
         }

@@ -104,7 +104,7 @@ final class LockListPrinter {
                 .collect(Collectors.groupingBy(word -> word, TreeMap::new, Collectors.counting()))
                 .entrySet()
                 .stream()
-                .map(count -> Formats.count(count.getValue()) + " " + count.getKey())
+                .map(count -> count.getValue() + " " + count.getKey())
                 .collect(Collectors.joining(", "));
     }
 

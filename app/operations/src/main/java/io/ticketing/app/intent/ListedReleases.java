@@ -5,7 +5,10 @@ import io.ticketing.app.state.RequestEntry;
 import io.ticketing.app.state.RequestStatus;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * How a force release appears in the list of requests. Several locks make one entry, because an entry for each would push all other
@@ -13,11 +16,16 @@ import java.util.function.LongSupplier;
  */
 final class ListedReleases {
     private final List<RequestEntry> releases;
+    private final Map<Long, Integer> placeByToken;
     private final RequestEntry entry;
 
     /** @param nextId numbers the entry of a batch */
     ListedReleases(List<RequestEntry> releases, LongSupplier nextId) {
         this.releases = new ArrayList<>(releases);
+        this.placeByToken = IntStream.range(0, releases.size())
+                .boxed()
+                .collect(Collectors.toUnmodifiableMap(
+                        place -> releases.get(place).fencingToken(), place -> place, (earlier, _) -> earlier));
         RequestEntry first = releases.getFirst();
         this.entry = releases.size() == 1
                 ? first
@@ -46,6 +54,6 @@ final class ListedReleases {
         for (int i = results.size() - 1; i >= 0 && releases.get(i).isRunning(); i--) {
             releases.set(i, releases.get(i).ended(results.get(i).status(), nowNanos));
         }
-        return new RequestStatus.Batch(List.copyOf(releases));
+        return new RequestStatus.Batch(List.copyOf(releases), placeByToken);
     }
 }

@@ -1,6 +1,6 @@
 package io.ticketing.app.release;
 
-/** What the server's table of keys shows about the client that holds a lock. */
+/** What the server's table of keys shows about the client that holds a lock, from the most alive to the least. */
 public enum HolderState {
     /** The connection that was granted the lock is open. */
     CONNECTED,

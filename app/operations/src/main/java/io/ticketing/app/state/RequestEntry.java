@@ -80,14 +80,25 @@ public record RequestEntry(
 
     /** Whether it still waits for its outcome. */
     public boolean isRunning() {
-        return status instanceof RequestStatus.Batch(List<RequestEntry> releases)
-                ? releases.getLast().isRunning()
+        return status instanceof RequestStatus.Batch batch
+                ? batch.releases().getLast().isRunning()
                 : status instanceof RequestStatus.Running;
     }
 
     /** The requests to the server that this entry stands for: the releases of a batch, or else the entry itself. */
     public List<RequestEntry> parts() {
-        return status instanceof RequestStatus.Batch(List<RequestEntry> releases) ? releases : List.of(this);
+        return status instanceof RequestStatus.Batch batch ? batch.releases() : List.of(this);
+    }
+
+    /** Whether this entry has released the token by force, or is about to. It takes constant time, also for a batch. */
+    public boolean forces(long token) {
+        if (status instanceof RequestStatus.Batch batch) {
+            Integer place = batch.placeByToken().get(token);
+            return place != null && batch.releases().get(place).forces(token);
+        }
+        return kind == Kind.FORCE_RELEASE
+                && fencingToken == token
+                && (isRunning() || status instanceof RequestStatus.Released);
     }
 
     /** Whether it asked for a lock, rather than gave one back. */

@@ -2,6 +2,7 @@ package io.ticketing.app.state;
 
 import io.ticketing.problem.Problem;
 import java.util.List;
+import java.util.Map;
 
 /** Where a request stands, and afterwards what the server's state and events told about it. Immutable. */
 public sealed interface RequestStatus {
@@ -53,8 +54,9 @@ public sealed interface RequestStatus {
      * Where a force release of several locks stands.
      *
      * @param releases one for each lock; they end in this order
+     * @param placeByToken the index in {@code releases} for each fencing token
      */
-    record Batch(List<RequestEntry> releases) implements RequestStatus {
+    record Batch(List<RequestEntry> releases, Map<Long, Integer> placeByToken) implements RequestStatus {
         /** How many of the releases have a status of this type. */
         public long count(Class<? extends RequestStatus> type) {
             return releases.stream()

@@ -21,13 +21,13 @@ final class ReleaseListColumns extends Columns<ReleaseListColumns.Line> {
 
     ReleaseListColumns(Names names) {
         RequestStatusWords words = new RequestStatusWords(names);
-        shown("key", 160, (line, _) -> line.row().lock().keys().keys().stream()
+        shown("key", 135, (line, _) -> line.row().lock().keys().keys().stream()
                 .map(KeyText::escaped)
                 .collect(Collectors.joining(" + ")));
-        shown("token", 90, (line, _) -> Formats.unsigned(line.row().lock().fencingToken()))
+        shown("token", 125, (line, _) -> Formats.unsigned(line.row().lock().fencingToken()))
                 .neverCut();
-        shown("holder", 135, (line, _) -> names.client(line.row().address()));
-        shown("state", 160, (line, _) -> line.outcome().map(words::briefly).orElseGet(() -> standing(line)));
+        shown("holder", 140, (line, _) -> names.client(line.row().address()));
+        shown("state", 135, (line, _) -> line.outcome().map(words::briefly).orElseGet(() -> standing(line)));
     }
 
     private String standing(Line line) {

@@ -1,6 +1,7 @@
 package io.ticketing.app.ui.forcerelease;
 
 import io.ticketing.app.intent.Intent;
+import io.ticketing.app.release.HolderState;
 import io.ticketing.app.release.ReleaseOrder;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.RequestEntry;
@@ -64,7 +65,8 @@ final class ReleaseListDialog implements FollowingDialog {
         this.table = new LiveTable<>(
                 "force-locks",
                 new ReleaseListColumns(context.names()),
-                FXCollections.observableArrayList(places().toList()),
+                FXCollections.observableArrayList(
+                        places().sorted(Comparator.comparing(this::riskAt)).toList()),
                 this::line,
                 () -> 0);
     }
@@ -73,13 +75,18 @@ final class ReleaseListDialog implements FollowingDialog {
         return IntStream.range(0, list.rows().size()).boxed();
     }
 
+    /** The locks of holders that may be alive come first, where the operator cannot miss them. */
+    private HolderState riskAt(int place) {
+        return list.rows().get(place).holder().orElse(HolderState.GONE);
+    }
+
     private ReleaseListColumns.Line line(int place) {
         return new ReleaseListColumns.Line(list.rows().get(place), isLive, outcomeAt(place));
     }
 
     private Optional<RequestStatus> outcomeAt(int place) {
-        return outcome instanceof RequestStatus.Batch(List<RequestEntry> releases)
-                ? Optional.of(releases.get(place).status())
+        return outcome instanceof RequestStatus.Batch batch
+                ? Optional.of(batch.releases().get(place).status())
                 : Optional.ofNullable(outcome);
     }
 

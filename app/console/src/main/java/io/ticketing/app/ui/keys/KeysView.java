@@ -35,6 +35,7 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 
 /** The filter, and the live table of keys. */
@@ -71,7 +72,7 @@ public final class KeysView extends BorderPane {
         this.empty = new EmptyView(MaterialDesignL.LOCK_OUTLINE, texts, "empty.none");
         empty.offer(texts.text("empty.none.button"), connect);
         getStyleClass().add("keys-view");
-        setTop(bar());
+        setTop(new VBox(bar(), new ScopeBar(model)));
         table.setMinHeight(0);
         setCenter(table);
         table.setPlaceholder(empty);
@@ -84,7 +85,7 @@ public final class KeysView extends BorderPane {
     }
 
     private HBox bar() {
-        Label count = Labels.of("", "count");
+        Label count = Labels.uncut("", "count");
         Retranslation.bind(
                 count.textProperty(),
                 () -> texts.text(
@@ -105,7 +106,7 @@ public final class KeysView extends BorderPane {
         giveWay(title, TITLE_EMS, new SimpleBooleanProperty(false));
         switches.forEach(chip -> giveWay(chip, CHIPS_EMS, chip.selectedProperty()));
         giveWay(count, CHIPS_EMS, filterField.textProperty().isNotEmpty());
-        return Panes.bar(title, new ScopeChip(model), filterField, chips, count);
+        return Panes.bar(title, filterField, chips, count);
     }
 
     private void giveWay(Node part, double belowEms, ObservableValue<Boolean> stays) {
@@ -206,9 +207,11 @@ public final class KeysView extends BorderPane {
         count.setId("keys-selected");
         Retranslation.bind(count.textProperty(), () -> texts.text("select.count", marked.get()), marked);
         HBox bar = Panes.bar(count, Panes.spacer(), action);
-        bar.visibleProperty().bind(marked.greaterThan(1));
-        bar.managedProperty().bind(bar.visibleProperty());
-        setBottom(bar);
+        marked.addListener((_, _, rows) -> {
+            setBottom(rows.intValue() > 1 ? bar : null);
+            // The language may have changed while the bar was not part of the window.
+            Retranslation.of(bar);
+        });
     }
 
     private MenuItem copyItem(String name, Function<KeyRow, String> value) {

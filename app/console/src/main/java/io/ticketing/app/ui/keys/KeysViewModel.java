@@ -206,18 +206,13 @@ public final class KeysViewModel {
         revealed = action;
     }
 
-    /** Has the worker look for the first keys that pass the filter and contain a text. Only the newest search is answered. */
+    /** Has the worker look for the first keys that contain a text, whatever the filter. Only the newest search is answered. */
     public void search(String part, int most, Consumer<List<Key>> answer) {
         int mine = searches.incrementAndGet();
-        KeyFilter wanted = filter.get();
-        long now = clocks.shownNanos();
-        LiveKeys keys = liveKeys();
         worker.execute(() -> {
             if (mine == searches.get()) {
                 List<Key> found =
-                        rowOrder.first(most, wanted.at(now, names, keys).and(row -> row.key()
-                                .toString()
-                                .contains(part)));
+                        rowOrder.first(most, row -> row.key().toString().contains(part));
                 fx.execute(() -> {
                     if (mine == searches.get()) {
                         answer.accept(found);
@@ -397,6 +392,7 @@ public final class KeysViewModel {
 
     private void ordered(List<KeyRow> order, int all, boolean isAfresh) {
         total.set(all);
+        marked.dropGone();
         passing.set(order.size());
         shown.swap(next -> {
             if (isAfresh) {

@@ -49,6 +49,14 @@ public final class MarkedRows {
         return rows.isEmpty() ? Optional.empty() : Optional.of(rows.getLast());
     }
 
+    /** Unmarks the rows whose keys have gone. With fewer than two left, there is no selection of several any more. */
+    void dropGone() {
+        if (rows.stream().anyMatch(KeyRow::isGone)) {
+            List<KeyRow> left = rows.stream().filter(row -> !row.isGone()).toList();
+            set(left.size() > 1 ? left : List.of());
+        }
+    }
+
     void clear() {
         set(List.of());
     }

@@ -63,6 +63,18 @@ class KeysViewModelTest {
     }
 
     @Test
+    void aSelectionOfSeveralRowsLosesKeysThatGoAndEndsWithAnotherFilter() {
+        accept(true, held("a", 1, now + SECOND), held("b", 2, now + SECOND), held("c", 3, now + SECOND));
+        model.markAll();
+        gone("b");
+        passSeconds(1);
+        assertThat(model.marked().countProperty().get()).isEqualTo(2);
+
+        model.filterProperty().set(new KeyFilter("a", false, false, false));
+        assertThat(model.marked().states()).isEmpty();
+    }
+
+    @Test
     void aRowStandsForItsKeyWhateverHappensToTheHolder() {
         accept(true, held("a", 1, now + SECOND));
         KeyRow row = model.shown().get(0);

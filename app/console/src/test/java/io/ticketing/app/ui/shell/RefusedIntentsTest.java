@@ -8,6 +8,8 @@ import io.ticketing.app.audit.AuditTrail;
 import io.ticketing.app.intent.Intent;
 import io.ticketing.app.intent.IntentRunner;
 import io.ticketing.app.intent.Permission;
+import io.ticketing.app.release.ReleaseOrder;
+import io.ticketing.app.release.SeenLock;
 import io.ticketing.app.state.ClusterObservations;
 import io.ticketing.app.state.RequestEntry;
 import io.ticketing.app.state.RequestStatus;
@@ -97,6 +99,18 @@ class RefusedIntentsTest {
     @Test
     void aPlainReleaseOfSomebodyElsesLockIsNotSent() {
         isRefused(ended(new Safeguards(true, false), new Intent.Release(KEY, 12)), "Use Force release");
+    }
+
+    @Test
+    void aBatchIsOneEntryThatKnowsEachTokenThatItForced() {
+        List<SeenLock> locks = List.of(new SeenLock(KEY, 12), new SeenLock(Key.of("order:2"), 13));
+        runner.run(new Intent.Connect(ConsoleFixture.TARGET));
+        runner.run(new Intent.ForceRelease(new ReleaseOrder(locks, "", "")));
+
+        await().until(() -> store.state().requests().stream().anyMatch(entry -> !entry.isRunning()));
+        assertThat(store.state().requests())
+                .singleElement()
+                .matches(entry -> entry.forces(12) && entry.forces(13) && !entry.forces(14));
     }
 
     @Test

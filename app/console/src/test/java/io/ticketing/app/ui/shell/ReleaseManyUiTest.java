@@ -116,7 +116,7 @@ class ReleaseManyUiTest {
         robot.press(KeyCode.CONTROL).clickOn("shard:10001").clickOn("alive").release(KeyCode.CONTROL);
         awaitSaid("#keys-selected", "4 keys are selected");
         robot.clickOn("#action-force-selected");
-        awaitSaid("#force-holder", "1 lock belongs to a client that is connected.");
+        awaitSaid("#force-holder", "For 1 lock the holder is connected.");
 
         console.network.change(heldBy("shard:10000", 500, "10.0.4.12:4000", 5, 8, WireVersion.V0_3));
         awaitSaid("#force-holder", "1 key is not held with the listed token");

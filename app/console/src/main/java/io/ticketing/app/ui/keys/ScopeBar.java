@@ -1,36 +1,34 @@
 package io.ticketing.app.ui.keys;
 
-import io.ticketing.app.ui.kit.Ems;
 import io.ticketing.app.ui.kit.Icons;
+import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.words.Texts;
+import javafx.geometry.Pos;
 import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Region;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
-/** Says which keys another view has narrowed the table to. Pressing it shows all keys again. */
-final class ScopeChip extends HBox {
-    private static final double MAX_WIDTH = 240;
-
-    ScopeChip(KeysViewModel model) {
-        Texts texts = Texts.beside(ScopeChip.class);
+/** Says which keys another view has narrowed the table to. Pressing its chip shows all keys again. */
+final class ScopeBar extends HBox {
+    ScopeBar(KeysViewModel model) {
+        super(8);
+        Texts texts = Texts.beside(ScopeBar.class);
         ToggleButton chip = new ToggleButton("", Icons.of(MaterialDesignC.CLOSE));
         chip.setId("key-scope");
         chip.setContentDisplay(ContentDisplay.RIGHT);
         // The title may be a key, in which an underscore is just a character.
         chip.setMnemonicParsing(false);
         chip.setTooltip(new Tooltip(texts.text("scope.hint")));
-        chip.setMinWidth(Region.USE_PREF_SIZE);
-        Ems.maxWidth(chip, MAX_WIDTH);
         chip.setOnAction(_ -> model.leaveScope());
         model.scopeProperty().addListener((_, _, scope) -> {
             chip.setText(scope == null ? "" : scope.title());
             chip.setSelected(scope != null);
         });
-        getChildren().add(chip);
-        getStyleClass().add("chips");
+        getChildren().addAll(Labels.naming(texts.text("scope"), chip, "muted"), chip);
+        getStyleClass().add("filter-bar");
+        setAlignment(Pos.CENTER_LEFT);
         visibleProperty().bind(model.scopeProperty().isNotNull());
         managedProperty().bind(visibleProperty());
     }
