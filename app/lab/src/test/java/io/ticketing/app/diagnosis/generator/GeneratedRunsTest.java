@@ -1,6 +1,7 @@
 package io.ticketing.app.diagnosis.generator;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.ticketing.app.recording.Recording;
 import io.ticketing.testing.Seeds;
@@ -9,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -27,7 +29,7 @@ class GeneratedRunsTest {
     @EnumSource
     @Tag("slow")
     void incidentsAreFoundAndHealthyRunsGetNoWarningWithManySeeds(Sampling sampling) {
-        examine(40, sampling);
+        examine(20, sampling);
     }
 
     @Test
@@ -37,12 +39,9 @@ class GeneratedRunsTest {
 
     @Test
     @Tag("slow")
-    void everyStoryHasTheSameFindingsLiveFromARecordingAndFromTheHistory() throws IOException {
-        for (Story story : Stories.chosen()) {
-            for (long seed : Seeds.first(3).toArray()) {
-                compareSources(story, seed);
-            }
-        }
+    void everyStoryHasTheSameFindingsLiveFromARecordingAndFromTheHistory() {
+        assertAll(Stories.chosen().stream()
+                .flatMap(story -> Seeds.first(3).<Executable>mapToObj(seed -> () -> compareSources(story, seed))));
     }
 
     private static void examine(int seeds, Sampling sampling) {

@@ -141,7 +141,8 @@ final class Observer {
             connected = null;
             isSilent = false;
             reading = -1;
-            nextTryNanos = arrivedNanos + backoffNanos;
+            // A history goes on as soon as its server is back. Only a console backs off.
+            nextTryNanos = arrivedNanos + (sampling == Sampling.LIVE ? backoffNanos : 0);
             backoffNanos = Math.min(2 * backoffNanos, 32 * FIRST_BACKOFF_NANOS);
             report(new ObserverSignal.Lost(node.observer(), problem, nextTryNanos));
         }
