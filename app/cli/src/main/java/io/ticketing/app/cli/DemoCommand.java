@@ -1,14 +1,19 @@
 package io.ticketing.app.cli;
 
 import io.ticketing.app.console.ConsoleLauncher;
+import io.ticketing.app.demo.DemoRecording;
+import io.ticketing.app.demo.DemoSandbox;
 import io.ticketing.app.demo.Story;
 import io.ticketing.app.intent.Sandbox;
 import io.ticketing.app.names.NameTable;
-import io.ticketing.app.sandbox.EmbeddedSandbox;
 import io.ticketing.app.state.Target;
 import io.ticketing.protocol.HostPort;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -16,8 +21,30 @@ import picocli.CommandLine.Option;
 /** {@code ticketing demo}. */
 @CommandLine.Command(
         name = "demo",
-        description = "Start a server with a believable load in this process, and open the console on it; "
-                + "without a display, the live table in the terminal.",
+        description = {
+            "Start a server with a believable load in this process, and open the console on it; "
+                    + "without a display, the live table in the terminal.",
+            "",
+            "Stories:",
+            "  everyday         A busy day with a little of everything (the default).",
+            "  payments         A hanging holder, a dead one and a deadlock at once.",
+            "  hanging-holder   A worker stops in its turn, and twelve others wait.",
+            "  hot-key          Twenty workers queue for one key.",
+            "  lease-overrun    Every third run of a job outlasts its lease.",
+            "  dead-holder      A worker crashes with 200 keys that others want.",
+            "  orphaned-grant   A grant's reply is lost, and its client asks again.",
+            "  starvation       Three workers try without waiting and never win.",
+            "  leak             A program takes 15 keys a second and releases none.",
+            "  deadlock         Two transfers wait for each other's account.",
+            "  capacity         More threads want a key than its queue has places.",
+            "  restart          The server restarts and forgets its locks.",
+            "  no-leader        Two of a local cluster's three nodes are killed.",
+            "  node-down        One of a local cluster's three nodes is killed.",
+            "  replicas-differ  One node's state differs (a generated recording).",
+            "  unreachable      The console's tunnel to the server closes.",
+            "  threshold        Keys expire on purpose, and pass a default threshold.",
+            ""
+        },
         footer = {"  ticketing demo", "  ticketing demo --seconds 30", "  ticketing demo --story payments"})
 final class DemoCommand extends BaseCommand {
     private static final int HIGHEST_PORT = 65_535 - HostPort.OBSERVER_PORT_OFFSET;
@@ -42,24 +69,53 @@ final class DemoCommand extends BaseCommand {
     @Option(
             names = "--story",
             paramLabel = "NAME",
-            description =
-                    "What the clients do: everyday (the default), or payments: a holder hangs, 40 clients queue behind it,"
-                            + " two wait for each other, and one dies with its key.")
+            converter = StoryName.class,
+            description = "What happens: one of the stories above (default: everyday).")
     private Story story = Story.EVERYDAY;
+
+    /** Reads the name of a story. */
+    static final class StoryName implements CommandLine.ITypeConverter<Story> {
+        @Override
+        public Story convert(String text) {
+            return Story.labelled(text)
+                    .orElseThrow(() -> new CommandLine.TypeConversionException("There is no story \"" + text
+                            + "\". Choose one of "
+                            + Arrays.stream(Story.values()).map(Story::label).collect(Collectors.joining(", ")) + "."));
+        }
+    }
 
     @Override
     ExitCode run() throws InterruptedException {
         if (port < 0 || port > HIGHEST_PORT) {
             throw wrong("--port is 0 to " + HIGHEST_PORT + ", not " + port + ".");
         }
-        if (!terminal && ConsoleLauncher.hasToolkit() && ConsoleLauncher.hasDisplay() && isShownInConsole()) {
+        return story.isRecorded() ? showRecording() : play();
+    }
+
+    private ExitCode showRecording() {
+        Path file;
+        try {
+            file = DemoRecording.copyToTemporaryFile();
+        } catch (IOException cannot) {
+            return fail(
+                    ExitCode.USAGE,
+                    "The story's recording cannot be written to a temporary file: " + cannot.getMessage());
+        }
+        errors().line("ticketing: Working nodes never differ, so this story is a recording of a simulated cluster."
+                + " In the console, play it and open the Overview. Or try: ticketing diagnose " + file);
+        var _ = isShownInConsole(List.of("--recording=" + file));
+        return ExitCode.OK;
+    }
+
+    private ExitCode play() throws InterruptedException {
+        if (isShownInConsole(List.of("--sandbox=load", "--port=" + port, "--story=" + story))) {
             return ExitCode.OK;
         }
         if (!terminal) {
             String missing = ConsoleLauncher.hasToolkit() ? "display" : "JavaFX";
             errors().line("ticketing: There is no " + missing + " here, so the demo is shown in the terminal.");
         }
-        try (Sandbox sandbox = new EmbeddedSandbox(story::start, port, errors()::line)) {
+        try (Sandbox sandbox = new DemoSandbox(story, port, errors()::line)) {
             return switch (sandbox.start(true)) {
                 case Sandbox.Start.Failed failed ->
                     fail(ExitCode.USAGE, failed.problem().toString());
@@ -68,8 +124,11 @@ final class DemoCommand extends BaseCommand {
         }
     }
 
-    private boolean isShownInConsole() {
-        List<String> arguments = new ArrayList<>(List.of("--sandbox=load", "--port=" + port, "--story=" + story));
+    private boolean isShownInConsole(List<String> whatToShow) {
+        if (terminal || !ConsoleLauncher.hasToolkit() || !ConsoleLauncher.hasDisplay()) {
+            return false;
+        }
+        List<String> arguments = new ArrayList<>(whatToShow);
         if (endAfter.seconds() > 0) {
             arguments.add("--seconds=" + endAfter.seconds());
         }

@@ -3,6 +3,7 @@ package io.ticketing.app.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ticketing.app.demo.Story;
 import io.ticketing.app.intent.Sandbox;
 import io.ticketing.app.localcluster.FreePorts;
 import io.ticketing.app.sandbox.EmbeddedSandbox;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DemoCommandTest {
@@ -90,6 +92,13 @@ class DemoCommandTest {
     void anUnknownStoryIsAnsweredWithThoseThereAre() {
         assertThat(run("demo --terminal --story refunds")).isEqualTo(2);
         assertThat(out.toString()).containsIgnoringCase("payments");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theHelpHasALineForEachStory(Story story) {
+        assertThat(run("demo --help")).isZero();
+        assertThat(out.toString()).containsPattern("(?m)^  " + story.label() + " +[A-Z].*\\.$");
     }
 
     @Test

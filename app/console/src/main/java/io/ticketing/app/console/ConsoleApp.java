@@ -3,6 +3,7 @@ package io.ticketing.app.console;
 import io.ticketing.app.archive.DiskArchive;
 import io.ticketing.app.audit.AuditFile;
 import io.ticketing.app.audit.AuditTrail;
+import io.ticketing.app.demo.DemoSandbox;
 import io.ticketing.app.demo.Story;
 import io.ticketing.app.desktop.NotifySend;
 import io.ticketing.app.doctor.PortGuard;
@@ -22,7 +23,6 @@ import io.ticketing.app.names.ReverseNames;
 import io.ticketing.app.names.ServerNames;
 import io.ticketing.app.past.Backfill;
 import io.ticketing.app.recording.BackgroundRecorder;
-import io.ticketing.app.sandbox.EmbeddedSandbox;
 import io.ticketing.app.settings.ProfileLink;
 import io.ticketing.app.settings.SettingsFile;
 import io.ticketing.app.settings.SettingsKeeper;
@@ -128,9 +128,9 @@ public final class ConsoleApp extends Application {
                 InstantSource.system());
         audit = new AuditFile(file.auditPath());
         Story story = Story.valueOf(named().getOrDefault("story", Story.EVERYDAY.name()));
-        EmbeddedSandbox sandbox = Optional.ofNullable(named().get("port"))
-                .map(port -> new EmbeddedSandbox(story::start, Integer.parseInt(port), System.err::println))
-                .orElseGet(() -> new EmbeddedSandbox(story::start));
+        DemoSandbox sandbox = Optional.ofNullable(named().get("port"))
+                .map(port -> new DemoSandbox(story, Integer.parseInt(port), System.err::println))
+                .orElseGet(() -> new DemoSandbox(story, 0, _ -> {}));
         drills = new DrillRunner(sandbox.lab());
         DrillResults results = drills.results();
         reader.execute(() -> results.keepBeside(file.path()));

@@ -1,19 +1,83 @@
 package io.ticketing.app.demo;
 
-import io.ticketing.protocol.HostPort;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Optional;
 
-/** What the demo's clients do. */
+/** What the demo shows. Apart from the first two, each story leads to the kind of finding that has its name. */
 public enum Story {
-    /** A believable day: {@link DemoLoad}. */
-    EVERYDAY,
-    /** An incident: {@link PaymentsStory}. */
-    PAYMENTS;
+    EVERYDAY(Venue.SERVER, play -> play.keep(DemoLoad.start(play.server()))),
+    PAYMENTS(Venue.SERVER, play -> play.keep(new PaymentsStory(play.server()).playOn())),
+    HANGING_HOLDER(Venue.SERVER_WITH_SHOP, ClientIncidents::hangingHolder),
+    HOT_KEY(Venue.SERVER_WITH_SHOP, ClientIncidents::hotKey),
+    LEASE_OVERRUN(Venue.SERVER_WITH_SHOP, ClientIncidents::leaseOverrun),
+    DEAD_HOLDER(Venue.SERVER_WITH_SHOP, ClientIncidents::deadHolder),
+    ORPHANED_GRANT(Venue.SERVER_WITH_SHOP, ClientIncidents::orphanedGrant),
+    STARVATION(Venue.SERVER_WITH_SHOP, ClientIncidents::starvation),
+    LEAK(Venue.SERVER_WITH_SHOP, ClientIncidents::leak),
+    DEADLOCK(Venue.SERVER_WITH_SHOP, ClientIncidents::deadlock),
+    CAPACITY(Venue.SERVER_WITH_SHOP, ClientIncidents::capacity),
+    RESTART(Venue.SERVER_WITH_SHOP, ServiceIncidents::restart),
+    NO_LEADER(Venue.CLUSTER, ServiceIncidents::noLeader),
+    NODE_DOWN(Venue.CLUSTER, ServiceIncidents::nodeDown),
+    REPLICAS_DIFFER(Venue.RECORDING, _ -> {}),
+    UNREACHABLE(Venue.SERVER_WITH_SHOP, ServiceIncidents::unreachable),
+    THRESHOLD(Venue.SERVER_WITH_SHOP, ClientIncidents::threshold);
 
-    /** Begins it on the server at this address; closing the result ends it. */
-    public AutoCloseable start(HostPort server) {
-        return switch (this) {
-            case EVERYDAY -> DemoLoad.start(server);
-            case PAYMENTS -> new PaymentsStory(server).playOn();
-        };
+    private final Venue venue;
+
+    @SuppressWarnings("ImmutableEnumChecker") // The scripts are functions without state.
+    private final Script script;
+
+    /** Where a story is played. */
+    enum Venue {
+        /** The embedded server. */
+        SERVER,
+        /** The embedded server, beside a healthy load. */
+        SERVER_WITH_SHOP,
+        /** Three nodes as processes, which have a light load of their own. */
+        CLUSTER,
+        /** No server at all; see {@link DemoRecording}. */
+        RECORDING
+    }
+
+    /** Starts a story's clients and threads, and returns at once. */
+    private interface Script {
+        void begin(Performance play) throws IOException;
+    }
+
+    Story(Venue venue, Script script) {
+        this.venue = venue;
+        this.script = script;
+    }
+
+    /** The story with this {@link #label}, in any case. */
+    public static Optional<Story> labelled(String label) {
+        return Arrays.stream(values())
+                .filter(story -> story.label().equalsIgnoreCase(label))
+                .findFirst();
+    }
+
+    /** Its name on the command line, such as {@code hot-key}. */
+    public String label() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Whether it is played on a local cluster, which takes some seconds to start. */
+    public boolean needsCluster() {
+        return venue == Venue.CLUSTER;
+    }
+
+    /** Whether it is shown from the {@link DemoRecording} instead of a sandbox. */
+    public boolean isRecorded() {
+        return venue == Venue.RECORDING;
+    }
+
+    void begin(Performance play) throws IOException {
+        if (venue == Venue.SERVER_WITH_SHOP) {
+            Shop.open(play);
+        }
+        script.begin(play);
     }
 }

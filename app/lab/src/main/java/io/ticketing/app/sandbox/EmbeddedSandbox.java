@@ -17,12 +17,14 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.testfx.framework.junit5.Start;
 
-/** The sandbox in this process, on loopback. Started and closed by one thread. */
+/** The sandbox in this process, on loopback. Thread-safe. */
 public final class EmbeddedSandbox implements Sandbox {
 
     private static final int PROBE_MILLIS = 200;
@@ -59,7 +61,7 @@ public final class EmbeddedSandbox implements Sandbox {
     }
 
     @Override
-    public Start start(boolean withLoad) {
+    public synchronized Start start(boolean withLoad) {
         if (server != null) {
             return runningAt(server, withLoad);
         }
@@ -74,6 +76,23 @@ public final class EmbeddedSandbox implements Sandbox {
             case StartOutcome.Failed(String problem, boolean _) ->
                 new Start.Failed(StartFailure.on(FREE.host(), problem));
         };
+    }
+
+    /**
+     * Stops the running server and starts another on the same ports. The new one has no locks.
+     *
+     * @throws IOException if another program has taken a port in between; no server runs then
+     */
+    public synchronized void restart() throws IOException {
+        TicketingServer old = Objects.requireNonNull(server, "The sandbox does not run.");
+        List<Listener> listeners = old.addresses();
+        HostPort observer = old.observerAddress().orElseThrow();
+        old.close();
+        server = null;
+        switch (listen(listeners.getFirst().address(), listeners.getLast().address(), observer)) {
+            case StartOutcome.Started(TicketingServer started) -> server = started;
+            case StartOutcome.Failed(String problem, boolean _) -> throw new IOException(problem);
+        }
     }
 
     private StartOutcome listen() {
@@ -144,7 +163,7 @@ public final class EmbeddedSandbox implements Sandbox {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
         closeQuietly(running);
         closeQuietly(server);
         lab.close();

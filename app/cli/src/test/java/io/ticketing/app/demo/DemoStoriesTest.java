@@ -1,0 +1,115 @@
+package io.ticketing.app.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ticketing.app.diagnosis.Finding;
+import io.ticketing.app.diagnosis.FindingKind;
+import io.ticketing.app.diagnosis.FindingWords;
+import io.ticketing.app.diagnosis.Severity;
+import io.ticketing.app.export.Instants;
+import io.ticketing.app.insight.InsightFeed;
+import io.ticketing.app.intent.ObserveOnlyConnections;
+import io.ticketing.app.intent.Sandbox;
+import io.ticketing.app.names.NameTable;
+import io.ticketing.app.settings.AlarmSettings;
+import io.ticketing.app.state.Store;
+import io.ticketing.app.state.Target;
+import io.ticketing.app.threshold.AlarmFeed;
+import io.ticketing.app.threshold.ThresholdReader;
+import io.ticketing.observer.ObserverClient;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Plays the demo's stories side by side in real time, each watched as the console watches it. The findings are printed. */
+class DemoStoriesTest {
+    /** The slowest story, the leak, needs less than half of this on an idle machine. */
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    private final Deque<AutoCloseable> running = new ArrayDeque<>();
+
+    @AfterEach
+    void stop() throws Exception {
+        while (!running.isEmpty()) {
+            running.pop().close();
+        }
+    }
+
+    @Test
+    void everyKindOfFindingHasAStory() {
+        assertThat(FindingKind.values())
+                .allMatch(kind -> Story.labelled(kind.id()).isPresent());
+    }
+
+    @Test
+    @Tag("slow")
+    void eachStoryOnTheEmbeddedServerLeadsToItsFinding() {
+        play(story -> !story.needsCluster() && !story.isRecorded());
+    }
+
+    @Test
+    @Tag("clusters")
+    void eachStoryOnAClusterLeadsToItsFinding() {
+        play(Story::needsCluster);
+    }
+
+    private void play(Predicate<Story> which) {
+        Map<Story, Supplier<List<Finding>>> findings = new EnumMap<>(Story.class);
+        Arrays.stream(FindingKind.values())
+                .map(kind -> Story.labelled(kind.id()).orElseThrow())
+                .filter(which)
+                .forEach(story -> findings.put(story, watch(story)));
+
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> findings.forEach((story, standing) -> {
+                    List<Finding> now = standing.get();
+                    assertThat(now).as(story.label()).isNotEmpty();
+                    assertThat(now.getFirst().kind().id()).as(story.label()).isEqualTo(story.label());
+                    // A default threshold only ever gives a notice.
+                    assertThat(now.getFirst()
+                                    .severity()
+                                    .isAtLeast(story == Story.THRESHOLD ? Severity.NOTICE : Severity.WARNING))
+                            .as("%s is urgent enough", story.label())
+                            .isTrue();
+                }));
+
+        FindingWords words =
+                new FindingWords(NameTable.EMPTY, new Instants(System.nanoTime(), System.currentTimeMillis()));
+        findings.forEach((story, standing) -> standing.get()
+                .forEach(finding -> System.out.println(story.label() + ": "
+                        + finding.severity().id() + " " + finding.kind().id() + ": " + words.summary(finding))));
+    }
+
+    private Supplier<List<Finding>> watch(Story story) {
+        Sandbox.Start start = keep(new DemoSandbox(story, 0, _ -> {})).start(true);
+        assertThat(start).isInstanceOf(Sandbox.Start.Running.class);
+        Target target = ((Sandbox.Start.Running) start).target();
+        Store store = keep(new Store(System::nanoTime));
+        InsightFeed insights = keep(new InsightFeed(store, System::nanoTime));
+        AlarmFeed alarms = keep(new AlarmFeed(store, System::nanoTime, InstantSource.system()));
+        alarms.watch(AlarmSettings.FIRST.everywhere().stream()
+                .map(text -> ((ThresholdReader.Reading.Valid) ThresholdReader.read(text)).threshold())
+                .toList());
+        keep(new ObserveOnlyConnections(
+                store,
+                target,
+                (node, wanted, signals) -> ObserverClient.open(target.observerOptions(node, "test"), wanted, signals)));
+        return () -> insights.newest().diagnosisWith(alarms.newest()).standing();
+    }
+
+    private <T extends AutoCloseable> T keep(T part) {
+        running.push(part);
+        return part;
+    }
+}

@@ -1,0 +1,85 @@
+package io.ticketing.app.demo;
+
+import io.ticketing.app.drill.LocalLab;
+import io.ticketing.app.intent.Sandbox;
+import io.ticketing.app.sandbox.EmbeddedSandbox;
+import io.ticketing.app.state.Target;
+import io.ticketing.problem.Problem;
+import java.io.IOException;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.testfx.framework.junit5.Start;
+
+/** A sandbox whose load is a story. The story decides whether the embedded server or a local cluster is started. Used by one thread. */
+public final class DemoSandbox implements Sandbox {
+    private static final int NODES = 3;
+
+    private final Story story;
+    private final Consumer<String> announce;
+    private final EmbeddedSandbox embedded;
+    private @Nullable Performance playing;
+
+    /**
+     * Nothing runs yet.
+     *
+     * @param port for the embedded server's clients, or 0 for a free one
+     * @param announce is told where the server or the cluster listens, as a line for the terminal
+     */
+    public DemoSandbox(Story story, int port, Consumer<String> announce) {
+        this.story = story;
+        this.announce = announce;
+        this.embedded = new EmbeddedSandbox(_ -> () -> {}, port, announce);
+    }
+
+    @Override
+    public Start start(boolean withLoad) {
+        if (!withLoad) {
+            endStory();
+            return embedded.start(false);
+        }
+        Start started = story.needsCluster() ? embedded.startCluster(NODES) : embedded.start(false);
+        return started instanceof Start.Running(Target target) ? play(target) : started;
+    }
+
+    private Start play(Target target) {
+        Performance play = playing;
+        if (play == null) {
+            play = new Performance(embedded, target);
+            playing = play;
+            if (story.needsCluster()) {
+                announce.accept("ticketing: the demo's cluster runs. Try: ticketing diagnose --server "
+                        + target.clientText().replace(" ", ""));
+            }
+            try {
+                story.begin(play);
+            } catch (IOException cannot) {
+                endStory();
+                return new Start.Failed(Problem.from(cannot));
+            }
+        }
+        return new Start.Running(play.target());
+    }
+
+    @Override
+    public Start startCluster(int nodes) {
+        return embedded.startCluster(nodes);
+    }
+
+    /** What runs its cluster. */
+    public LocalLab lab() {
+        return embedded.lab();
+    }
+
+    private void endStory() {
+        if (playing != null) {
+            playing.close();
+            playing = null;
+        }
+    }
+
+    @Override
+    public void close() {
+        endStory();
+        embedded.close();
+    }
+}

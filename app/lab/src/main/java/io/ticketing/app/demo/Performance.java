@@ -1,0 +1,111 @@
+package io.ticketing.app.demo;
+
+import io.ticketing.app.sandbox.EmbeddedSandbox;
+import io.ticketing.app.state.Target;
+import io.ticketing.protocol.HostPort;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One playing of a story: its server, its clients and their threads. Closing it ends the clients and leaves the server. */
+final class Performance implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Performance.class);
+
+    private final EmbeddedSandbox sandbox;
+    private final HostPort server;
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final List<AutoCloseable> parts = new CopyOnWriteArrayList<>();
+    private final Random random = new Random(20_261_226L);
+    private Target target;
+
+    /** What a story does on one of its threads. */
+    interface Step {
+        void run() throws IOException, InterruptedException;
+    }
+
+    Performance(EmbeddedSandbox sandbox, Target target) {
+        this.sandbox = sandbox;
+        this.server = target.client();
+        this.target = target;
+    }
+
+    EmbeddedSandbox sandbox() {
+        return sandbox;
+    }
+
+    /** The client address of the server, or of a cluster's first node. */
+    HostPort server() {
+        return server;
+    }
+
+    /** What the console is to connect to. */
+    Target target() {
+        return target;
+    }
+
+    /** Leads the console's observer connection through a tunnel, which the story can close. Call it before the story returns. */
+    Relay tunnel() throws IOException {
+        Relay tunnel = keep(new Relay(target.observer(), server.host()));
+        target = new Target(target.name(), server, tunnel.address());
+        return tunnel;
+    }
+
+    /** Closes the part when the performance ends. */
+    <T extends AutoCloseable> T keep(T part) {
+        parts.add(part);
+        return part;
+    }
+
+    /** A client on the machine 127.0.{@code team}.{@code 10 + number}. */
+    Worker worker(int team, int number) throws IOException {
+        return keep(new Worker(server, "127.0." + team + "." + (10 + number)));
+    }
+
+    /** A number from {@code least} to {@code most}, both included. */
+    int between(int least, int most) {
+        return random.nextInt(least, most + 1);
+    }
+
+    /** Runs the step on a thread of its own, after so many seconds. */
+    void after(int seconds, Step step) {
+        threads.execute(() -> {
+            try {
+                Thread.sleep(Duration.ofSeconds(seconds));
+                step.run();
+            } catch (InterruptedException ended) {
+                Thread.currentThread().interrupt();
+            } catch (IOException cannot) {
+                LOG.warn("A part of the demo's story cannot be played.", cannot);
+            }
+        });
+    }
+
+    /** From so many seconds on, repeats the step with pauses of about this length. */
+    void repeat(int fromSecond, int pauseMillis, Step step) {
+        after(fromSecond, () -> {
+            while (true) {
+                Thread.sleep(between(pauseMillis / 2, pauseMillis * 3 / 2));
+                step.run();
+            }
+        });
+    }
+
+    @Override
+    public void close() {
+        threads.shutdownNow();
+        threads.close();
+        for (AutoCloseable part : parts) {
+            try {
+                part.close();
+            } catch (Exception onTheWayOut) {
+                LOG.warn("A part of the demo's story could not be closed.", onTheWayOut);
+            }
+        }
+    }
+}

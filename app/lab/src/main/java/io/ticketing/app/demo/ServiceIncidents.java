@@ -1,0 +1,40 @@
+package io.ticketing.app.demo;
+
+import io.ticketing.app.drill.Fault;
+import java.io.IOException;
+import java.time.Duration;
+
+/** The incidents of servers and of the way to them. */
+final class ServiceIncidents {
+    /** An incident begins after so many seconds, so that the console has seen the service work. */
+    private static final int CALM_SECONDS = 10;
+
+    private ServiceIncidents() {}
+
+    static void restart(Performance play) throws IOException {
+        Worker importer = play.worker(11, 0);
+        play.after(0, () -> {
+            for (int batch = 1; batch <= 120; batch++) {
+                importer.acquire("import:batch-" + batch, 5, 3_600);
+            }
+            Thread.sleep(Duration.ofSeconds(CALM_SECONDS));
+            play.sandbox().restart();
+        });
+    }
+
+    static void noLeader(Performance play) {
+        play.after(CALM_SECONDS, () -> {
+            play.sandbox().lab().inject(Fault.SIGKILL, 1);
+            play.sandbox().lab().inject(Fault.SIGKILL, 2);
+        });
+    }
+
+    static void nodeDown(Performance play) {
+        play.after(CALM_SECONDS, () -> play.sandbox().lab().inject(Fault.SIGKILL, 2));
+    }
+
+    static void unreachable(Performance play) throws IOException {
+        Relay tunnel = play.tunnel();
+        play.after(CALM_SECONDS, tunnel::close);
+    }
+}
