@@ -5,10 +5,12 @@ import io.ticketing.app.export.Csv;
 import io.ticketing.app.export.Instants;
 import io.ticketing.app.export.Rows;
 import io.ticketing.app.export.Sheet;
+import io.ticketing.app.insight.pattern.PatternFigures;
 import io.ticketing.app.names.NamedFields;
 import io.ticketing.app.names.Names;
 import io.ticketing.app.table.EventColumns;
 import io.ticketing.app.table.KeyColumns;
+import io.ticketing.app.table.PatternColumns;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObserverSignal;
@@ -34,6 +36,10 @@ final class CsvPrinter {
 
     void keys(List<ObservedKey> keys, Instants now) {
         print(KeyColumns.ALL.sheet(keys, now));
+    }
+
+    void patterns(List<PatternFigures> patterns, Instants now) {
+        print(PatternColumns.ALL.sheet(patterns, now));
     }
 
     /** Those of the events that pass, and how many are missing before them. */

@@ -1,12 +1,21 @@
 package io.ticketing.app.cli;
 
 import io.ticketing.app.export.Instants;
+import io.ticketing.app.insight.InsightQuery;
+import io.ticketing.app.insight.pattern.PatternFigures;
 import io.ticketing.app.names.Names;
+import io.ticketing.app.past.ServerAssessor;
+import io.ticketing.app.replay.Assessment;
+import io.ticketing.app.state.Target;
 import io.ticketing.app.table.KeyColumns;
+import io.ticketing.app.table.PatternColumns;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.protocol.Key;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -18,7 +27,8 @@ import picocli.CommandLine.Option;
         footer = {
             "  ticketing keys --contended --sort waiters --first 20",
             "  ticketing keys --filter '/^order:/' --json",
-            "  ticketing keys --csv > keys.csv"
+            "  ticketing keys --csv > keys.csv",
+            "  ticketing keys --patterns"
         })
 final class KeysCommand extends BaseCommand {
     private static final long PATIENCE_SECONDS = 15;
@@ -29,6 +39,12 @@ final class KeysCommand extends BaseCommand {
     @Mixin
     private FilterOption filter = new FilterOption();
 
+    @Option(
+            names = "--patterns",
+            description =
+                    "Group the keys by pattern, such as order:*, and compare the holds of the last 5 minutes with their leases.")
+    private boolean patterns;
+
     @Option(names = "--json", description = "Print one JSON document, a list.")
     private boolean json;
 
@@ -38,6 +54,9 @@ final class KeysCommand extends BaseCommand {
     @Override
     ExitCode run() throws InterruptedException {
         checkOneShape(json, csv);
+        if (patterns) {
+            return printPatterns();
+        }
         ObserverSubscription subscription = filter.subscription(false);
         try (ObservedTable observed = ObservedTable.at(server.observedTarget(), subscription)) {
             Optional<List<ObservedKey>> keys = observed.snapshot(PATIENCE_SECONDS);
@@ -53,6 +72,41 @@ final class KeysCommand extends BaseCommand {
             print(filter.apply(keys.get()));
             return ExitCode.OK;
         }
+    }
+
+    private ExitCode printPatterns() throws InterruptedException {
+        English.speak();
+        Predicate<Key> passes = filter.checkedKeys();
+        filter.warnWithoutTable("patterns");
+        Target target = server.observedTarget();
+        Names names = server.names();
+        InsightQuery query = InsightQuery.FIRST.withPrefixes(names.prefixes());
+        try (ServerAssessor assessor = new ServerAssessor(target, ObservedTable.overTcp(target), query, List.of())) {
+            Assessment now = assessor.assess();
+            if (!assessor.state().link().isLive()) {
+                return fail(
+                        ExitCode.NO_CONNECTION,
+                        LinkProblem.of(assessor.state().nodes()).orElse("The server did not answer in time."));
+            }
+            HistoryNote.of(assessor.history()).ifPresent(this::warn);
+            List<PatternFigures> rows = now.patterns().stream()
+                    .filter(row -> passes(row.pattern().text(), passes))
+                    .sorted(Comparator.comparing(row -> row.pattern().text()))
+                    .toList();
+            if (csv) {
+                new CsvPrinter(out(), names).patterns(rows, now.at());
+            } else if (json) {
+                words().list(rows.stream().map(PatternColumns.ALL.json(now.at(), names)));
+            } else {
+                PatternTable.print(words(), rows);
+            }
+            return ExitCode.OK;
+        }
+    }
+
+    /** The filter reads a pattern as if it were a key. The stars can make a pattern too long for one, and it is then listed. */
+    private static boolean passes(String pattern, Predicate<Key> filter) {
+        return Key.problemOf(pattern).isPresent() || filter.test(Key.of(pattern));
     }
 
     private void print(List<ObservedKey> keys) {

@@ -64,6 +64,36 @@ class DiagnoseServerTest {
     }
 
     @Test
+    void patternsAreJudgedByTheHistoryAndChosenByTheKeyFilter() {
+        try (TicketingServer server = start("16")) {
+            overrunALease(server);
+            run(server, "acquire", "user:7:profile", "--lease", "600").endedWith(0);
+
+            assertThat(run(server, "keys", "--patterns").endedWith(0).out().lines())
+                    .satisfiesExactly(
+                            line -> assertThat(line).startsWith("PATTERN"),
+                            line -> assertThat(line).startsWith("job:*").contains("1–30 s", "too short: ask for"),
+                            line -> assertThat(line)
+                                    .startsWith("user:*:profile")
+                                    .endsWith("not judged yet"));
+            assertThat(run(server, "keys", "--patterns", "--json", "--prefix", "job")
+                            .endedWith(0)
+                            .out())
+                    .startsWith("[{\"pattern\":\"job:*\",\"held\":1,")
+                    .contains("\"lateReleases\":1,", "\"overlaps\":1,", "\"verdict\":\"too-short\"")
+                    .doesNotContain("user");
+            assertThat(run(server, "keys", "--patterns", "--csv", "--filter", "prof")
+                            .endedWith(0)
+                            .out()
+                            .lines())
+                    .hasSize(2)
+                    .last()
+                    .asString()
+                    .startsWith("user:*:profile,1,");
+        }
+    }
+
+    @Test
     void anEarlierMomentIsDiagnosedFromTheHistory() {
         try (TicketingServer server = start("16")) {
             overrunALease(server);

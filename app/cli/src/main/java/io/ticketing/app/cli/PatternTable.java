@@ -1,0 +1,47 @@
+package io.ticketing.app.cli;
+
+import io.ticketing.app.insight.pattern.PatternFigures;
+import io.ticketing.app.table.Column;
+import io.ticketing.app.table.PatternColumns;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/** Lays out {@link PatternColumns} as lines of a terminal. Nothing is cut. */
+final class PatternTable {
+    private PatternTable() {}
+
+    static void print(Printer out, List<PatternFigures> rows) {
+        Map<Column<PatternFigures>, Integer> widths = new LinkedHashMap<>();
+        for (Column<PatternFigures> column : PatternColumns.ALL.inTerminal()) {
+            widths.put(
+                    column,
+                    TerminalText.widest(
+                            rows.stream().map(row -> text(column, row)),
+                            Math.abs(column.characters()),
+                            KeyTable.MOST_KEY_COLUMNS));
+        }
+        out.line(line(widths, Column::heading));
+        out.lines(rows.stream().map(row -> line(widths, column -> text(column, row))));
+    }
+
+    private static String text(Column<PatternFigures> column, PatternFigures row) {
+        String text = column.text(row, 0);
+        return text.isEmpty() ? "-" : text;
+    }
+
+    private static String line(
+            Map<Column<PatternFigures>, Integer> widths, Function<Column<PatternFigures>, String> text) {
+        List<String> cells = new ArrayList<>();
+        widths.forEach((column, width) -> {
+            String cell = text.apply(column);
+            cells.add(
+                    column.characters() > 0
+                            ? " ".repeat(Math.max(0, width - TerminalText.width(cell))) + cell
+                            : TerminalText.padded(cell, width));
+        });
+        return String.join("  ", cells).stripTrailing();
+    }
+}

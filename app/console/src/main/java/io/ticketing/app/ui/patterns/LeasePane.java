@@ -1,0 +1,62 @@
+package io.ticketing.app.ui.patterns;
+
+import io.ticketing.app.insight.pattern.KeyPattern;
+import io.ticketing.app.insight.pattern.PatternFigures;
+import io.ticketing.app.insight.pattern.PatternStatistics;
+import io.ticketing.app.table.PatternColumns;
+import io.ticketing.app.ui.kit.Buttons;
+import io.ticketing.app.ui.kit.DrawingPane;
+import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.Panes;
+import io.ticketing.app.words.Texts;
+import java.util.Optional;
+import java.util.function.Consumer;
+import javafx.scene.AccessibleRole;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignK;
+
+/** Says of the selected pattern whether its lease fits, draws its holds against the lease, and leads to its keys. On the JavaFX thread. */
+final class LeasePane extends HBox {
+    private final Texts texts = Texts.beside(LeasePane.class);
+    private final LeaseWords words = new LeaseWords();
+    private final Label pattern = Labels.of("", "view-title");
+    private final Label answer = Labels.note("pattern-answer", "strip-title");
+    private final Label reasons = Labels.note("pattern-reasons");
+    private final Button keys;
+    private Optional<PatternFigures> shown = Optional.empty();
+    private final DrawingPane chart =
+            new DrawingPane(sketch -> shown.ifPresent(row -> new LeaseChart(row).draw(sketch)));
+
+    LeasePane(Consumer<KeyPattern> showKeys) {
+        super(24);
+        keys = Buttons.of("pattern-keys", texts.text("keys"), MaterialDesignK.KEY_VARIANT, () -> shown.map(
+                        PatternFigures::pattern)
+                .ifPresent(showKeys));
+        pattern.setId("pattern-name");
+        VBox said = new VBox(6, Panes.row(12, pattern, keys), answer, reasons);
+        said.setPrefWidth(0);
+        said.setMinWidth(0);
+        HBox.setHgrow(said, Priority.ALWAYS);
+        chart.setId("pattern-chart");
+        chart.setAccessibleRole(AccessibleRole.IMAGE_VIEW);
+        chart.accessibleTextProperty().bind(reasons.textProperty());
+        chart.prefWidthProperty().bind(widthProperty().multiply(0.4));
+        chart.minHeightProperty().bind(reasons.fontProperty().map(font -> LeaseChart.HEIGHT_EMS * font.getSize()));
+        getStyleClass().add("lease-pane");
+        getChildren().addAll(said, chart);
+    }
+
+    /** @param row empty if the pattern has no statistics in the chosen time */
+    void show(KeyPattern which, Optional<PatternFigures> row) {
+        shown = row;
+        pattern.setText(PatternColumns.ALL.name(which));
+        answer.setText(row.map(words::answer).orElse(""));
+        reasons.setText(row.map(words::reasons).orElseGet(() -> texts.text("quiet")));
+        keys.setVisible(row.isPresent() && !which.equals(PatternStatistics.OTHERS));
+        chart.draw();
+    }
+}

@@ -1,0 +1,42 @@
+package io.ticketing.app.ui.patterns;
+
+import io.ticketing.app.insight.pattern.PatternFigures;
+import io.ticketing.app.table.PatternColumns;
+import io.ticketing.app.words.Formats;
+import io.ticketing.app.words.Texts;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Answers in a few sentences whether the lease of a pattern is long enough, or needlessly long. */
+final class LeaseWords {
+    private final Texts texts = Texts.beside(LeaseWords.class);
+
+    /** Returns the answer itself, in one sentence. */
+    String answer(PatternFigures row) {
+        return texts.text("answer." + row.fit());
+    }
+
+    /** Returns the evidence for the answer, and what to do. */
+    String reasons(PatternFigures row) {
+        List<String> sentences = new ArrayList<>();
+        if (row.longestLease() > 0) {
+            sentences.add(texts.text(
+                    row.shortestLease() == row.longestLease() ? "lease" : "leases", PatternColumns.lease(row)));
+        }
+        sentences.add(
+                row.releases() == 0
+                        ? texts.text("holds.none")
+                        : texts.text("holds", row.releases(), Formats.duration(row.longestHold())));
+        if (row.lateReleases() > 0) {
+            sentences.add(texts.text("late", row.lateReleases(), Formats.duration(row.longestOverrun())));
+        }
+        if (row.overlaps() > 0) {
+            sentences.add(texts.text("overlaps", row.overlaps()));
+        }
+        if (row.expiries() > row.lateReleases()) {
+            sentences.add(texts.text("expiries", row.expiries()));
+        }
+        sentences.add(texts.text("advice." + row.fit(), Formats.leaseSeconds(1_000L * row.suggestedLeaseSeconds())));
+        return String.join(" ", sentences);
+    }
+}

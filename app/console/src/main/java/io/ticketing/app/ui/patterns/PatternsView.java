@@ -1,0 +1,153 @@
+package io.ticketing.app.ui.patterns;
+
+import io.ticketing.app.export.Exportable;
+import io.ticketing.app.export.Instants;
+import io.ticketing.app.fx.Frame;
+import io.ticketing.app.insight.pattern.KeyPattern;
+import io.ticketing.app.insight.pattern.LeaseFit;
+import io.ticketing.app.insight.pattern.PatternFigures;
+import io.ticketing.app.table.PatternColumns;
+import io.ticketing.app.ui.kit.Choice;
+import io.ticketing.app.ui.kit.EmptyReason;
+import io.ticketing.app.ui.kit.EmptyView;
+import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.LiveCell;
+import io.ticketing.app.ui.kit.LiveRow;
+import io.ticketing.app.ui.kit.LiveTable;
+import io.ticketing.app.ui.kit.Panes;
+import io.ticketing.app.ui.kit.View;
+import io.ticketing.app.ui.kit.WindowClocks;
+import io.ticketing.app.words.Texts;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import javafx.scene.layout.BorderPane;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignI;
+
+/** Lists the key patterns, and says of each whether its lease is long enough, or needlessly long. */
+public final class PatternsView extends BorderPane implements View {
+    private final Texts texts = Texts.beside(PatternsView.class);
+    private final PatternsViewModel model;
+    private final WindowClocks clocks;
+    private final Runnable connect;
+    private final LiveTable<LiveRow<PatternFigures>> table;
+    private final EmptyView empty = new EmptyView(MaterialDesignA.ASTERISK, texts, "empty.none");
+    private final LeasePane lease;
+    private boolean isUpdating;
+
+    /**
+     * @param showKeys leads to the keys of a pattern
+     * @param connect what the button of the empty view does
+     */
+    public PatternsView(PatternsViewModel model, WindowClocks clocks, Consumer<KeyPattern> showKeys, Runnable connect) {
+        this.model = model;
+        this.clocks = clocks;
+        this.connect = connect;
+        this.table =
+                new LiveTable<>("patterns-table", PatternColumns.ALL, model.shown(), LiveRow::value, clocks.shown());
+        this.lease = new LeasePane(showKeys);
+        lease.managedProperty().bind(lease.visibleProperty());
+        lease.setVisible(false);
+        prepareTable();
+        getStyleClass().add("patterns-view");
+        setMinSize(0, 0);
+        setTop(Panes.bar(
+                Labels.title(texts.text("title")),
+                Panes.spacer(),
+                new Choice<>(
+                        "patterns", window -> texts.text("window", window.seconds() / 60), model.windowProperty())));
+        setCenter(table);
+        setBottom(lease);
+        explain(EmptyReason.NONE);
+    }
+
+    private void prepareTable() {
+        table.setPlaceholder(empty);
+        table.setAccessibleText(texts.text("title"));
+        table.setMinHeight(0);
+        table.fillWidth(0.75);
+        table.sortBy(
+                (column, ascending) -> keepingSelection(() -> model.sortBy(column, ascending)),
+                PatternsViewModel.FIRST_ORDER,
+                true);
+        table.onTouch(() -> model.touch(clocks.paceNanos()));
+        table.decorate("VERDICT", (cell, row) -> mark(cell, row.value().fit()));
+        table.getSelectionModel().selectedItemProperty().addListener((_, _, row) -> {
+            if (!isUpdating && row != null) {
+                model.choose(Optional.of(row.value().pattern()));
+            }
+        });
+    }
+
+    private static void mark(LiveCell<?> cell, LeaseFit fit) {
+        switch (fit) {
+            case TOO_SHORT -> cell.icon(MaterialDesignA.ALERT_OCTAGON, "mark-alarm");
+            case TIGHT -> cell.icon(MaterialDesignA.ALERT, "mark-warning");
+            case FITS -> cell.icon(MaterialDesignC.CHECK_CIRCLE, "mark-good");
+            case NEEDLESSLY_LONG, LEFT_TO_EXPIRE -> cell.icon(MaterialDesignI.INFORMATION_OUTLINE, "tree-icon");
+            case UNKNOWN -> cell.icon(MaterialDesignH.HELP_CIRCLE_OUTLINE, "tree-icon");
+        }
+    }
+
+    /** Selects this pattern, and brings its row into sight. */
+    public void show(KeyPattern pattern) {
+        model.choose(Optional.of(pattern));
+        tick(clocks.shownNanos());
+        model.selected().ifPresent(table::scrollTo);
+    }
+
+    /** Forgets which pattern was chosen. */
+    public void clear() {
+        model.choose(Optional.empty());
+    }
+
+    /** Passes the prefixes of the table of names on to the statistics; to be called at each tick, also while this view is hidden. */
+    public void followNames() {
+        model.followNames();
+    }
+
+    @Override
+    public void accept(Frame frame) {
+        table.setStale(!frame.state().link().isLive());
+        explain(EmptyReason.of(frame.state()));
+    }
+
+    private void explain(EmptyReason reason) {
+        reason.explainIn(empty, texts.text("empty.button"), connect);
+    }
+
+    @Override
+    public void tick(long nowNanos) {
+        keepingSelection(() -> model.tick(clocks.paceNanos()));
+        table.render(nowNanos);
+        Optional<PatternFigures> row = model.selected().map(LiveRow::value);
+        Optional<KeyPattern> pattern = row.map(PatternFigures::pattern).or(model::chosen);
+        lease.setVisible(pattern.isPresent());
+        pattern.ifPresent(which -> lease.show(which, row));
+    }
+
+    /** A table moves its selection to a neighbour when rows change, which is not the user's choice. */
+    private void keepingSelection(Runnable change) {
+        isUpdating = true;
+        change.run();
+        model.selected()
+                .ifPresentOrElse(
+                        row -> {
+                            if (!row.equals(table.getSelectionModel().getSelectedItem())) {
+                                table.getSelectionModel().select(row);
+                            }
+                        },
+                        table.getSelectionModel()::clearSelection);
+        isUpdating = false;
+    }
+
+    @Override
+    public List<Exportable> exports(Supplier<Instants> now) {
+        return List.of(new Exportable.Table(
+                "patterns", () -> PatternColumns.ALL.sheet(LiveRow.values(model.shown()), now.get())));
+    }
+}

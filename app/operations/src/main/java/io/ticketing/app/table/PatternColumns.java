@@ -1,0 +1,142 @@
+package io.ticketing.app.table;
+
+import io.ticketing.app.export.Cell;
+import io.ticketing.app.insight.pattern.KeyPattern;
+import io.ticketing.app.insight.pattern.LeaseFit;
+import io.ticketing.app.insight.pattern.PatternFigures;
+import io.ticketing.app.insight.pattern.PatternStatistics;
+import io.ticketing.app.words.Formats;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+
+/** The columns of the table of key patterns, in the console, in an export and in the output of {@code keys --patterns}. */
+public final class PatternColumns extends Columns<PatternFigures> {
+    public static final PatternColumns ALL = new PatternColumns();
+
+    private static final long NANOS_PER_MILLI = 1_000_000L;
+    private static final int MAX_CLIENTS = 1_000;
+
+    /** The verdicts that call for a change come first. */
+    private static final List<LeaseFit> BY_URGENCY = List.of(
+            LeaseFit.TOO_SHORT,
+            LeaseFit.TIGHT,
+            LeaseFit.NEEDLESSLY_LONG,
+            LeaseFit.LEFT_TO_EXPIRE,
+            LeaseFit.FITS,
+            LeaseFit.UNKNOWN);
+
+    private PatternColumns() {
+        field("pattern", row -> new Cell.Text(row.pattern().text()))
+                .shown("PATTERN", 170, (row, _) -> name(row.pattern()))
+                .styled("key-cell")
+                .printed("PATTERN", -7);
+        count("held", "HELD", 58, PatternFigures::held).printed("HELD", 4);
+        field("clients", row -> new Cell.Whole(row.clients()))
+                .shown("CLIENTS", 58, (row, _) -> count(row.clients()) + (row.clients() >= MAX_CLIENTS ? "+" : ""))
+                .figure()
+                .printed("CLIENTS", 7);
+        field("grants", row -> new Cell.Whole(row.grants()));
+        field("grantsPerSecond", row -> new Cell.Fraction(row.grantsPerSecond()))
+                .shown("GRANTS", 68, (row, _) -> rate(row.grantsPerSecond()))
+                .figure()
+                .printed("GRANTS/S", 8);
+        duration("waitP50Millis", "WAIT_P50", PatternColumns::hasWaits, PatternFigures::waitP50)
+                .under("WAIT");
+        duration("waitP99Millis", "WAIT_P99", PatternColumns::hasWaits, PatternFigures::waitP99)
+                .under("WAIT");
+        field("releases", row -> new Cell.Whole(row.releases()));
+        duration("holdP50Millis", "HOLD_P50", row -> row.releases() > 0, PatternFigures::holdP50)
+                .under("HOLD");
+        duration("holdP99Millis", "HOLD_P99", row -> row.releases() > 0, PatternFigures::holdP99)
+                .under("HOLD");
+        field("longestHoldMillis", row -> row.releases() > 0 ? millis(row.longestHold()) : Cell.NOTHING);
+        field("shortestLeaseMillis", row -> span(row.shortestLease()));
+        field("longestLeaseMillis", row -> span(row.longestLease()))
+                .shown("LEASE", 70, (row, _) -> lease(row))
+                .figure()
+                .printed("LEASE", 5);
+        count("expiries", "EXPIRIES", 70, PatternFigures::expiries).printed("EXPIRED", 7);
+        count("lateReleases", "LATE", 56, PatternFigures::lateReleases).printed("LATE", 4);
+        field("longestOverrunMillis", row -> span(row.longestOverrun()));
+        field("overlaps", row -> new Cell.Whole(row.overlaps()));
+        field(
+                        "verdict",
+                        row -> new Cell.Text(
+                                row.fit().name().toLowerCase(Locale.ROOT).replace('_', '-')))
+                .shown("VERDICT", 210, (row, _) -> verdict(row))
+                .sorted(Comparator.comparingInt(row -> BY_URGENCY.indexOf(row.fit())))
+                .printed("THE LEASE IS", -12);
+        field(
+                "suggestedLeaseSeconds",
+                row -> row.suggestedLeaseSeconds() == 0 ? Cell.NOTHING : new Cell.Whole(row.suggestedLeaseSeconds()));
+    }
+
+    /** Returns the pattern as it is shown, escaped. */
+    public String name(KeyPattern pattern) {
+        return pattern.equals(PatternStatistics.OTHERS) ? texts().text("pattern.others") : pattern.shown();
+    }
+
+    /** Returns the lease that was asked for, or the range of leases; empty if no grant was seen. */
+    public static String lease(PatternFigures row) {
+        if (row.longestLease() == 0) {
+            return "";
+        }
+        String longest = Formats.leaseSeconds(row.longestLease() / NANOS_PER_MILLI);
+        return row.shortestLease() == row.longestLease()
+                ? longest
+                : TimeUnit.NANOSECONDS.toSeconds(row.shortestLease()) + "–" + longest;
+    }
+
+    private String verdict(PatternFigures row) {
+        return texts().text("verdict." + row.fit(), Formats.leaseSeconds(1_000L * row.suggestedLeaseSeconds()));
+    }
+
+    private Column<PatternFigures> count(String name, String id, double width, ToLongFunction<PatternFigures> count) {
+        return field(name, row -> new Cell.Whole(count.applyAsLong(row)))
+                .shown(id, width, (row, _) -> count(count.applyAsLong(row)))
+                .figure();
+    }
+
+    /** A zero is left out, so that the numbers that matter stand out. */
+    private static String count(long count) {
+        return count == 0 ? "" : Formats.count(count);
+    }
+
+    private static String rate(double perSecond) {
+        if (perSecond == 0) {
+            return "";
+        }
+        return perSecond < 9.95
+                ? String.format(Locale.getDefault(), perSecond < 0.095 ? "%.3f" : "%.1f", perSecond)
+                : Formats.count(Math.round(perSecond));
+    }
+
+    private Column<PatternFigures> duration(
+            String name, String id, Predicate<PatternFigures> isKnown, ToLongFunction<PatternFigures> nanos) {
+        return field(name, row -> isKnown.test(row) ? millis(nanos.applyAsLong(row)) : Cell.NOTHING)
+                .shown(id, 68, (row, _) -> isKnown.test(row) ? duration(nanos.applyAsLong(row)) : "")
+                .neverCut()
+                .figure()
+                .printed(id.replace('_', '-'), id.length());
+    }
+
+    private static String duration(long nanos) {
+        return nanos == 0 ? "0" : Formats.duration(nanos);
+    }
+
+    private static boolean hasWaits(PatternFigures row) {
+        return row.grants() > 0 || row.waitP99() > 0;
+    }
+
+    private static Cell millis(long nanos) {
+        return new Cell.Fraction(nanos / (double) NANOS_PER_MILLI);
+    }
+
+    private static Cell span(long nanos) {
+        return nanos == 0 ? Cell.NOTHING : new Cell.Span(nanos);
+    }
+}
