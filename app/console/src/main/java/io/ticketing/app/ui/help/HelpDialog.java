@@ -20,8 +20,9 @@ public final class HelpDialog {
         return switch (viewId) {
             case "overview" -> "holder queue grant refusal caused alarm";
             case "keys" -> "key holder lease token queue owner gone force";
-            case "blocking" -> "holder behind caused cycle gone heat";
-            case "timeline" -> "holder queue lease force";
+            case "patterns" -> "pattern lease percentile late";
+            case "blocking" -> "holder convoy behind caused cycle gone heat";
+            case "timeline" -> "holder queue lease force signs overrun";
             case "events" -> "grant refusal row token owner";
             case "cluster" -> "node leader term away outage drill";
             case "actions" -> "wait lease token force audit";

@@ -20,13 +20,8 @@ public enum EmptyReason {
         return state.link().isLive() ? CALM : UNSEEN;
     }
 
-    /**
-     * Has the view say {@code empty.none}, {@code empty.unseen} or {@code empty.calm} of its strings. On the JavaFX thread.
-     *
-     * @param connectText the label of the button that is offered while no server is chosen
-     */
-    public void explainIn(EmptyView empty, String connectText, Runnable connect) {
-        empty.say("empty." + name().toLowerCase(Locale.ROOT));
-        empty.offer(this == NONE ? connectText : "", connect);
+    /** Returns the word by which a view names its strings for this reason, such as {@code unseen} in {@code empty.unseen.title}. */
+    public String id() {
+        return name().toLowerCase(Locale.ROOT);
     }
 }

@@ -38,12 +38,13 @@ final class LeasePane extends HBox {
                 .ifPresent(showKeys));
         pattern.setId("pattern-name");
         VBox said = new VBox(6, Panes.row(12, pattern, keys), answer, reasons);
-        said.setPrefWidth(0);
+        said.prefWidthProperty().bind(widthProperty().multiply(0.5));
         said.setMinWidth(0);
         HBox.setHgrow(said, Priority.ALWAYS);
         chart.setId("pattern-chart");
         chart.setAccessibleRole(AccessibleRole.IMAGE_VIEW);
         chart.accessibleTextProperty().bind(reasons.textProperty());
+        setMinWidth(0);
         chart.prefWidthProperty().bind(widthProperty().multiply(0.4));
         chart.minHeightProperty().bind(reasons.fontProperty().map(font -> LeaseChart.HEIGHT_EMS * font.getSize()));
         getStyleClass().add("lease-pane");

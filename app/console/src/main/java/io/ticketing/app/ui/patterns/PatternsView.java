@@ -117,7 +117,8 @@ public final class PatternsView extends BorderPane implements View {
     }
 
     private void explain(EmptyReason reason) {
-        reason.explainIn(empty, texts.text("empty.button"), connect);
+        empty.say("empty." + reason.id());
+        empty.offer(reason == EmptyReason.NONE ? texts.text("empty.button") : "", connect);
     }
 
     @Override

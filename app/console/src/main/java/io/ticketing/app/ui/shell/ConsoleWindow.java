@@ -190,6 +190,7 @@ public final class ConsoleWindow extends BorderPane {
         footer.tick(state, nowNanos);
         notices.tick(nowNanos);
         bell.tick(nowNanos);
+        navigation.patterns().followNames();
         views.tick(nowNanos);
         tour.tick();
         names.tick(services.clocks().paceNanos());

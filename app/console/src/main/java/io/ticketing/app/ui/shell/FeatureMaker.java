@@ -70,6 +70,7 @@ final class FeatureMaker {
 
         add(Views.OVERVIEW, MaterialDesignV.VIEW_DASHBOARD_OUTLINE, overview(say));
         add("keys", MaterialDesignK.KEY_VARIANT, keysRoom.view(), keysRoom);
+        add("patterns", MaterialDesignA.ASTERISK, navigation.patterns());
         add("blocking", MaterialDesignL.LOCK_CLOCK, blocking(connect));
 
         add("timeline", MaterialDesignC.CHART_TIMELINE, navigation.timeLine());

@@ -1,12 +1,15 @@
 package io.ticketing.app.ui.shell;
 
 import io.ticketing.app.insight.client.Subject;
+import io.ticketing.app.insight.pattern.KeyPattern;
 import io.ticketing.app.intent.Intent;
 import io.ticketing.app.threshold.Alarm;
 import io.ticketing.app.threshold.AlarmSubject;
 import io.ticketing.app.threshold.Threshold;
 import io.ticketing.app.ui.keys.KeysViewModel;
 import io.ticketing.app.ui.nodes.NodesViewModel;
+import io.ticketing.app.ui.patterns.PatternsView;
+import io.ticketing.app.ui.patterns.PatternsViewModel;
 import io.ticketing.app.ui.requests.RequestsView;
 import io.ticketing.app.ui.timeline.TimeLineView;
 import io.ticketing.app.ui.timeline.TimeLineViewModel;
@@ -21,13 +24,15 @@ record Navigation(
         KeysViewModel keys,
         NodesViewModel nodes,
         TimeLineView timeLine,
+        PatternsView patterns,
         RequestsView requests,
         ConsoleServices services) {
     /** Between these views, each with its model. */
     static Navigation between(Views views, ConsoleServices services) {
+        KeysViewModel keys = new KeysViewModel(services.clocks(), services.names(), services.worker(), services.fx());
         return new Navigation(
                 views,
-                new KeysViewModel(services.clocks(), services.names(), services.worker(), services.fx()),
+                keys,
                 new NodesViewModel(node -> services.intents().accept(new Intent.ShowReplica(node)), services.isPast()),
                 new TimeLineView(
                         new TimeLineViewModel(services.insights(), services::now),
@@ -35,6 +40,14 @@ record Navigation(
                         services.clocks().pace(),
                         views::openConnect,
                         () -> views.open("blocking")),
+                new PatternsView(
+                        new PatternsViewModel(services.insights(), services.names()),
+                        services.clocks(),
+                        pattern -> {
+                            keys.showOnly(pattern.shown(), pattern::matches);
+                            views.open(Views.KEYS);
+                        },
+                        views::openConnect),
                 new RequestsView(services.intents(), services.names(), services.owners()),
                 services);
     }
@@ -78,6 +91,12 @@ record Navigation(
         views.open("timeline");
     }
 
+    /** Opens the patterns with this one selected. */
+    void showPattern(KeyPattern pattern) {
+        views.open("patterns");
+        patterns.show(pattern);
+    }
+
     /** Without a selected key, all stays as it is. */
     void showTimeLineOfSelectedKey() {
         Key selected = keys.selectedKeyProperty().get();
@@ -95,6 +114,7 @@ record Navigation(
     void leaveServer() {
         keys.leaveServer();
         timeLine.clear();
+        patterns.clear();
         requests.clearForms();
     }
 }

@@ -113,7 +113,15 @@ class ReleasedConsoleUiTest {
                         .sorted(Comparator.comparingDouble(Node::getLayoutY))
                         .map(ToggleButton::getText))
                 .containsExactly(
-                        "Overview", "Keys", "Blocking", "Time line", "Events", "Cluster", "Our actions", "Learn");
+                        "Overview",
+                        "Keys",
+                        "Patterns",
+                        "Blocking",
+                        "Time line",
+                        "Events",
+                        "Cluster",
+                        "Our actions",
+                        "Learn");
     }
 
     private static String openOnRail(FxRobot robot) {
