@@ -31,10 +31,10 @@ public final class PatternColumns extends Columns<PatternFigures> {
 
     private PatternColumns() {
         field("pattern", row -> new Cell.Text(row.pattern().text()))
-                .shown("PATTERN", 170, (row, _) -> name(row.pattern()))
+                .shown("PATTERN", 136, (row, _) -> name(row.pattern()))
                 .styled("key-cell")
                 .printed("PATTERN", -7);
-        count("held", "HELD", 58, PatternFigures::held).printed("HELD", 4);
+        count("held", "HELD", 54, PatternFigures::held).printed("HELD", 4);
         field("clients", row -> new Cell.Whole(row.clients()))
                 .shown("CLIENTS", 58, (row, _) -> count(row.clients()) + (row.clients() >= MAX_CLIENTS ? "+" : ""))
                 .figure()
@@ -56,10 +56,10 @@ public final class PatternColumns extends Columns<PatternFigures> {
         field("longestHoldMillis", row -> row.releases() > 0 ? millis(row.longestHold()) : Cell.NOTHING);
         field("shortestLeaseMillis", row -> span(row.shortestLease()));
         field("longestLeaseMillis", row -> span(row.longestLease()))
-                .shown("LEASE", 70, (row, _) -> lease(row))
+                .shown("LEASE", 66, (row, _) -> lease(row))
                 .figure()
                 .printed("LEASE", 5);
-        count("expiries", "EXPIRIES", 70, PatternFigures::expiries).printed("EXPIRED", 7);
+        count("expiries", "EXPIRIES", 62, PatternFigures::expiries).printed("EXPIRED", 7);
         count("lateReleases", "LATE", 56, PatternFigures::lateReleases).printed("LATE", 4);
         field("longestOverrunMillis", row -> span(row.longestOverrun()));
         field("overlaps", row -> new Cell.Whole(row.overlaps()));
@@ -67,7 +67,7 @@ public final class PatternColumns extends Columns<PatternFigures> {
                         "verdict",
                         row -> new Cell.Text(
                                 row.fit().name().toLowerCase(Locale.ROOT).replace('_', '-')))
-                .shown("VERDICT", 210, (row, _) -> verdict(row))
+                .shown("VERDICT", 186, (row, _) -> verdict(row))
                 .sorted(Comparator.comparingInt(row -> BY_URGENCY.indexOf(row.fit())))
                 .printed("THE LEASE IS", -12);
         field(
@@ -118,7 +118,7 @@ public final class PatternColumns extends Columns<PatternFigures> {
     private Column<PatternFigures> duration(
             String name, String id, Predicate<PatternFigures> isKnown, ToLongFunction<PatternFigures> nanos) {
         return field(name, row -> isKnown.test(row) ? millis(nanos.applyAsLong(row)) : Cell.NOTHING)
-                .shown(id, 68, (row, _) -> isKnown.test(row) ? duration(nanos.applyAsLong(row)) : "")
+                .shown(id, 62, (row, _) -> isKnown.test(row) ? duration(nanos.applyAsLong(row)) : "")
                 .neverCut()
                 .figure()
                 .printed(id.replace('_', '-'), id.length());

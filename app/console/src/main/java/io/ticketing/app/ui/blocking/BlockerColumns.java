@@ -20,22 +20,30 @@ final class BlockerColumns extends Columns<BlockerRow> {
         this.names = names;
         field("kind", row -> new Cell.Text(row.kind().name()));
         field("depth", row -> new Cell.Whole(row.depth()));
-        listed("client", (row, _) -> Cell.text(row.party().name(names)))
-                .shown("WHO", 304, (row, _) -> who(row))
+        listed(
+                        "client",
+                        (row, _) -> row.isOfPassingHolder()
+                                ? Cell.NOTHING
+                                : Cell.text(row.party().name(names)))
+                .shown("WHO", 270, (row, _) -> who(row))
                 .styled("who-cell")
                 .hinted(this::who);
-        listed("owner", (row, _) -> new Cell.Unsigned(row.party().owner()));
+        listed(
+                "owner",
+                (row, _) -> row.isOfPassingHolder()
+                        ? Cell.NOTHING
+                        : new Cell.Unsigned(row.party().owner()));
         field("key", row -> new Cell.OfKey(row.key()))
-                .shown("KEYS", 190, (row, _) -> keys(row))
+                .shown("KEYS", 250, (row, _) -> keys(row))
                 .hinted(this::keys);
         field("waiting", row -> new Cell.Whole(row.waiting()))
                 .shown("DIRECT", 76)
                 .figure();
-        ofHolder("waitingBehind", blocker -> new Cell.Whole(blocker.indirect()))
+        ofBlocker("waitingBehind", blocker -> new Cell.Whole(blocker.indirect()))
                 .shown(
                         "INDIRECT",
                         76,
-                        (row, _) -> row.isHolder() && row.blocker().indirect() > 0
+                        (row, _) -> row.isRoot() && row.blocker().indirect() > 0
                                 ? Formats.count(row.blocker().indirect())
                                 : "")
                 .figure();
@@ -50,16 +58,27 @@ final class BlockerColumns extends Columns<BlockerRow> {
                                 ? ""
                                 : Formats.clockTime(shown.get().wallMillisAt(row.sinceNanos())))
                 .figure();
-        ofHolder("growing", blocker -> new Cell.Flag(blocker.isGrowing()))
+        ofBlocker("growing", blocker -> new Cell.Flag(blocker.isGrowing()))
                 .shown(
                         "TREND",
-                        108,
-                        (row, _) -> row.isHolder() && row.blocker().isGrowing() ? texts().text("growing") : "");
+                        98,
+                        (row, _) -> row.isRoot() && row.blocker().isGrowing() ? texts().text("growing") : "");
         ofHolder(
                         "presence",
                         blocker -> new Cell.Text(blocker.holder().presence().name()))
-                .shown("PRESENCE", 120, (row, _) -> presence("presence.", row))
+                .shown("PRESENCE", 104, (row, _) -> presence("presence.", row))
                 .hinted(row -> presence("presence.hint.", row));
+        ofHolder("heldKeys", blocker -> new Cell.Whole(blocker.heldKeys()));
+        ofBlocker("turns", blocker -> blocker.convoy()
+                .<Cell>map(convoy -> new Cell.Whole(convoy.turns()))
+                .orElse(Cell.NOTHING));
+        ofBlocker("meanTurnMillis", blocker -> blocker.convoy()
+                .<Cell>map(convoy -> new Cell.Span(convoy.meanTurnNanos()))
+                .orElse(Cell.NOTHING));
+    }
+
+    private Column<BlockerRow> ofBlocker(String name, Function<Blocker, Cell> value) {
+        return field(name, row -> row.isRoot() ? value.apply(row.blocker()) : Cell.NOTHING);
     }
 
     private Column<BlockerRow> ofHolder(String name, Function<Blocker, Cell> value) {
@@ -73,17 +92,18 @@ final class BlockerColumns extends Columns<BlockerRow> {
     private String who(BlockerRow row) {
         return switch (row.kind()) {
             case HOLDER, VICTIM -> row.party().name(names);
-            case KEY -> names.key(row.key());
+            case CONVOY, KEY -> names.key(row.key());
             case UNLISTED -> texts().text("unlisted");
         };
     }
 
     private String keys(BlockerRow row) {
-        if (!row.isHolder()) {
-            return "";
-        }
-        int more = row.blocker().keys().size() - 1;
-        return more == 0 ? names.key(row.key()) : texts().text("keys", names.key(row.key()), more);
+        int held = row.blocker().heldKeys();
+        return switch (row.kind()) {
+            case HOLDER -> held <= 1 ? names.key(row.key()) : texts().text("keys", held, names.key(row.key()));
+            case CONVOY -> texts().text("convoy");
+            case KEY, VICTIM, UNLISTED -> "";
+        };
     }
 
     private String presence(String stem, BlockerRow row) {

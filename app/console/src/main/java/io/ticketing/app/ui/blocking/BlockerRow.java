@@ -18,17 +18,19 @@ import java.util.List;
  */
 record BlockerRow(
         Kind kind, int depth, Blocker blocker, Party party, Key key, int waiting, long causedNanos, long sinceNanos) {
-    /** The last stands for the waiters of a key that have no line of their own. */
     enum Kind {
         HOLDER,
+        /** A key whose holders take turns. It stands in the place of a holder. */
+        CONVOY,
         KEY,
         VICTIM,
+        /** The waiters of a key that have no line of their own. */
         UNLISTED
     }
 
     static BlockerRow of(Blocker blocker) {
         return new BlockerRow(
-                Kind.HOLDER,
+                blocker.convoy().isPresent() ? Kind.CONVOY : Kind.HOLDER,
                 0,
                 blocker,
                 blocker.party(),
@@ -80,6 +82,16 @@ record BlockerRow(
                 victim.sinceNanos());
     }
 
+    /** Returns whether this is the blocker's own line. */
+    boolean isRoot() {
+        return depth == 0;
+    }
+
+    /** Returns whether the party is only the holder of the moment in a convoy, which must not be named as the cause. */
+    boolean isOfPassingHolder() {
+        return blocker.convoy().isPresent() && party.equals(blocker.party()) && kind != Kind.VICTIM;
+    }
+
     boolean isHolder() {
         return kind == Kind.HOLDER;
     }
@@ -87,6 +99,6 @@ record BlockerRow(
     /** The same for as long as it stands for the same thing. */
     Object identity() {
         Subject root = blocker.party().subject();
-        return isHolder() ? root : List.of(root, kind, key, party.subject());
+        return isRoot() ? root : List.of(root, kind, key, party.subject());
     }
 }

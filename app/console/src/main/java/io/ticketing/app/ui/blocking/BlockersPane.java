@@ -3,10 +3,12 @@ package io.ticketing.app.ui.blocking;
 import io.ticketing.app.export.Exportable;
 import io.ticketing.app.export.Instants;
 import io.ticketing.app.fx.Frame;
+import io.ticketing.app.insight.blocking.Blocker;
 import io.ticketing.app.insight.client.Subject;
 import io.ticketing.app.names.NameTable;
 import io.ticketing.app.names.Names;
 import io.ticketing.app.ui.kit.Buttons;
+import io.ticketing.app.ui.kit.EmptyReason;
 import io.ticketing.app.ui.kit.EmptyView;
 import io.ticketing.app.ui.kit.Ems;
 import io.ticketing.app.ui.kit.Labels;
@@ -17,6 +19,7 @@ import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.View;
 import io.ticketing.app.ui.kit.WindowClocks;
 import io.ticketing.app.ui.names.ContactPane;
+import io.ticketing.app.ui.waitgraph.CyclesPane;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import io.ticketing.observer.ObservedHolder;
@@ -24,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javafx.geometry.Pos;
+import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
@@ -37,7 +41,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignK;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 
-/** A row for each holder that others wait for, which opens into the tree of its victims; below, whom to call for the selected one. */
+/** A row for each holder or convoy that others wait for, which opens into the tree of its victims; below, whom to call for the selected one. */
 final class BlockersPane extends BorderPane implements View {
     /** Deeper lines of a chain would be pushed out of their column. */
     private static final int MAX_INDENTS = 8;
@@ -51,8 +55,11 @@ final class BlockersPane extends BorderPane implements View {
     private final EmptyView empty = new EmptyView(MaterialDesignL.LOCK_CLOCK, texts, "empty.none");
     private final ContactPane contact;
     private final Label client = new Label();
+    private final Button release =
+            Buttons.of("blocker-release", "", MaterialDesignL.LOCK_OPEN_ALERT_OUTLINE, this::release);
     private final HBox ofSelected;
     private final Label leftOut = Labels.paragraph("", "muted", "left-out");
+    private boolean mayRelease;
 
     BlockersPane(
             BlockersViewModel model, Names names, WindowClocks clocks, Supplier<Instants> now, BlockingRoutes routes) {
@@ -65,8 +72,12 @@ final class BlockersPane extends BorderPane implements View {
         this.ofSelected = Panes.bar(
                 Buttons.of("blocker-timeline", texts.text("timeline"), MaterialDesignC.CHART_TIMELINE, () -> selected()
                         .ifPresent(row -> routes.open().accept(row.party().subject()))),
+                release,
                 client,
                 contact);
+        client.setId("blocker-client");
+        release.getStyleClass().add("danger-button");
+        release.managedProperty().bind(release.visibleProperty());
         Ems.prefWidth(contact, 400);
         HBox.setHgrow(contact, Priority.ALWAYS);
         contact.setAlignment(Pos.CENTER_LEFT);
@@ -79,7 +90,7 @@ final class BlockersPane extends BorderPane implements View {
         setMinHeight(0);
         setCenter(table);
         setBottom(new VBox(leftOut, ofSelected));
-        explain(false);
+        explain(EmptyReason.NONE);
     }
 
     private void prepareTable() {
@@ -89,14 +100,12 @@ final class BlockersPane extends BorderPane implements View {
         table.setMinHeight(0);
         table.onOpen(row -> open(row.value()));
         table.onTouch(() -> model.touch(clocks.paceNanos()));
-        table.rowState("holder", row -> row.value().isHolder());
+        table.rowState("holder", row -> row.value().isRoot());
         table.decorate("WHO", (cell, row) -> indent(cell, row.value()));
         table.decorate(
                 "TREND",
                 (cell, row) -> cell.icon(
-                        row.value().isHolder() && row.value().blocker().isGrowing()
-                                ? MaterialDesignT.TRENDING_UP
-                                : null,
+                        row.value().isRoot() && row.value().blocker().isGrowing() ? MaterialDesignT.TRENDING_UP : null,
                         "mark-warning"));
         table.decorate(
                 "PRESENCE",
@@ -119,7 +128,7 @@ final class BlockersPane extends BorderPane implements View {
     private void indent(LiveCell<?> cell, BlockerRow row) {
         Ikon icon =
                 switch (row.kind()) {
-                    case HOLDER ->
+                    case HOLDER, CONVOY ->
                         model.isOpen(row.blocker()) ? MaterialDesignC.CHEVRON_DOWN : MaterialDesignC.CHEVRON_RIGHT;
                     case KEY -> MaterialDesignK.KEY_VARIANT;
                     case VICTIM, UNLISTED -> MaterialDesignT.TIMER_SAND;
@@ -133,10 +142,15 @@ final class BlockersPane extends BorderPane implements View {
 
     private void open(BlockerRow row) {
         switch (row.kind()) {
-            case HOLDER -> keepingSelection(() -> model.setOpen(row.blocker(), !model.isOpen(row.blocker())));
+            case HOLDER, CONVOY -> keepingSelection(() -> model.setOpen(row.blocker(), !model.isOpen(row.blocker())));
             case KEY, UNLISTED -> routes.open().accept(new Subject.OfKey(row.key()));
             case VICTIM -> routes.open().accept(row.party().subject());
         }
+    }
+
+    private void release() {
+        selected().filter(BlockerRow::isHolder).ifPresent(row -> routes.forceReleaseClient()
+                .ifPresent(ask -> ask.accept(row.blocker().keys().getFirst().state())));
     }
 
     private Optional<BlockerRow> selected() {
@@ -160,23 +174,31 @@ final class BlockersPane extends BorderPane implements View {
     @Override
     public void accept(Frame frame) {
         table.setStale(!frame.state().link().isLive());
-        explain(frame.state().target().isPresent());
+        mayRelease = routes.forceReleaseClient().isPresent() && CyclesPane.allowsRelease(frame.state());
+        explain(EmptyReason.of(frame.state()));
     }
 
-    private void explain(boolean isConnected) {
-        empty.say(isConnected ? "empty.calm" : "empty.none");
-        empty.offer(isConnected ? "" : texts.text("empty.button"), routes.connect());
+    private void explain(EmptyReason reason) {
+        empty.say("empty." + reason.id());
+        empty.offer(reason == EmptyReason.NONE ? texts.text("empty.button") : "", routes.connect());
     }
 
     @Override
     public void tick(long nowNanos) {
         keepingSelection(() -> model.tick(clocks.paceNanos()));
         table.render(nowNanos);
-        selected().ifPresent(row -> {
-            client.setText(row.party().name(NameTable.EMPTY));
-            contact.show(row.party().address(), row.key());
-        });
+        selected().ifPresent(this::describe);
         leftOut.setText(model.leftOut() == 0 ? "" : texts.text("leftout", Formats.count(model.leftOut())));
+    }
+
+    private void describe(BlockerRow row) {
+        Optional<Blocker.Convoy> convoy = row.blocker().convoy().filter(_ -> row.isOfPassingHolder());
+        client.setText(
+                convoy.map(turns -> texts.text("convoy.why", turns.turns(), Formats.duration(turns.meanTurnNanos())))
+                        .orElseGet(() -> row.party().name(NameTable.EMPTY)));
+        contact.show(convoy.isPresent() ? "" : row.party().address(), row.key());
+        release.setText(texts.text("release", row.blocker().heldKeys()));
+        release.setVisible(mayRelease && row.isHolder());
     }
 
     @Override

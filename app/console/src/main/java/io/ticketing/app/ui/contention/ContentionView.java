@@ -10,6 +10,7 @@ import io.ticketing.app.insight.contention.Figures;
 import io.ticketing.app.insight.series.TimeWindow;
 import io.ticketing.app.ui.kit.Charts;
 import io.ticketing.app.ui.kit.Choice;
+import io.ticketing.app.ui.kit.EmptyReason;
 import io.ticketing.app.ui.kit.EmptyView;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.LiveRow;
@@ -60,7 +61,7 @@ public final class ContentionView extends BorderPane implements View {
         prepareTable(open);
         setTop(bar());
         setCenter(table);
-        explain(false);
+        explain(EmptyReason.NONE);
     }
 
     private void prepareTable(Consumer<Subject> open) {
@@ -114,12 +115,12 @@ public final class ContentionView extends BorderPane implements View {
     @Override
     public void accept(Frame frame) {
         table.setStale(!frame.state().link().isLive() && !model.shown().isEmpty());
-        explain(frame.state().target().isPresent());
+        explain(EmptyReason.of(frame.state()));
     }
 
-    private void explain(boolean isConnected) {
-        empty.say(isConnected ? "empty.calm" : "empty.none");
-        empty.offer(isConnected ? "" : texts.text("empty.button"), connect);
+    private void explain(EmptyReason reason) {
+        empty.say("empty." + reason.id());
+        empty.offer(reason == EmptyReason.NONE ? texts.text("empty.button") : "", connect);
     }
 
     @Override

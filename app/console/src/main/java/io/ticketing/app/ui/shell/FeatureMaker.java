@@ -164,6 +164,7 @@ final class FeatureMaker {
                 navigation::lead,
                 (key, atNanos) -> navigation.showAt(Optional.of(key), atNanos),
                 services.isPast() ? Optional.empty() : Optional.of(keysRoom.actions()::forceReleaseOf),
+                services.isPast() ? Optional.empty() : Optional.of(keysRoom.actions()::forceReleaseClientOf),
                 connect);
         return new BlockingView(services.insights(), services.names(), services.clocks(), services::now, routes);
     }

@@ -31,5 +31,11 @@ final class BarColumns extends Columns<Bar> {
         field("beginSeen", bar -> new Cell.Flag(bar.beginSeen()));
         field("forced", bar -> new Cell.Flag(bar.outcome() == Bar.Ending.FORCED));
         field("client", bar -> Cell.text(names.client(bar.address())));
+        field(
+                "lateRelease",
+                bar -> bar.lateReleaseNanos().isPresent()
+                        ? new Cell.Time(
+                                wallAt.applyAsLong(bar.lateReleaseNanos().getAsLong()))
+                        : Cell.NOTHING);
     }
 }

@@ -25,7 +25,8 @@ record Lanes(List<PlacedBar> bars, List<Optional<Key>> keys, int leftOut) {
     static List<Bar> within(List<Bar> bars, Span span, long nowNanos) {
         List<Bar> visible = new ArrayList<>();
         for (Bar bar : bars) {
-            if (bar.fromNanos() - span.endNanos() < 0 && end(bar, nowNanos) - span.beginNanos() > 0) {
+            if (bar.fromNanos() - span.endNanos() < 0
+                    && bar.lateReleaseNanos().orElse(end(bar, nowNanos)) - span.beginNanos() > 0) {
                 visible.add(bar);
             }
         }

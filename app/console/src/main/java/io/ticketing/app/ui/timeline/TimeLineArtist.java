@@ -11,6 +11,7 @@ import io.ticketing.protocol.Key;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 /** Draws, from the top: the axis, the holders of a key, the depth of the queue, and the lanes, which scroll. Knows afterwards what is where. */
@@ -25,6 +26,7 @@ final class TimeLineArtist {
     /** As many as a picture in a file has; a larger one could not be painted. */
     private static final int MAX_EXPORTED_LANES = 200;
 
+    private static final double OVERRUN_EMS = 0.55;
     private static final double TICK_EMS = 10;
     private static final double NAME_EMS = 13.6;
 
@@ -89,8 +91,9 @@ final class TimeLineArtist {
         drawDepth();
         drawNames(lanes);
         drawBars(lanes);
+        lanes.bars().forEach(this::drawOverrun);
         drawHandOvers(lanes);
-        model.line().gaps().forEach(this::drawGap);
+        model.gaps().forEach(this::drawGap);
         drawForcedReleases();
     }
 
@@ -190,7 +193,7 @@ final class TimeLineArtist {
             double from = within(x(placed.bar().fromNanos()));
             double to = within(x(Lanes.end(placed.bar(), model.nowNanos())));
             boolean isNew = to - drawnTo.getOrDefault(placed.lane(), -1.0) >= 0.5;
-            if (isNew && isInSight(placed.lane())) {
+            if (isNew && to > left && isInSight(placed.lane())) {
                 drawnTo.put(placed.lane(), Math.max(to, from + 1));
                 drawBar(placed, from, Math.max(1, to - from));
             }
@@ -206,6 +209,23 @@ final class TimeLineArtist {
         sketch.box(x, y, width, height, ink, bar.kind() == Bar.Kind.HOLD ? 0.85 : 0.25);
         sketch.outline(x, y, width, height, ink, !bar.beginSeen());
         write(bar, x, y + height / 2, width);
+    }
+
+    /** Work past the lease is a strip along the bottom of the lane, so that the next holder's bar shows behind it. */
+    private void drawOverrun(PlacedBar placed) {
+        OptionalLong releasedNanos = placed.bar().lateReleaseNanos();
+        double from = within(x(placed.bar().toNanos()));
+        if (releasedNanos.isEmpty() || from >= sketch.width() || !isInSight(placed.lane())) {
+            return;
+        }
+        double width = Math.max(2, within(x(releasedNanos.getAsLong())) - from);
+        double top = overrunTop(placed.lane());
+        sketch.box(from, top - 1, width, OVERRUN_EMS * sketch.em() + 1, Ink.SURFACE);
+        sketch.box(from, top, width, OVERRUN_EMS * sketch.em(), Ink.ALARM);
+    }
+
+    private double overrunTop(int lane) {
+        return y(lane) + height(lane) - 1 - OVERRUN_EMS * sketch.em();
     }
 
     private void write(Bar bar, double x, double y, double width) {
@@ -272,8 +292,32 @@ final class TimeLineArtist {
         sketch.text(Math.min(from + 4, sketch.width() - 130), sketch.height() - 10, words.gap(gap), Ink.WAITING);
     }
 
-    /** What is drawn at this place. */
+    /** The gap that is drawn at this place. */
+    Optional<Gap> gapAt(double x) {
+        return model.gaps().stream()
+                .filter(gap -> x >= Math.max(left, x(gap.fromNanos()))
+                        && x <= Math.max(x(gap.toNanos()), x(gap.fromNanos()) + 3))
+                .findFirst();
+    }
+
+    /** The bar that is drawn at this place. A strip of work past the lease stands for the expired hold. */
     Optional<Bar> at(double x, double y) {
+        return overrunAt(x, y).or(() -> barAt(x, y));
+    }
+
+    private Optional<Bar> overrunAt(double x, double y) {
+        return model.lanes().bars().stream()
+                .filter(placed -> isInSight(placed.lane())
+                        && y >= overrunTop(placed.lane())
+                        && y < y(placed.lane()) + height(placed.lane()))
+                .map(PlacedBar::bar)
+                .filter(bar -> bar.lateReleaseNanos().isPresent()
+                        && x >= x(bar.toNanos())
+                        && x <= x(bar.lateReleaseNanos().getAsLong()))
+                .findFirst();
+    }
+
+    private Optional<Bar> barAt(double x, double y) {
         return model.lanes().bars().stream()
                 .filter(placed -> isInSight(placed.lane())
                         && y >= y(placed.lane())

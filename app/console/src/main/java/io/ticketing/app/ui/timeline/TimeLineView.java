@@ -161,6 +161,10 @@ public final class TimeLineView extends BorderPane implements View {
     }
 
     private String reading(double x, double y) {
+        return artist.gapAt(x).map(words::gapExplained).orElseGet(() -> readingOfObserved(x, y));
+    }
+
+    private String readingOfObserved(double x, double y) {
         return artist.isDepthAt(x, y)
                 ? words.depthAt(model.span().at(artist.shareAt(x)), model)
                 : artist.at(x, y).map(bar -> words.exact(bar, model)).orElse(texts.text("hint"));

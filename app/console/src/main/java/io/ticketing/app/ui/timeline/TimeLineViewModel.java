@@ -1,11 +1,13 @@
 package io.ticketing.app.ui.timeline;
 
+import io.ticketing.app.diagnosis.Scope;
 import io.ticketing.app.export.Instants;
 import io.ticketing.app.insight.InsightSnapshot;
 import io.ticketing.app.insight.Insights;
 import io.ticketing.app.insight.client.Subject;
 import io.ticketing.app.insight.client.Subjects;
 import io.ticketing.app.insight.locks.Bar;
+import io.ticketing.app.insight.series.Gap;
 import io.ticketing.app.insight.timeline.TimeLineSnapshot;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 
@@ -22,6 +25,9 @@ import javafx.beans.property.SimpleBooleanProperty;
  */
 public final class TimeLineViewModel {
     private static final long SECOND = 1_000_000_000L;
+
+    /** The scope of the diagnosis may be this old without the server being silent. */
+    private static final long SILENCE_NANOS = 2 * SECOND;
 
     private static final long FIRST_LENGTH_NANOS = 60 * SECOND;
 
@@ -132,6 +138,16 @@ public final class TimeLineViewModel {
     /** What is known of the subject, or of nobody while that is still being looked up. */
     TimeLineSnapshot line() {
         return newest.timeLine();
+    }
+
+    /** The times that were not observed, including a silence of the server that goes on. */
+    List<Gap> gaps() {
+        Scope scope = newest.diagnosis().scope();
+        if (scope.sight() != Scope.Sight.INTERRUPTED || newest.atNanos() - scope.heardNanos() < SILENCE_NANOS) {
+            return line().gaps();
+        }
+        return Stream.concat(line().gaps().stream(), Stream.of(new Gap(scope.heardNanos(), nowNanos, 0)))
+                .toList();
     }
 
     /** Whether what is known is of the one that was chosen. */

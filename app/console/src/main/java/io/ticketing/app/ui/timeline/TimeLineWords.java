@@ -128,7 +128,12 @@ final class TimeLineWords {
     }
 
     String gap(Gap gap) {
-        return gap.missed() == 0 ? texts.text("gap.leader") : texts.text("gap", Formats.count(gap.missed()));
+        return gap.missed() == 0 ? texts.text("gap.outage") : texts.text("gap", Formats.count(gap.missed()));
+    }
+
+    /** What is read when a gap is pointed at. */
+    String gapExplained(Gap gap) {
+        return gap.missed() == 0 ? texts.text("gap.outage.why") : texts.text("gap.why", gap.missed());
     }
 
     String length(Span span) {

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import javafx.css.PseudoClass;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Hyperlink;
@@ -21,13 +22,18 @@ import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 
-/** A possible deadlock: who waits for whom around the cycle, each a link; the lease that ends it soonest, and the release that would now. */
+/** A cycle of waits: who waits for whom around the cycle, each a link; the lease that ends it soonest, and the release that would now. */
 final class CycleCard extends VBox {
+    private static final PseudoClass PASSING = PseudoClass.getPseudoClass("passing");
+
     private final WaitCycle cycle;
     private final WaitWords words;
     private final Consumer<Subject> open;
     private final Map<Hyperlink, Supplier<String>> links = new HashMap<>();
     private final Label end = Labels.paragraph("", "cycle-end");
+    private final Node alarm = Icons.of(MaterialDesignA.ALERT_OCTAGON, "mark-alarm");
+    private final Label heading = Labels.of("", "cycle-heading");
+    private final Label explanation = Labels.paragraph("", "muted");
     private final Button release;
 
     CycleCard(WaitCycle cycle, WaitWords words, Consumer<Subject> open, Runnable forceRelease) {
@@ -40,16 +46,11 @@ final class CycleCard extends VBox {
 
         release.managedProperty().bind(release.visibleProperty());
         getStyleClass().addAll("card", "cycle-card");
-        getChildren()
-                .addAll(
-                        circle(),
-                        Panes.row(8, end, Panes.spacer(), release),
-                        Labels.paragraph(words.explanation(cycle), "muted"));
+        getChildren().addAll(circle(), Panes.row(8, end, Panes.spacer(), release), explanation);
     }
 
     private FlowPane circle() {
-        Label heading = new Label(words.heading(cycle), Icons.of(MaterialDesignA.ALERT_OCTAGON, "mark-alarm"));
-        heading.getStyleClass().add("cycle-heading");
+
         FlowPane circle =
                 new FlowPane(4, 4, heading, party(cycle.links().getFirst().waiter()));
         for (WaitLink link : cycle.links()) {
@@ -80,9 +81,13 @@ final class CycleCard extends VBox {
     }
 
     /** Lets the lease run, and takes names that have become known. */
-    void tick(long nowNanos, boolean mayRelease) {
+    void tick(long nowNanos, boolean isDeadlock, boolean mayRelease) {
+        pseudoClassStateChanged(PASSING, !isDeadlock);
+        heading.setText(words.heading(isDeadlock));
+        heading.setGraphic(isDeadlock ? alarm : null);
+        explanation.setText(words.explanation(cycle, isDeadlock));
         end.setText(words.end(cycle, nowNanos));
         links.forEach((link, name) -> link.setText(name.get()));
-        release.setVisible(mayRelease);
+        release.setVisible(isDeadlock && mayRelease);
     }
 }

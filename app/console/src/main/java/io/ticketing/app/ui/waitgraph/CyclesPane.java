@@ -1,11 +1,13 @@
 package io.ticketing.app.ui.waitgraph;
 
 import io.ticketing.app.fx.Frame;
+import io.ticketing.app.insight.InsightSnapshot;
 import io.ticketing.app.insight.Insights;
 import io.ticketing.app.insight.blocking.WaitCycle;
 import io.ticketing.app.insight.blocking.WaitLink;
 import io.ticketing.app.insight.client.Subject;
 import io.ticketing.app.names.Names;
+import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.ui.kit.ShownLists;
@@ -21,7 +23,7 @@ import java.util.function.ObjLongConsumer;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.VBox;
 
-/** A card for each possible deadlock; takes no place without one. On the JavaFX thread. */
+/** A card for each cycle of waits; takes no place without one. On the JavaFX thread. */
 public final class CyclesPane extends ScrollPane implements View {
     private final Insights insights;
     private final WaitWords words;
@@ -56,20 +58,24 @@ public final class CyclesPane extends ScrollPane implements View {
 
     @Override
     public void accept(Frame frame) {
-        mayRelease = forceRelease.isPresent()
-                && frame.state().link().isLive()
-                && frame.state()
-                        .target()
+        mayRelease = forceRelease.isPresent() && allowsRelease(frame.state());
+    }
+
+    /** Returns whether what is shown is of now, and the server is not marked as read-only. */
+    public static boolean allowsRelease(ConsoleState state) {
+        return state.link().isLive()
+                && state.target()
                         .filter(target -> !target.safeguards().readOnly())
                         .isPresent();
     }
 
     @Override
     public void tick(long nowNanos) {
-        List<WaitCycle> cycles = insights.newest().graph().cycles();
+        InsightSnapshot now = insights.newest();
+        List<WaitCycle> cycles = now.graph().cycles();
         cards.keySet().retainAll(cycles.stream().map(WaitCycle::identity).toList());
-        cycles.forEach(cycle ->
-                cards.computeIfAbsent(cycle.identity(), _ -> card(cycle)).tick(nowNanos, mayRelease));
+        cycles.forEach(cycle -> cards.computeIfAbsent(cycle.identity(), _ -> card(cycle))
+                .tick(nowNanos, Deadlocks.include(cycle, now.diagnosis()), mayRelease));
         ShownLists.update(column.getChildren(), List.copyOf(cards.values()));
         setVisible(!cards.isEmpty());
         // A scroll pane does not ask how high its content is at the width that it has.

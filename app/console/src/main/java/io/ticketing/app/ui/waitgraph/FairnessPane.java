@@ -17,6 +17,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
+import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
@@ -64,8 +65,18 @@ final class FairnessPane extends BorderPane {
         verdict.setText(words.verdict(report));
         besides.setText(words.besides(report));
         boolean unfair = report.errorsInAll() > 0;
-        sign.setIconCode(unfair ? MaterialDesignA.ALERT_OCTAGON : MaterialDesignC.CHECK_CIRCLE);
-        sign.getStyleClass().setAll("ikonli-font-icon", unfair ? "mark-alarm" : "mark-good");
+        if (unfair) {
+            mark(MaterialDesignA.ALERT_OCTAGON, "mark-alarm");
+        } else if (report.checked() == 0) {
+            mark(MaterialDesignH.HELP_CIRCLE_OUTLINE, "tree-icon");
+        } else {
+            mark(MaterialDesignC.CHECK_CIRCLE, "mark-good");
+        }
+    }
+
+    private void mark(Ikon icon, String styleClass) {
+        sign.setIconCode(icon);
+        sign.getStyleClass().setAll("ikonli-font-icon", styleClass);
     }
 
     private final class ErrorCell extends ListCell<Overtaking> {

@@ -8,7 +8,7 @@ import javafx.scene.control.Button;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 
 /**
- * Says above every view that requests wait in a circle, or that a waiter was overtaken on a release since somebody last
+ * Says above every view that clients are in a deadlock, or that a waiter was overtaken on a release since somebody last
  * looked; leads to both. Out of the way while there is neither.
  */
 public final class WaitBadge {
@@ -41,11 +41,9 @@ public final class WaitBadge {
     }
 
     private String words(InsightSnapshot now, boolean isUnfair) {
-        if (now.graph().cycles().isEmpty()) {
-            return isUnfair ? texts.text("badge.unfair") : "";
+        if (now.graph().cycles().stream().anyMatch(cycle -> Deadlocks.include(cycle, now.diagnosis()))) {
+            return texts.text("cycle.deadlock");
         }
-        return now.graph().cycles().stream().anyMatch(cycle -> cycle.certain())
-                ? texts.text("cycle.certain")
-                : texts.text("cycle.possible");
+        return isUnfair ? texts.text("badge.unfair") : "";
     }
 }

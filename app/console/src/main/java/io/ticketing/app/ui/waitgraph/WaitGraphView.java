@@ -9,6 +9,7 @@ import io.ticketing.app.insight.client.Subject;
 import io.ticketing.app.names.Names;
 import io.ticketing.app.ui.kit.Charts;
 import io.ticketing.app.ui.kit.Choice;
+import io.ticketing.app.ui.kit.EmptyReason;
 import io.ticketing.app.ui.kit.EmptyView;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.LiveTable;
@@ -47,6 +48,7 @@ public final class WaitGraphView extends BorderPane implements View {
     private final EmptyView empty;
     private final WindowClocks clocks;
     private final Runnable connect;
+    private boolean isSeen;
 
     /** How the links are shown. */
     enum Look {
@@ -88,7 +90,7 @@ public final class WaitGraphView extends BorderPane implements View {
         table.visibleProperty().bind(picture.visibleProperty().not());
         setTop(bar());
         setCenter(parts);
-        explain(false);
+        explain(EmptyReason.NONE);
     }
 
     private HBox bar() {
@@ -118,13 +120,14 @@ public final class WaitGraphView extends BorderPane implements View {
 
     @Override
     public void accept(Frame frame) {
-        table.setStale(!frame.state().link().isLive());
-        explain(frame.state().target().isPresent());
+        isSeen = frame.state().link().isLive();
+        table.setStale(!isSeen);
+        explain(EmptyReason.of(frame.state()));
     }
 
-    private void explain(boolean isConnected) {
-        empty.say(isConnected ? "empty.calm" : "empty.none");
-        empty.offer(isConnected ? "" : texts.text("empty.button"), connect);
+    private void explain(EmptyReason reason) {
+        empty.say("empty." + reason.id());
+        empty.offer(reason == EmptyReason.NONE ? texts.text("empty.button") : "", connect);
     }
 
     @Override
@@ -136,7 +139,7 @@ public final class WaitGraphView extends BorderPane implements View {
         }
 
         fairness.tick();
-        counts.setText(words.counts(model.graph()));
+        counts.setText(isSeen ? words.counts(model.graph()) : texts.text("counts.unseen"));
         leftOut.setText(words.leftOut(model.graph()));
     }
 }

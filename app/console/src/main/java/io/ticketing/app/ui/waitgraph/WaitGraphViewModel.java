@@ -44,7 +44,7 @@ public final class WaitGraphViewModel {
         return links;
     }
 
-    /** Possible deadlocks. */
+    /** The cycles of waits, whether they are deadlocks or not. */
     public ObservableList<WaitCycle> cycles() {
         return cycles;
     }

@@ -39,11 +39,14 @@ final class WaitWords {
         return left > 0 ? Formats.seconds(left) : texts.text("lease.ended");
     }
 
-    String heading(WaitCycle cycle) {
-        return texts.text(cycle.certain() ? "cycle.certain" : "cycle.possible");
+    String heading(boolean isDeadlock) {
+        return texts.text(isDeadlock ? "cycle.deadlock" : "cycle.passing");
     }
 
-    String explanation(WaitCycle cycle) {
+    String explanation(WaitCycle cycle, boolean isDeadlock) {
+        if (!isDeadlock) {
+            return texts.text("cycle.passing.why");
+        }
         return texts.text(cycle.certain() ? "cycle.certain.why" : "cycle.possible.why");
     }
 

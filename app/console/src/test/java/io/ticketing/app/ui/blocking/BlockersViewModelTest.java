@@ -15,6 +15,7 @@ import io.ticketing.app.names.Service;
 import io.ticketing.app.ui.FakeInsights;
 import io.ticketing.app.ui.kit.LiveRow;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class BlockersViewModelTest {
@@ -69,7 +70,39 @@ class BlockersViewModelTest {
         assertThat(lines).hasSize(4);
         assertThat(lines.get(1))
                 .startsWith("HOLDER,0,billing (10.0.3.1:4000),1,a,1,0,40000,")
-                .endsWith(",false,GONE");
+                .endsWith(",false,GONE,1,,");
+    }
+
+    @Test
+    void aConvoyNamesItsKeyAndBlamesNoHolder() {
+        locks.hold(1, "hot").queue(2, "hot").queue(3, "hot").queue(4, "hot").queue(5, "hot");
+        for (long turn = 0; turn < 40; turn++) {
+            locks.after(1).release("hot").queue(1 + turn % 5, "hot");
+        }
+        show();
+        Instants now = new Instants(START, 0);
+        BlockerColumns columns = new BlockerColumns(NameTable.EMPTY, () -> now);
+
+        assertThat(Stream.of("WHO", "KEYS", "PRESENCE")
+                        .map(id -> columns.get(id).text(model.all().getFirst(), START)))
+                .containsExactly("hot", "its holders take turns", "");
+        List<String> lines = Written.csv(columns.sheet(model.all(), now));
+        assertThat(lines.get(1)).startsWith("CONVOY,0,,,hot,4,").endsWith(",40,1000");
+        assertThat(lines.get(2)).startsWith("KEY,1,,,hot,");
+    }
+
+    @Test
+    void aHolderIsShownWithAllItsKeysAlsoThoseThatNobodyWants() {
+        for (int shard = 0; shard < 200; shard++) {
+            locks.hold(1, "shard:" + shard);
+        }
+        locks.queue(2, "shard:91").after(5);
+        show();
+
+        assertThat(new BlockerColumns(NameTable.EMPTY, () -> new Instants(START, 0))
+                        .get("KEYS")
+                        .text(model.all().getFirst(), START))
+                .isEqualTo("200 keys, among them shard:91");
     }
 
     @Test

@@ -71,6 +71,9 @@ final class BlockedServer {
                                         .queryAll()
                                         .size()
                                 >= 2
-                        && robot.lookup("#cycle-release").tryQuery().isPresent());
+                        && robot.lookup("#cycle-release")
+                                .tryQuery()
+                                .filter(Node::isVisible)
+                                .isPresent());
     }
 }

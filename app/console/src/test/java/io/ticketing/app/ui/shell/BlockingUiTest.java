@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.settings.Settings;
 import io.ticketing.client.ReleaseRequest;
+import io.ticketing.observer.ObserverSignal;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import java.nio.file.Path;
@@ -85,6 +86,30 @@ class BlockingUiTest {
         robot.clickOn(".armed");
         await().untilAsserted(() -> assertThat(console.network.releases)
                 .containsExactly(new ReleaseRequest(KeySet.of(Key.of("stock:A")), 5_004)));
+    }
+
+    @Test
+    void theReleaseButtonOfAHolderOffersItsKeys() {
+        robot.clickOn("settlement (10.0.3.1:4000)");
+        await().until(() -> isShown(robot, "Release its 1 key…"));
+
+        robot.clickOn("#blocker-release");
+        assertThat(console.network.releases).isEmpty();
+        robot.clickOn(".armed");
+
+        await().untilAsserted(() -> assertThat(console.network.releases)
+                .extracting(ReleaseRequest::keys)
+                .containsExactly(KeySet.of(Key.of(BlockedServer.HOT))));
+    }
+
+    @Test
+    void aServerThatIsNotSeenIsNotCalledCalm() {
+        console.network.snapshot();
+        await().until(() -> isShown(robot, "Nobody is known to be blocked"));
+
+        console.network.say(new ObserverSignal.Lost(ConsoleFixture.TARGET.observer(), "Gone.", System.nanoTime()));
+
+        await().until(() -> isShown(robot, "It is not known who waits"));
     }
 
     @Test

@@ -63,6 +63,24 @@ class InsightScreenshotsTest {
         seeTheOtherParts();
     }
 
+    @ParameterizedTest
+    @CsvSource({"LIGHT, 1280, 800", "DARK, 1024, 700"})
+    void leasesAreDrawnInThePatternsAndOnTheTimeLine(Settings.Theme theme, int width, int height) throws Exception {
+        console = onFx(() -> new ConsoleFixture(stage, folder.resolve("s.json"), theme, width, height));
+        suffix = "-" + theme.name().toLowerCase(Locale.ROOT) + "-" + width;
+        console.connectAndAwaitKeys();
+        LeasedServer.tell(console);
+        open("patterns");
+        await().until(() -> isShown(robot, "The lease is too short."));
+        take("patterns");
+        open("timeline");
+        robot.clickOn("#timeline-subject")
+                .write("billing:run\n")
+                .clickOn("#timeline-zoom-out")
+                .clickOn("#timeline-zoom-out");
+        take("timeline-overrun");
+    }
+
     private void seeTheTimeLines() throws Exception {
         robot.clickOn("#details-timeline")
                 .clickOn("#timeline-zoom-out")

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.ticketing.app.EventScript;
 import io.ticketing.app.Observed;
+import io.ticketing.app.drawing.Ink;
 import io.ticketing.app.drawing.Mark;
 import io.ticketing.app.drawing.Sketch;
 import io.ticketing.app.drawing.Ticks;
@@ -52,6 +53,30 @@ class TimeLineViewModelTest {
         assertThat(model.lanes().bars())
                 .extracting(placed -> placed.bar().kind() + " " + placed.bar().owner() + " in " + placed.lane())
                 .containsExactlyInAnyOrder("HOLD 1 in 0", "WAIT 2 in 1", "WAIT 3 in 2", "HOLD 2 in 0");
+    }
+
+    @Test
+    void workPastTheLeaseIsDrawnOverTheNextHolderAndLeadsToTheExpiredHold() {
+        script.granted(1, 5, "k").after(30 * SECOND).expired(1, 5, 30_000, "k").granted(2, 6, "k");
+        script.after(45 * SECOND).notCurrent(1, 5, "k").after(30 * SECOND);
+        model.showTyped("k", false);
+        show();
+        TimeLineArtist artist =
+                new TimeLineArtist(model, new TimeLineWords(Texts.beside(TimeLineView.class), NameTable.EMPTY));
+        Sketch sketch = new Sketch(600, 300, 10);
+
+        artist.draw(sketch);
+
+        // The last minute is shown, so the expired bar itself is out of sight.
+        Mark.Box strip = sketch.done().marks().stream()
+                .filter(Mark.Box.class::isInstance)
+                .map(Mark.Box.class::cast)
+                .filter(box -> box.ink() == Ink.ALARM)
+                .findFirst()
+                .orElseThrow();
+        assertThat(List.of(strip.x(), strip.width())).containsExactly(0.0, 300.0);
+        assertThat(artist.at(100, strip.y() + 1).map(Bar::fencingToken)).contains(5L);
+        assertThat(artist.at(100, strip.y() - 5).map(Bar::fencingToken)).contains(6L);
     }
 
     @Test
@@ -203,8 +228,9 @@ class TimeLineViewModelTest {
         List<Bar> bars = model.bars();
         assertThat(Written.csv(new BarColumns(model.nowNanos(), model.wallAt(), NameTable.EMPTY).sheet(Rows.of(bars))))
                 .hasSize(1 + 4)
-                .anySatisfy(line ->
-                        assertThat(line).startsWith("HOLD,k,5,1,").endsWith(",3000,RELEASED,true,false,10.0.3.1:4000"));
+                .anySatisfy(line -> assertThat(line)
+                        .startsWith("HOLD,k,5,1,")
+                        .endsWith(",3000,RELEASED,true,false,10.0.3.1:4000,"));
     }
 
     @Test
@@ -272,14 +298,14 @@ class TimeLineViewModelTest {
     }
 
     @Test
-    void aForcedReleaseIsMarked() {
+    void aReleaseFromAnotherHostIsMarkedAndNotCalledForced() {
         handOn();
         model.showTyped("k", false);
         show();
-        assertThat(drawnTexts(0)).doesNotContain("forced release");
+        assertThat(drawnTexts(0)).doesNotContain("R*");
         script.from("10.9.9.9:1").released(MatrixRow.R1, 2, 6, 1_000, "k").after(SECOND);
         show();
-        assertThat(drawnTexts(0)).contains("forced release");
+        assertThat(drawnTexts(0)).contains("R*").doesNotContain("forced release");
     }
 
     private List<String> drawnTexts(int scrolledLanes) {

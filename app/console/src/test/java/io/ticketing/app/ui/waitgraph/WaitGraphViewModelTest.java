@@ -4,11 +4,13 @@ import static io.ticketing.app.Observed.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.EventScript;
+import io.ticketing.app.ScriptedLocks;
 import io.ticketing.app.drawing.Drawing;
 import io.ticketing.app.drawing.Mark;
 import io.ticketing.app.drawing.Sketch;
 import io.ticketing.app.insight.InsightFixture;
 import io.ticketing.app.insight.InsightQuery;
+import io.ticketing.app.insight.InsightSnapshot;
 import io.ticketing.app.insight.blocking.WaitLink;
 import io.ticketing.app.names.NameTable;
 import io.ticketing.app.ui.FakeInsights;
@@ -46,7 +48,7 @@ class WaitGraphViewModelTest {
         script.after(SECOND / 4);
         show();
         assertThat(model.cycles()).hasSize(1);
-        assertThat(words.heading(model.cycles().getFirst())).isEqualTo("Deadlock");
+
         assertThat(words.end(model.cycles().getFirst(), script.now))
                 .isEqualTo("The lease of b (token 6) ends soonest, in 8.8 s.");
         assertThat(model.links()).filteredOn(model::isOnCycle).hasSize(2);
@@ -122,8 +124,23 @@ class WaitGraphViewModelTest {
         show();
         script.after(SECOND / 4);
         show();
-        assertThat(words.heading(model.cycles().getFirst())).isEqualTo("Possible deadlock");
+        assertThat(words.explanation(model.cycles().getFirst(), true)).contains("might still go on");
         assertThat(words.party(model.links().getFirst().waiter())).isEqualTo("10.0.3.7:4000, 2 owners");
+    }
+
+    @Test
+    void aCycleIsADeadlockOnlyOnceTheDiagnosisCallsItOne() {
+        ScriptedLocks locks =
+                new ScriptedLocks(START).hold(1, "a").hold(2, "b").queue(1, "b").queue(2, "a");
+        var _ = scene.of(locks, InsightQuery.FIRST);
+
+        InsightSnapshot early = scene.at(InsightQuery.FIRST, START + SECOND);
+        assertThat(Deadlocks.include(early.graph().cycles().getFirst(), early.diagnosis()))
+                .isFalse();
+
+        InsightSnapshot late = scene.at(InsightQuery.FIRST, START + 5 * SECOND);
+        assertThat(Deadlocks.include(late.graph().cycles().getFirst(), late.diagnosis()))
+                .isTrue();
     }
 
     @Test
@@ -154,7 +171,8 @@ class WaitGraphViewModelTest {
         script.granted(1, 5, "a").queued(2, "a").queued(3, "a");
         script.released(MatrixRow.R1, 1, 5, 0, "a").handed(MatrixRow.R1, 3, 6, 5, 0, "a");
         show();
-        assertThat(words.verdict(model.fairness())).startsWith("No: 1 of 2 grants");
+        assertThat(words.verdict(model.fairness()))
+                .startsWith("By the events that this console received, 1 of 2 grants");
         assertThat(words.error(model.errors().getFirst()))
                 .isEqualTo("a: 2 (10.0.3.2:4000, event 2) waited, and 3 (10.0.3.3:4000, event 3) got token 6 by R1"
                         + " before it.");
@@ -163,7 +181,7 @@ class WaitGraphViewModelTest {
     @Test
     void withoutAnyGrantNothingIsClaimed() {
         show();
-        assertThat(words.verdict(model.fairness())).isEqualTo("No grant was seen yet.");
+        assertThat(words.verdict(model.fairness())).isEqualTo("No grant has been checked yet.");
     }
 
     @Test

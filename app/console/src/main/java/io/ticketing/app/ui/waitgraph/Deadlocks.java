@@ -1,0 +1,18 @@
+package io.ticketing.app.ui.waitgraph;
+
+import io.ticketing.app.diagnosis.Diagnosis;
+import io.ticketing.app.diagnosis.FindingKind;
+import io.ticketing.app.insight.blocking.WaitCycle;
+import io.ticketing.app.insight.blocking.WaitLink;
+
+/** Threads that queue behind each other form cycles for a moment, so only the diagnosis may call a cycle a deadlock. */
+final class Deadlocks {
+    private Deadlocks() {}
+
+    /** Returns whether a finding of a deadlock stands, and is about a key of this cycle. */
+    static boolean include(WaitCycle cycle, Diagnosis diagnosis) {
+        return diagnosis.standing().stream()
+                .filter(finding -> finding.kind() == FindingKind.DEADLOCK)
+                .anyMatch(finding -> cycle.links().stream().map(WaitLink::key).anyMatch(finding::concerns));
+    }
+}
