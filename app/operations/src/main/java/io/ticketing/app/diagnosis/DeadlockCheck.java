@@ -9,6 +9,7 @@ import io.ticketing.app.insight.locks.Wait;
 import io.ticketing.app.insight.pattern.UsualHold;
 import io.ticketing.app.state.BoundedMap;
 import io.ticketing.protocol.Key;
+import io.ticketing.protocol.WireVersion;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -43,8 +45,14 @@ final class DeadlockCheck implements Check {
 
     private final Map<Set<Key>, Long> reportedNanos = new BoundedMap<>(MAX_CYCLES, false);
 
-    /** @param isCertain whether the very owners that hold are those that wait */
-    private record Cycle(List<Key> keys, boolean isCertain, long closedNanos, long seenNanos) {}
+    /** What those who hold and those who wait are known to have in common, the strongest proof first. */
+    private enum Proof {
+        SAME_OWNERS,
+        SAME_CLIENTS,
+        SAME_HOSTS
+    }
+
+    private record Cycle(List<Key> keys, Proof proof, long closedNanos, long seenNanos) {}
 
     @Override
     public FindingKind kind() {
@@ -58,18 +66,23 @@ final class DeadlockCheck implements Check {
         List<Client> waiting =
                 now.blockers().stream().filter(client -> client.openWaits() > 0).toList();
         if (!waiting.isEmpty()) {
-            for (WaitCycle cycle :
-                    WaitGraphBuilder.cyclesAmong(grants.keySet(), now.seen().tracker(), now.nanos())) {
-                note(
-                        cycle.links().stream()
-                                .map(link -> Objects.requireNonNull(grants.get(link.key())))
-                                .toList(),
-                        cycle.links().stream().map(WaitLink::request).toList(),
-                        cycle.certain(),
-                        now);
-            }
+            noteCycles(grants, client -> client, false, now);
             waiting.forEach(client -> noteWaitsForOwnKeys(client, now));
         }
+        grants.values().stream()
+                .filter(grant -> grant.holder().wire() == WireVersion.V0_4)
+                .skip(1)
+                .findAny()
+                .ifPresent(_ -> {
+                    Map<String, Client> byHost = new HashMap<>();
+                    noteCycles(
+                            grants,
+                            client -> client.host().isEmpty()
+                                    ? client
+                                    : byHost.computeIfAbsent(client.host(), _ -> client),
+                            true,
+                            now);
+                });
         cycles.entrySet()
                 .removeIf(each -> !now.isWithin(RETRY_NANOS, each.getValue().seenNanos())
                         || !each.getValue().keys().stream()
@@ -90,6 +103,25 @@ final class DeadlockCheck implements Check {
         }
     }
 
+    /** Wire 0.4 does not say which connections are one program, so there a cycle between hosts counts too, as a guess. */
+    private void noteCycles(
+            Map<Key, BlockedGrant> grants, UnaryOperator<Client> together, boolean isByHost, Examination now) {
+        for (WaitCycle cycle : WaitGraphBuilder.cyclesAmong(
+                grants.keySet(), together, now.seen().tracker(), now.nanos())) {
+            List<BlockedGrant> members = cycle.links().stream()
+                    .map(link -> Objects.requireNonNull(grants.get(link.key())))
+                    .toList();
+            List<Wait> waits = cycle.links().stream().map(WaitLink::request).toList();
+            if (!isByHost) {
+                note(members, waits, cycle.certain() ? Proof.SAME_OWNERS : Proof.SAME_CLIENTS, now);
+            } else if (cycle.links().stream()
+                    .allMatch(
+                            link -> link.waits() == 1 && link.request().queued().wire() == WireVersion.V0_4)) {
+                note(members, waits, Proof.SAME_HOSTS, now);
+            }
+        }
+    }
+
     /**
      * Each thread of a deadlock within one program has one wait, which it began during its usual work. More waits, or later ones, are those of
      * other threads behind a slow one.
@@ -99,15 +131,20 @@ final class DeadlockCheck implements Check {
         List<Wait> waits = new ArrayList<>();
         for (BlockedGrant grant : now.blockedBy(client)) {
             List<Wait> itself = now.seen().tracker().queues().of(new Subject.OfKey(grant.key())).stream()
-                    .filter(wait -> wait.client().equals(client)
-                            && wait.owner() != grant.holder().owner())
+                    .filter(wait -> wait.client().equals(client))
                     .toList();
             if (!itself.isEmpty()) {
                 own.add(grant);
                 waits.addAll(itself);
             }
         }
-        if (own.isEmpty() || waits.size() > own.size() || (own.size() == 1 && client.queuesBehindItself())) {
+        if (own.isEmpty() || waits.size() > own.size()) {
+            return;
+        }
+        // The holder's own owner over another connection is a retry, or a forked twin.
+        if (own.size() == 1
+                && (client.queuesBehindItself()
+                        || waits.getFirst().owner() == own.getFirst().holder().owner())) {
             return;
         }
         boolean beganInTime = IntStream.range(0, own.size()).allMatch(each -> {
@@ -122,11 +159,11 @@ final class DeadlockCheck implements Check {
                                             .orElse(0L));
         });
         if (beganInTime || cycles.containsKey(tokensOf(own))) {
-            note(own, waits, false, now);
+            note(own, waits, Proof.SAME_CLIENTS, now);
         }
     }
 
-    private void note(List<BlockedGrant> members, List<Wait> waits, boolean isCertain, Examination now) {
+    private void note(List<BlockedGrant> members, List<Wait> waits, Proof proof, Examination now) {
         long closedNanos = LongStream.concat(
                         members.stream().mapToLong(grant -> grant.holder().grantedNanos()),
                         waits.stream().mapToLong(Wait::sinceNanos))
@@ -136,8 +173,9 @@ final class DeadlockCheck implements Check {
                 Examination.keysOf(members).stream().distinct().sorted().toList();
         cycles.merge(
                 tokensOf(members),
-                new Cycle(keys, isCertain, closedNanos, now.nanos()),
-                (first, again) -> new Cycle(keys, isCertain, first.closedNanos(), again.seenNanos()));
+                new Cycle(keys, proof, closedNanos, now.nanos()),
+                (first, again) -> new Cycle(
+                        keys, Collections.min(List.of(first.proof(), proof)), first.closedNanos(), again.seenNanos()));
     }
 
     private static Set<Long> tokensOf(List<BlockedGrant> grants) {
@@ -163,8 +201,9 @@ final class DeadlockCheck implements Check {
     }
 
     private static boolean isClear(Cycle cycle, List<BlockedGrant> members) {
-        return cycle.isCertain()
-                || (clientsOf(members).size() > 1
+        return cycle.proof() == Proof.SAME_OWNERS
+                || (cycle.proof() == Proof.SAME_CLIENTS
+                        && clientsOf(members).size() > 1
                         && members.stream().noneMatch(grant -> grant.client().isConcurrent()));
     }
 
@@ -196,7 +235,9 @@ final class DeadlockCheck implements Check {
             symptom.says("deadlock.own", clients.getFirst().party(), cycle.keys());
         }
         if (!isClear(cycle, members)) {
-            symptom.says("deadlock.guess", Sentence.span(now.nanos() - cycle.closedNanos()));
+            symptom.says(
+                    cycle.proof() == Proof.SAME_HOSTS ? "deadlock.guess.hosts" : "deadlock.guess",
+                    Sentence.span(now.nanos() - cycle.closedNanos()));
         }
         now.reportCause(Victims.of(members, now).describe(symptom));
     }

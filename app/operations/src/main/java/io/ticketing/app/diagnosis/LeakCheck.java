@@ -119,7 +119,11 @@ final class LeakCheck implements Check {
                         history.pattern(),
                         Math.max(1, Math.round(isSlow ? 60 * perSecond : perSecond)),
                         held)
-                .says(figures.releases() == 0 ? "leak.none" : "leak.some", figures.releases(), figures.grants())
+                .says(
+                        figures.releases() == 0 ? "leak.none" : "leak.some",
+                        figures.releases(),
+                        figures.grants(),
+                        Sentence.time(history.beginNanos(TimeWindow.FIVE_MINUTES, now.nanos())))
                 .count("held", held)
                 .rate("growthPerSecond", perSecond)
                 .count("grants", figures.grants())

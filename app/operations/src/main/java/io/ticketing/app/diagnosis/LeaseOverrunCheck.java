@@ -94,7 +94,8 @@ final class LeaseOverrunCheck implements Check {
                         figures.releases(),
                         subject(history),
                         Sentence.span(leaseNanos),
-                        Sentence.span(figures.longestOverrun()))
+                        Sentence.span(figures.longestOverrun()),
+                        Sentence.time(history.beginNanos(TimeWindow.FIVE_MINUTES, now.nanos())))
                 .says(
                         figures.overlaps() > 0
                                 ? "overrun.overlaps"

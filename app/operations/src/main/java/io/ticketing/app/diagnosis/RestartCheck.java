@@ -14,7 +14,6 @@ import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,6 +23,7 @@ import java.util.OptionalLong;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -33,14 +33,19 @@ import java.util.stream.Stream;
 final class RestartCheck implements Check {
     private static final long SHORTEST_NANOS = 120 * SECOND;
     private static final long LONGEST_NANOS = 3_600 * SECOND;
-    private static final int FEWEST_STRANGE_TOKENS = 3;
+
+    /** People mistype tokens, but not this many over one connection. */
+    private static final int STRANGE_TOKENS_OF_A_CONNECTION = 5;
+
+    /** Tokens follow the time of day. Those of the last two days are less than this share below today's. */
+    private static final double RECENT_TOKEN_SHARE = 1e-4;
 
     /** Clients keep a connection open by releasing this token. */
     private static final long KEEP_ALIVE_TOKEN = -1;
 
     private final Observations seen;
     private final SequencedMap<Key, Forgotten> atRisk = new LinkedHashMap<>();
-    private final SequencedMap<Key, Long> strangeTokens = new LinkedHashMap<>();
+    private final SequencedMap<Key, ObservedEvent> strangeTokens = new LinkedHashMap<>();
     private final Set<Client> holders = new LinkedHashSet<>();
     private final Set<Key> regranted = new LinkedHashSet<>();
     private final List<Key> keys = new ArrayList<>();
@@ -151,7 +156,7 @@ final class RestartCheck implements Check {
                 && token != 0
                 && (token < firstToken || token > lastToken)
                 && strangeTokens.size() < Holdings.MAX_LISTED) {
-            strangeTokens.put(key, token);
+            strangeTokens.put(key, event);
             lastStrangeNanos = event.atNanos();
         }
     }
@@ -165,13 +170,27 @@ final class RestartCheck implements Check {
             boolean hasNewFigures = now.state().facts().figuresNanos() >= restartNanos;
             reportSeen(hasNewFigures ? Math.min(startNanos.orElse(restartNanos), restartNanos) : restartNanos, now);
         } else if (startNanos.isPresent()
-                && new HashSet<>(strangeTokens.values()).size() >= FEWEST_STRANGE_TOKENS
+                && areOfEarlierProcess(strangeTokens.values())
                 && now.nanos() - lastStrangeNanos < SHORTEST_NANOS
                 && lastStrangeNanos - startNanos.getAsLong() < LONGEST_NANOS
                 && sawFirstEvent
                 && seen.tracker().missedEvents() == 0) {
             reportInferred(startNanos.getAsLong(), now);
         }
+    }
+
+    private boolean areOfEarlierProcess(Collection<ObservedEvent> releases) {
+        long recent = releases.stream()
+                .mapToLong(ObservedEvent::fencingToken)
+                .filter(token -> token < firstToken && token > firstToken * (1 - RECENT_TOKEN_SHARE))
+                .distinct()
+                .count();
+        return recent >= 2
+                || releases.stream()
+                        .collect(Collectors.groupingBy(ObservedEvent::address, Collectors.counting()))
+                        .values()
+                        .stream()
+                        .anyMatch(count -> count >= STRANGE_TOKENS_OF_A_CONNECTION);
     }
 
     private void reportSeen(long atNanos, Examination now) {

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * Puts the waits of events and the holders of the state together, several times a second, and remembers since when each
@@ -38,7 +39,7 @@ public final class WaitGraphBuilder {
     public WaitGraph build(LockTracker tracker, long nowNanos) {
         Queues queues = tracker.queues();
         KeyMirror keys = tracker.keys();
-        List<WaitLink> links = links(tracker, _ -> true, nowNanos);
+        List<WaitLink> links = links(tracker, _ -> true, client -> client, nowNanos);
         List<WaitCycle> cycles =
                 standing(tracker.isCurrent(nowNanos) ? CycleFinder.find(links) : List.of(), keys, nowNanos);
         List<WaitLink> shown = links.stream().limit(MAX_LINKS).toList();
@@ -51,22 +52,29 @@ public final class WaitGraphBuilder {
         return new WaitGraph(shown, links.size() - shown.size(), cycles, waits.size(), Math.max(0, places - seen));
     }
 
-    /** Returns the cycles of this instant among the waits for these keys, however young they are. */
-    public static List<WaitCycle> cyclesAmong(Set<Key> keys, LockTracker tracker, long nowNanos) {
-        return CycleFinder.find(links(tracker, keys::contains, nowNanos));
+    /**
+     * Returns the cycles of this instant among the waits for these keys, however young they are.
+     *
+     * @param together maps clients that may be one program to one of them
+     */
+    public static List<WaitCycle> cyclesAmong(
+            Set<Key> keys, UnaryOperator<Client> together, LockTracker tracker, long nowNanos) {
+        return CycleFinder.find(links(tracker, keys::contains, together, nowNanos));
     }
 
-    private static List<WaitLink> links(LockTracker tracker, Predicate<Key> counts, long nowNanos) {
+    private static List<WaitLink> links(
+            LockTracker tracker, Predicate<Key> counts, UnaryOperator<Client> together, long nowNanos) {
         Parties parties = new Parties();
         List<Blocked> blocked = new ArrayList<>();
         for (Wait wait : tracker.queues().all()) {
             for (Key key : wait.queued().keys()) {
                 ObservedHolder holder = counts.test(key) ? tracker.keys().holder(key) : null;
                 if (holder != null && !wait.becameGrantOf(holder)) {
-                    Client holding = tracker.holds().clientOf(holder);
-                    parties.count(wait.client(), wait.owner());
+                    Client waiting = together.apply(wait.client());
+                    Client holding = together.apply(tracker.holds().clientOf(holder));
+                    parties.count(waiting, wait.owner());
                     parties.count(holding, holder.owner());
-                    blocked.add(new Blocked(wait, key, holder, holding));
+                    blocked.add(new Blocked(wait, waiting, key, holder, holding));
                 }
             }
         }
@@ -83,12 +91,12 @@ public final class WaitGraphBuilder {
     /** A party before a key. */
     private record Place(int party, Key key) {}
 
-    private record Blocked(Wait request, Key key, ObservedHolder holder, Client holding) {}
+    private record Blocked(Wait request, Client waiting, Key key, ObservedHolder holder, Client holding) {}
 
     private static WaitLink link(Parties parties, Blocked blocked) {
         Wait wait = blocked.request();
         ObservedHolder of = blocked.holder();
-        Party waiter = parties.of(wait.client(), wait.owner(), wait.queued().connection(), wait.address());
+        Party waiter = parties.of(blocked.waiting(), wait.owner(), wait.queued().connection(), wait.address());
         Party holder = parties.of(blocked.holding(), of.owner(), of.connection(), of.address());
         return new WaitLink(
                 waiter,

@@ -184,10 +184,14 @@ public final class PatternHistory {
         return sum(TimeWindow.HOUR, nowNanos).usualHold();
     }
 
+    /** Returns since when the statistics of a window are counted. */
+    public long beginNanos(TimeWindow window, long nowNanos) {
+        return Math.max(Objects.requireNonNull(windows.get(window)).beginNanos(nowNanos), coverage.fromNanos(nowNanos));
+    }
+
     /** Returns the statistics of a window. Rates reach back no further than observing does. */
     public PatternFigures figures(TimeWindow window, long nowNanos) {
-        long beginNanos = Math.max(
-                Objects.requireNonNull(windows.get(window)).beginNanos(nowNanos), coverage.fromNanos(nowNanos));
+        long beginNanos = beginNanos(window, nowNanos);
         int clients = (int) uses.values().stream()
                 .filter(use -> use.lastNanos >= beginNanos)
                 .count();
