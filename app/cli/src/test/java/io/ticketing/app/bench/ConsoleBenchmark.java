@@ -24,7 +24,7 @@ import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
 
 /**
- * How busy the console is with a {@link CrowdedServer}, in each of its views: the whole program, connected as a person would
+ * How busy the console is with a {@link CrowdedServer}, in each of its views, and whether its diagnosis keeps up: the whole program, connected as a person would
  * connect it. Not a test: run {@code ./bench console}.
  */
 final class ConsoleBenchmark {
@@ -59,8 +59,10 @@ final class ConsoleBenchmark {
         Thread.sleep(each.multipliedBy(4));
         System.out.println(
                 "view           busy  frames/s  cpu a frame  longest cpu    longest  heap after GC  said of what is left out");
+        DiagnosisPace pace = new DiagnosisPace(window.insights());
         do {
             round(window);
+            System.out.println(pace.report());
         } while (System.nanoTime() - endNanos < 0);
     }
 

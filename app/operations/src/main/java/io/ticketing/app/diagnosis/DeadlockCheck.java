@@ -69,20 +69,14 @@ final class DeadlockCheck implements Check {
             noteCycles(grants, client -> client, false, now);
             waiting.forEach(client -> noteWaitsForOwnKeys(client, now));
         }
-        grants.values().stream()
-                .filter(grant -> grant.holder().wire() == WireVersion.V0_4)
-                .skip(1)
-                .findAny()
-                .ifPresent(_ -> {
-                    Map<String, Client> byHost = new HashMap<>();
-                    noteCycles(
-                            grants,
-                            client -> client.host().isEmpty()
-                                    ? client
-                                    : byHost.computeIfAbsent(client.host(), _ -> client),
-                            true,
-                            now);
-                });
+        if (now.blockers().size() > 1) {
+            Map<String, Client> byHost = new HashMap<>();
+            noteCycles(
+                    grants,
+                    client -> client.host().isEmpty() ? client : byHost.computeIfAbsent(client.host(), _ -> client),
+                    true,
+                    now);
+        }
         cycles.entrySet()
                 .removeIf(each -> !now.isWithin(RETRY_NANOS, each.getValue().seenNanos())
                         || !each.getValue().keys().stream()

@@ -38,25 +38,20 @@ final class NodeWatch {
     void see(Nodes nodes, long nowNanos) {
         int count = 0;
         for (NodeState node : nodes.all()) {
-            if (node.isLive() || node.link().isReading() || lacksHistory(node)) {
+            if (node.isLive() || node.link().isReading() || node.lacksHistory()) {
                 absences.remove(node.id());
             } else {
                 absences.compute(node.id(), (_, before) -> absence(node.link(), before, nowNanos));
             }
             count += node.isLive() ? 1 : 0;
         }
-        boolean isKnown = nodes.all().stream().noneMatch(NodeWatch::lacksHistory);
+        boolean isKnown = nodes.all().stream().noneMatch(NodeState::lacksHistory);
         if (isKnown) {
             answering.at(nowNanos)[0] = count;
         }
         withoutLeaderNanos = isKnown && nodes.link() instanceof Link.NoLeader
                 ? Math.min(withoutLeaderNanos, nowNanos)
                 : Long.MAX_VALUE;
-    }
-
-    /** A node keeps a history only of the time in which it led. It may have been well in the rest. */
-    private static boolean lacksHistory(NodeState node) {
-        return node.link() instanceof Link.Lost lost && lost.reason().equals(Link.NO_PAST);
     }
 
     private static Absence absence(Link link, @Nullable Absence before, long nowNanos) {

@@ -10,7 +10,6 @@ import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.KeyMirror;
 import io.ticketing.app.state.Link;
 import io.ticketing.app.state.RequestEntry;
-import io.ticketing.app.state.RequestStatus;
 import io.ticketing.observer.ObservedWaiter;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Welcome;
@@ -116,9 +115,7 @@ public final class Insight {
 
     private boolean isOwnForcedRelease(long fencingToken) {
         for (RequestEntry entry : state.requests()) {
-            if (entry.fencingToken() == fencingToken
-                    && entry.kind() == RequestEntry.Kind.FORCE_RELEASE
-                    && (entry.isRunning() || entry.status() instanceof RequestStatus.Released)) {
+            if (entry.forces(fencingToken)) {
                 return true;
             }
         }

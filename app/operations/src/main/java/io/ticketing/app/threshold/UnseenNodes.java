@@ -20,17 +20,25 @@ final class UnseenNodes {
     /** The nodes that a leader has missed for longer than the grace, and that nobody has heard since. */
     private final Set<HostPort> missedByLeader = new HashSet<>();
 
+    /** The nodes of which the history says nothing at the moment. They may be well. */
+    private final Set<HostPort> withoutHistory = new HashSet<>();
+
     private Nodes nodes = Nodes.NONE;
 
     void accept(Nodes next, long nowNanos) {
         nodes = next;
         next.all().forEach(node -> accept(node, nowNanos));
         sinceNanos.keySet().removeIf(client -> node(client).isEmpty());
+        withoutHistory.retainAll(sinceNanos.keySet());
         missedByLeader.retainAll(sinceNanos.keySet());
     }
 
     private void accept(NodeState node, long nowNanos) {
         HostPort client = node.endpoint().client();
+        boolean lackedHistory = node.lacksHistory() ? !withoutHistory.add(client) : withoutHistory.remove(client);
+        if (lackedHistory && !missedByLeader.contains(client)) {
+            sinceNanos.remove(client);
+        }
         if (node.isLive()) {
             sinceNanos.remove(client);
             return;
@@ -96,6 +104,7 @@ final class UnseenNodes {
                 .filter(node -> !node.link().isReading())
                 .map(node -> node.endpoint().client())
                 .filter(sinceNanos::containsKey)
+                .filter(client -> !withoutHistory.contains(client) || missedByLeader.contains(client))
                 .forEach(client -> visitor.accept(client, sinceNanos(client)));
     }
 }

@@ -2,6 +2,7 @@ package io.ticketing.app.ui.shell;
 
 import io.ticketing.app.desktop.DesktopNotices;
 import io.ticketing.app.fx.Frame;
+import io.ticketing.app.insight.Insights;
 import io.ticketing.app.insight.client.Subject;
 import io.ticketing.app.settings.Settings.Language;
 import io.ticketing.app.state.ConsoleState;
@@ -275,5 +276,10 @@ public final class ConsoleWindow extends BorderPane {
     /** The model of the keys table. */
     public KeysViewModel keys() {
         return navigation.keys();
+    }
+
+    /** Returns the statistics and findings that the views show. */
+    public Insights insights() {
+        return services.insights();
     }
 }

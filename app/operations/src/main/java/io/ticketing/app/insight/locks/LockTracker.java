@@ -175,10 +175,12 @@ public final class LockTracker {
         termSinceNanos = sinceNanos;
         if (!isFirst) {
             open.unseen(nowNanos)
-                    .forEach(waiters -> listeners.forEach(listener -> listener.unseenWaitsEnded(waiters, nowNanos)));
+                    .forEach(waiters -> listeners.forEach(listener ->
+                            listener.unseenWaitsEnded(waiters, Math.max(sinceNanos, waiters.sinceNanos()))));
             coverage.add(new Gap(Math.min(coverage.heardNanos(nowNanos), sinceNanos), nowNanos, 0));
         }
-        endWaitsBefore(isOtherNode ? Long.MAX_VALUE : sinceNanos, nowNanos);
+        // The clients have been in the new queues since the term began, even if the observer learns of it later.
+        endWaitsBefore(isOtherNode ? Long.MAX_VALUE : sinceNanos, sinceNanos);
         listeners.forEach(listener -> listener.newLeader(node, sinceNanos, isFirst));
     }
 
@@ -211,7 +213,7 @@ public final class LockTracker {
         queues.all().stream()
                 .filter(wait -> wait.sinceNanos() < queuedNanos)
                 .toList()
-                .forEach(wait -> endUnseen(wait, atNanos));
+                .forEach(wait -> endUnseen(wait, Math.max(atNanos, wait.sinceNanos())));
     }
 
     private void happened(ObservedEvent event) {
