@@ -54,6 +54,7 @@ final class CapacityCheck implements Check {
         final Set<Client> clients = Collections.newSetFromMap(new BoundedMap<>(MAX_REMEMBERED, false));
         long lastNanos;
         long count;
+        long mostUsed;
 
         Refusals(long firstNanos) {
             this.firstNanos = firstNanos;
@@ -102,6 +103,7 @@ final class CapacityCheck implements Check {
         known.rate.count(atNanos);
         known.lastNanos = atNanos;
         known.count++;
+        known.mostUsed = Math.max(known.mostUsed, used(place));
         return known;
     }
 
@@ -132,6 +134,10 @@ final class CapacityCheck implements Check {
             case CONNECTIONS -> facts.figures().getConnections();
             case WAITERS_PER_KEY, PIPELINED_PER_CONNECTION -> 0;
         };
+    }
+
+    private long used(Place place) {
+        return place.key().map(key -> (long) waiters(key)).orElseGet(() -> used(place.limit()));
     }
 
     private boolean isAbove(double share, Limit limit) {
@@ -174,13 +180,19 @@ final class CapacityCheck implements Check {
 
     private void reportRefusals(Place place, Refusals known, Examination now) {
         double perSecond = known.rate.perSecond(known.firstNanos, now.nanos());
+        known.mostUsed = Math.max(known.mostUsed, used(place));
+        boolean isGuess = place.limit() != Limit.PIPELINED_PER_CONNECTION && known.mostUsed < limit(place.limit());
         Symptom symptom = symptom(place, known.firstNanos)
                 .clients(known.clients)
                 .lost(known.clients.size() * (known.lastNanos - known.firstNanos))
                 .says(
-                        "capacity.full." + place.limit().setting(),
+                        isGuess
+                                ? "capacity.likely"
+                                : "capacity.full." + place.limit().setting(),
                         limit(place.limit()),
-                        place.key().<Object>map(key -> key).orElse(""))
+                        place.key().<Object>map(key -> key).orElse(""),
+                        place.limit().setting(),
+                        known.mostUsed)
                 .says(
                         place.limit() == Limit.CONNECTIONS
                                 ? "capacity.closed"
@@ -194,7 +206,7 @@ final class CapacityCheck implements Check {
     }
 
     private void reportNear(Place place, Examination now) {
-        long used = place.key().map(key -> (long) waiters(key)).orElseGet(() -> used(place.limit()));
+        long used = used(place);
         OptionalDouble limit = OptionalDouble.of((double) limit(place.limit()));
         Symptom symptom = symptom(place, now.nanos())
                 .says(

@@ -83,14 +83,7 @@ final class DeadHolderCheck implements Check {
                 .toList();
         Victims victims = Victims.of(blocked, now);
         List<Key> keys = held.stream().map(ObservedKey::key).toList();
-        boolean isLeftToExpire = blocked.stream().noneMatch(BlockedGrant::wasWaitedFor)
-                && now.seen()
-                                .patterns()
-                                .of(keys.getFirst())
-                                .figures(TimeWindow.HOUR, now.nanos())
-                                .fit()
-                        == LeaseFit.LEFT_TO_EXPIRE;
-        if (isLeftToExpire) {
+        if (blocked.stream().noneMatch(BlockedGrant::wasWaitedFor) && areLeftToExpire(keys, now)) {
             return;
         }
         boolean isWanted = victims.areCurrent(now.stands(kind(), client), now);
@@ -120,6 +113,14 @@ final class DeadHolderCheck implements Check {
                                 EvidenceChart.Metric.HELD_KEYS,
                                 now.seen().patterns().of(keys.getFirst()).held(now.nanos())));
         now.reportCause(isWanted ? victims.describe(symptom) : symptom.says("dead.unwanted", count));
+    }
+
+    private static boolean areLeftToExpire(List<Key> keys, Examination now) {
+        return keys.stream()
+                .map(now.seen().patterns()::of)
+                .distinct()
+                .allMatch(
+                        history -> history.figures(TimeWindow.HOUR, now.nanos()).fit() == LeaseFit.LEFT_TO_EXPIRE);
     }
 
     private static ObservedHolder holder(ObservedKey key) {

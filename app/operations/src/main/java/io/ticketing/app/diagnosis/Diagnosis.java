@@ -13,6 +13,22 @@ public record Diagnosis(List<Finding> standing, List<Finding> ended, int leftOut
     /** The diagnosis before anything was seen. */
     public static final Diagnosis NONE = new Diagnosis(List.of(), List.of(), 0, Scope.NONE);
 
+    /** Returns the same findings as those that were last seen, with nothing known of the time since. */
+    public Diagnosis interrupted() {
+        return new Diagnosis(
+                standing,
+                ended,
+                leftOut,
+                new Scope(
+                        Scope.Sight.INTERRUPTED,
+                        scope.fromNanos(),
+                        scope.heardNanos(),
+                        scope.unobservedNanos(),
+                        scope.events(),
+                        false,
+                        scope.startedNanos()));
+    }
+
     /** Returns whether a critical finding or a warning stands. */
     public boolean needsAttention() {
         return standing.stream().anyMatch(finding -> finding.severity().isAtLeast(Severity.WARNING));

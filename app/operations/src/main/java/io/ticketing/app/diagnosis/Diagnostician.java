@@ -70,7 +70,11 @@ public final class Diagnostician {
         diagnosis = null;
         int wanted = Math.max(
                 seen.blockages().all().size(), seen.tracker().keys().contended().size());
-        dueNanos = nowNanos + Math.clamp(wanted * NANOS_PER_WANTED_KEY, Check.SECOND, LONGEST_REST_NANOS);
+        dueNanos = nowNanos
+                + Math.clamp(
+                        Math.max(wanted, now.explainedKeys().size()) * NANOS_PER_WANTED_KEY,
+                        Check.SECOND,
+                        LONGEST_REST_NANOS);
     }
 
     private Scope.Sight sight(ConsoleState state, long nowNanos) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /** Gives symptoms a beginning and an end. An episode lasts while its symptom is reported, and is then kept for an hour. */
 final class Episodes {
@@ -17,6 +18,9 @@ final class Episodes {
 
     /** An effect shows a moment after its cause, or is dated a moment before it. */
     private static final long TOGETHER_NANOS = 2 * Check.SECOND;
+
+    /** These are about two holders of a key. Whatever blocks that key does not explain them. */
+    private static final Set<FindingKind> NEVER_EFFECTS = Set.of(FindingKind.LEASE_OVERRUN, FindingKind.RESTART);
 
     private final Map<Identity, Episode> standing = new LinkedHashMap<>();
     private final ArrayDeque<Finding> ended = new ArrayDeque<>();
@@ -105,6 +109,7 @@ final class Episodes {
             return false;
         }
         Optional<Symptom> cause = episode.symptom.keys().stream()
+                .filter(_ -> !NEVER_EFFECTS.contains(check.kind()))
                 .limit(1)
                 .flatMap(key -> now.causeAt(key).stream())
                 .findFirst();

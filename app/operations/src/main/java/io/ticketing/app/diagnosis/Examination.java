@@ -8,6 +8,7 @@ import io.ticketing.app.insight.locks.Holdings;
 import io.ticketing.app.insight.locks.Wait;
 import io.ticketing.app.insight.pattern.KeyPattern;
 import io.ticketing.app.insight.pattern.PatternHistory;
+import io.ticketing.app.insight.pattern.PatternStatistics;
 import io.ticketing.app.insight.pattern.UsualHold;
 import io.ticketing.app.insight.series.Samples;
 import io.ticketing.app.insight.series.Series;
@@ -175,9 +176,12 @@ final class Examination {
 
     /** Returns the usual hold of the key itself or, if too few of its holds were counted, that of its pattern. */
     Optional<UsualHold> usualHold(Key key) {
-        Optional<UsualHold> ofPattern =
-                usualHolds.computeIfAbsent(seen.patterns().of(key), history -> history.usualHold(nanos));
-        if (ofPattern.isEmpty() || seen.patterns().of(key).onlyKey().isPresent()) {
+        PatternHistory history = seen.patterns().of(key);
+        // The keys for whose patterns there is no room have nothing in common.
+        Optional<UsualHold> ofPattern = history.pattern().equals(PatternStatistics.OTHERS)
+                ? Optional.empty()
+                : usualHolds.computeIfAbsent(history, _ -> history.usualHold(nanos));
+        if (history.onlyKey().isPresent()) {
             return ofPattern;
         }
         Samples own = seen.contention()

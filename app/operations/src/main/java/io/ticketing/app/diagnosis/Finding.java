@@ -17,7 +17,7 @@ import java.util.SequencedSet;
  *     read; kind and subject do not
  * @param subject the key, pattern or node that it is about; users' text, not escaped; empty for the server as a whole
  * @param clients whom to call: the holders at fault, or else the clients that suffer; 20 at most
- * @param keys that it is about, the most important first; 10,000 at most
+ * @param keys that it is about, the most important first; 10,000 at most, and 500 once it has ended
  * @param pattern present if it is about all keys of a pattern
  * @param untilNanos when it ended; empty while it stands. The sentences of an ended finding describe its last moment
  * @param lostNanos the time that clients have lost by it, added up

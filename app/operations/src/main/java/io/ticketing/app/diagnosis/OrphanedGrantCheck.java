@@ -27,6 +27,9 @@ final class OrphanedGrantCheck implements Check {
     private static final int MAX_REMEMBERED = 20_000;
     private static final int TIMES_A_LONG_HOLD = 10;
 
+    /** After a longer gap, nobody knows when the old leader stopped. */
+    private static final long LONGEST_ELECTION_NANOS = 15 * SECOND;
+
     private final LockTracker tracker;
     private final Map<Long, Client> retriesByToken = new BoundedMap<>(MAX_REMEMBERED, false);
     private final Map<Long, Client> finishedByOwner = new BoundedMap<>(MAX_REMEMBERED, false);
@@ -44,8 +47,9 @@ final class OrphanedGrantCheck implements Check {
 
     @Override
     public void newLeader(String node, long sinceNanos, boolean isFirst) {
-        lastOldTermNanos =
-                isFirst ? Long.MAX_VALUE : tracker.coverage().gaps().getLast().fromNanos();
+        lastOldTermNanos = isFirst
+                ? Long.MAX_VALUE
+                : Math.max(tracker.coverage().gaps().getLast().fromNanos(), sinceNanos - LONGEST_ELECTION_NANOS);
     }
 
     @Override

@@ -52,6 +52,10 @@ final class RestartCheck implements Check {
     private long restartNanos = Long.MIN_VALUE;
     private boolean hasNewKeys;
     private int forgotten;
+
+    /** Forgotten locks whose holders may be working, and that cannot be followed. */
+    private int untracked;
+
     private long firstToken = Long.MAX_VALUE;
     private long lastToken;
     private long lastStrangeNanos;
@@ -83,9 +87,10 @@ final class RestartCheck implements Check {
     public void restarted(Collection<ObservedKey> lost, boolean keepsLocks, long atNanos) {
         restartNanos = atNanos;
         hasNewKeys = false;
-        forgotten = 0;
+        untracked = keepsLocks ? 0 : seen.tracker().keysLeftOut();
         Stream.of(atRisk.keySet(), strangeTokens.keySet(), holders, regranted, keys)
                 .forEach(Collection::clear);
+        forgotten = untracked;
         long heardNanos = seen.tracker().coverage().heardNanos(atNanos);
         Map<PatternHistory, Optional<UsualHold>> usualHolds = new HashMap<>();
         for (ObservedKey state : lost) {
@@ -98,7 +103,9 @@ final class RestartCheck implements Check {
                         .filter(usual -> heardNanos - holder.grantedNanos() <= 3 * usual.longNanos() + SECOND
                                 && usual.isExceeded(3, atNanos - holder.grantedNanos()))
                         .isPresent();
-                if (!isDone && atRisk.size() < Holdings.MAX_LISTED) {
+                if (!isDone && atRisk.size() >= Holdings.MAX_LISTED) {
+                    untracked++;
+                } else if (!isDone) {
                     atRisk.put(
                             state.key(),
                             new Forgotten(holder, seen.tracker().holds().clientOf(holder)));
@@ -107,7 +114,6 @@ final class RestartCheck implements Check {
         }
         keys.addAll(atRisk.keySet().stream().sorted().toList());
         atRisk.values().forEach(each -> holders.add(each.client()));
-        forgotten += keepsLocks ? 0 : seen.tracker().keysLeftOut();
     }
 
     /** A server can be started with a copy of its locks. */
@@ -194,8 +200,8 @@ final class RestartCheck implements Check {
     }
 
     private void reportSeen(long atNanos, Examination now) {
-        Severity severity =
-                keys.isEmpty() ? Severity.NOTICE : regranted.isEmpty() ? Severity.WARNING : Severity.CRITICAL;
+        boolean isHarmless = keys.isEmpty() && untracked == 0;
+        Severity severity = isHarmless ? Severity.NOTICE : regranted.isEmpty() ? Severity.WARNING : Severity.CRITICAL;
         Symptom symptom = new Symptom(kind(), restartNanos, severity, atNanos)
                 .about(keys.isEmpty() ? "" : now.subjectOf(keys))
                 .keys(regranted)
@@ -204,7 +210,9 @@ final class RestartCheck implements Check {
                 .lost(keys.size() * (now.nanos() - atNanos))
                 .says("restart.forgot", Sentence.time(atNanos), forgotten)
                 .says(
-                        keys.isEmpty() ? "restart.short" : atRisk.isEmpty() ? "restart.over" : "restart.working",
+                        isHarmless
+                                ? "restart.short"
+                                : atRisk.isEmpty() && untracked == 0 ? "restart.over" : "restart.working",
                         forgotten)
                 .count("forgottenLocks", forgotten)
                 .count("grantedAgain", regranted.size());

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** What a check sees at one instant, put together step by step. {@link Episodes} turns the symptoms of one identity into a finding. */
 final class Symptom {
     private static final int MAX_CLIENTS = 20;
+    private static final int MAX_KEYS_ONCE_ENDED = 500;
     private static final double NANOS_PER_MILLI = 1e6;
 
     private final FindingKind kind;
@@ -141,7 +142,11 @@ final class Symptom {
                 shown,
                 subject,
                 clients,
-                Collections.unmodifiableSequencedSet(keys),
+                Collections.unmodifiableSequencedSet(
+                        untilNanos.isEmpty()
+                                ? keys
+                                : new LinkedHashSet<>(
+                                        keys.stream().limit(MAX_KEYS_ONCE_ENDED).toList())),
                 pattern,
                 episodeSinceNanos,
                 untilNanos,

@@ -11,6 +11,9 @@ final class UnreachableCheck implements Check {
     /** A connection that is made anew takes less than this. */
     private static final long GRACE_NANOS = 3 * SECOND;
 
+    /** A server that is restarted on purpose is usually back sooner than this. */
+    private static final long RESTART_NANOS = 5 * SECOND;
+
     private final NodeWatch watch;
 
     UnreachableCheck(NodeWatch watch) {
@@ -47,7 +50,7 @@ final class UnreachableCheck implements Check {
                 .toList();
         long sinceNanos =
                 absences.stream().mapToLong(NodeWatch.Absence::sinceNanos).max().orElseThrow();
-        if (now.nanos() - sinceNanos >= GRACE_NANOS || nodes.link() instanceof Link.Refused) {
+        if (now.nanos() - sinceNanos >= RESTART_NANOS || nodes.link() instanceof Link.Refused) {
             Symptom symptom = symptom("", Severity.WARNING, sinceNanos, now)
                     .says(nodes.isCluster() ? "unreachable.cluster" : "unreachable.server", Sentence.time(sinceNanos));
             absences.stream()

@@ -19,6 +19,9 @@ import java.util.Set;
 record Victims(int clients, int requests, long sinceNanos, long lastWantedNanos, long lostNanos) {
     private static final long LATELY_NANOS = 90 * Check.SECOND;
 
+    /** A job that tries every few minutes is still blocked in between. */
+    private static final long LONGEST_PAUSE_NANOS = 600 * Check.SECOND;
+
     static Victims of(Collection<BlockedGrant> grants, Examination now) {
         LockTracker tracker = now.seen().tracker();
         Set<Client> clients = new HashSet<>();
@@ -40,7 +43,7 @@ record Victims(int clients, int requests, long sinceNanos, long lastWantedNanos,
             }
             lostNanos += grant.blockage() == null ? 0 : grant.blockage().givenUpNanos(grantedNanos);
             for (FailedTries tries : grant.failedTries().toList()) {
-                if (now.isWithin(LATELY_NANOS, tries.lastNanos())) {
+                if (tries.lastNanos() >= grant.lastWantedNanos() - LATELY_NANOS) {
                     clients.add(tries.client().current());
                 }
                 lostNanos += tries.queued() > 0 ? 0 : tries.lastNanos() - Math.max(tries.firstNanos(), grantedNanos);
@@ -54,7 +57,7 @@ record Victims(int clients, int requests, long sinceNanos, long lastWantedNanos,
     /** Returns whether the keys are still wanted. A finding that stands outlasts a longer pause than one needs to begin. */
     boolean areCurrent(boolean stands, Examination now) {
         return lastWantedNanos != Long.MIN_VALUE
-                && now.isWithin(stands ? LATELY_NANOS : 15 * Check.SECOND, lastWantedNanos);
+                && now.isWithin(stands ? LONGEST_PAUSE_NANOS : 15 * Check.SECOND, lastWantedNanos);
     }
 
     Symptom describe(Symptom symptom) {

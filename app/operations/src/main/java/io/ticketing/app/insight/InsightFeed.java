@@ -70,6 +70,10 @@ public final class InsightFeed implements Insights, AutoCloseable {
             }
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();
+        } finally {
+            // If a bug ends this thread, what it said last must not pass for the present.
+            subscription.close();
+            newest = newest.interrupted();
         }
     }
 

@@ -65,6 +65,27 @@ public record InsightSnapshot(
             List.of(),
             Diagnosis.NONE);
 
+    /** Returns this snapshot as the last one that there will be. */
+    InsightSnapshot interrupted() {
+        return new InsightSnapshot(
+                atNanos,
+                figuresNanos,
+                query,
+                rows,
+                events,
+                missed,
+                leftOut,
+                graph,
+                fairness,
+                timeLine,
+                blockers,
+                activity,
+                heatMap,
+                queue,
+                patterns,
+                diagnosis.interrupted());
+    }
+
     /** Returns the findings together with the alarms that none of them explains. Whatever shows findings takes them from here. */
     public Diagnosis diagnosisWith(AlarmsSnapshot alarms) {
         return ThresholdFindings.add(diagnosis, alarms, activity);

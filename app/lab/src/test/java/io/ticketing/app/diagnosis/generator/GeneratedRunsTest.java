@@ -70,7 +70,14 @@ class GeneratedRunsTest {
                     .as("from a recording: " + which)
                     .isEqualTo(outline(live));
         }
-        assertThat(sampled.kinds()).as("from the history: " + which).isEqualTo(live.kinds());
+        assertThat(ofTheServer(sampled)).as("from the history: " + which).isEqualTo(ofTheServer(live));
+    }
+
+    /** A server's history knows nothing of whether an observer could reach it. */
+    private static List<String> ofTheServer(Checkup checkup) {
+        return checkup.kinds().stream()
+                .filter(kind -> !kind.equals("unreachable"))
+                .toList();
     }
 
     private static List<String> outline(Checkup checkup) {

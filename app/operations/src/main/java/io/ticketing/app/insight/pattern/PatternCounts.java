@@ -82,9 +82,9 @@ final class PatternCounts {
         longestLeaseNanos = Math.max(longestLeaseNanos, other.longestLeaseNanos);
     }
 
-    /** Where most keys are left to expire, their lease is their usual hold. */
+    /** Where most keys are left to expire, their lease is their usual hold. One or two expiries may be crashes. */
     Optional<UsualHold> usualHold() {
-        return isLeftToExpire()
+        return isLeftToExpire() && expiries >= ENOUGH_RELEASES
                 ? Optional.of(new UsualHold(longestLeaseNanos, longestLeaseNanos))
                 : UsualHold.of(holdMicros);
     }

@@ -30,6 +30,7 @@ public final class PatternHistory {
     private final Map<TimeWindow, SlidingWindow<PatternCounts>> windows = new EnumMap<>(TimeWindow.class);
     private final SlidingWindow<Slot> recent = new SlidingWindow<>(SLOTS * SLOT_NANOS, SLOTS, Slot::new);
     private final Map<Client, Use> uses = new BoundedMap<>(MAX_CLIENTS, true);
+    private Optional<UsualHold> usualHold = Optional.empty();
     private boolean hasOtherKeys;
     private int held;
     private long lastUsedNanos = Long.MIN_VALUE;
@@ -179,9 +180,10 @@ public final class PatternHistory {
                 .toList();
     }
 
-    /** Returns the usual hold of the last hour, if any hold has ended. */
+    /** Returns the usual hold of the last hour. A key that has hung for longer keeps the one that was last asked for. */
     public Optional<UsualHold> usualHold(long nowNanos) {
-        return sum(TimeWindow.HOUR, nowNanos).usualHold();
+        usualHold = sum(TimeWindow.HOUR, nowNanos).usualHold().or(() -> usualHold);
+        return usualHold;
     }
 
     /** Returns since when the statistics of a window are counted. */
