@@ -8,7 +8,6 @@ import io.ticketing.problem.Problem;
 import java.io.IOException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.testfx.framework.junit5.Start;
 
 /** A sandbox whose load is a story. The story decides whether the embedded server or a local cluster is started. Used by one thread. */
 public final class DemoSandbox implements Sandbox {
