@@ -34,7 +34,7 @@ public final class PatternColumns extends Columns<PatternFigures> {
                 .shown("PATTERN", 136, (row, _) -> name(row.pattern()))
                 .styled("key-cell")
                 .printed("PATTERN", -7);
-        count("held", "HELD", 54, PatternFigures::held).printed("HELD", 4);
+        count("held", "HELD", 60, PatternFigures::held).neverCut().printed("HELD", 4);
         field("clients", row -> new Cell.Whole(row.clients()))
                 .shown("CLIENTS", 58, (row, _) -> count(row.clients()) + (row.clients() >= MAX_CLIENTS ? "+" : ""))
                 .figure()
@@ -54,13 +54,13 @@ public final class PatternColumns extends Columns<PatternFigures> {
         duration("holdP99Millis", "HOLD_P99", row -> row.releases() > 0, PatternFigures::holdP99)
                 .under("HOLD");
         field("longestHoldMillis", row -> row.releases() > 0 ? millis(row.longestHold()) : Cell.NOTHING);
-        field("shortestLeaseMillis", row -> span(row.shortestLease()));
-        field("longestLeaseMillis", row -> span(row.longestLease()))
+        field("shortestLeaseMillis", row -> leaseCell(row.shortestLease()));
+        field("longestLeaseMillis", row -> leaseCell(row.longestLease()))
                 .shown("LEASE", 66, (row, _) -> lease(row))
                 .figure()
                 .printed("LEASE", 5);
         count("expiries", "EXPIRIES", 62, PatternFigures::expiries).printed("EXPIRED", 7);
-        count("lateReleases", "LATE", 56, PatternFigures::lateReleases).printed("LATE", 4);
+        count("lateReleases", "LATE", 48, PatternFigures::lateReleases).printed("LATE", 4);
         field("longestOverrunMillis", row -> span(row.longestOverrun()));
         field("overlaps", row -> new Cell.Whole(row.overlaps()));
         field(
@@ -85,10 +85,18 @@ public final class PatternColumns extends Columns<PatternFigures> {
         if (row.longestLease() == 0) {
             return "";
         }
-        String longest = Formats.leaseSeconds(row.longestLease() / NANOS_PER_MILLI);
-        return row.shortestLease() == row.longestLease()
-                ? longest
-                : TimeUnit.NANOSECONDS.toSeconds(row.shortestLease()) + "–" + longest;
+        String longest = wholeSeconds(row.longestLease()) + " s";
+        return hasOneLease(row) ? longest : wholeSeconds(row.shortestLease()) + "–" + longest;
+    }
+
+    /** Returns whether all clients ask for the same lease. */
+    public static boolean hasOneLease(PatternFigures row) {
+        return wholeSeconds(row.shortestLease()) == wholeSeconds(row.longestLease());
+    }
+
+    /** Leases are whole seconds, but one whose grant was not seen is measured, and so a little off. */
+    public static long wholeSeconds(long leaseNanos) {
+        return Math.round(leaseNanos / 1e9);
     }
 
     private String verdict(PatternFigures row) {
@@ -134,6 +142,10 @@ public final class PatternColumns extends Columns<PatternFigures> {
 
     private static Cell millis(long nanos) {
         return new Cell.Fraction(nanos / (double) NANOS_PER_MILLI);
+    }
+
+    private static Cell leaseCell(long nanos) {
+        return span(TimeUnit.SECONDS.toNanos(wholeSeconds(nanos)));
     }
 
     private static Cell span(long nanos) {

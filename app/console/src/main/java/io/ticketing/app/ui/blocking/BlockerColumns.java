@@ -25,7 +25,7 @@ final class BlockerColumns extends Columns<BlockerRow> {
                         (row, _) -> row.isOfPassingHolder()
                                 ? Cell.NOTHING
                                 : Cell.text(row.party().name(names)))
-                .shown("WHO", 270, (row, _) -> who(row))
+                .shown("WHO", 256, (row, _) -> who(row))
                 .styled("who-cell")
                 .hinted(this::who);
         listed(
@@ -34,7 +34,7 @@ final class BlockerColumns extends Columns<BlockerRow> {
                         ? Cell.NOTHING
                         : new Cell.Unsigned(row.party().owner()));
         field("key", row -> new Cell.OfKey(row.key()))
-                .shown("KEYS", 250, (row, _) -> keys(row))
+                .shown("KEYS", 270, (row, _) -> keys(row))
                 .hinted(this::keys);
         field("waiting", row -> new Cell.Whole(row.waiting()))
                 .shown("DIRECT", 76)
@@ -42,13 +42,13 @@ final class BlockerColumns extends Columns<BlockerRow> {
         ofBlocker("waitingBehind", blocker -> new Cell.Whole(blocker.indirect()))
                 .shown(
                         "INDIRECT",
-                        76,
+                        84,
                         (row, _) -> row.isRoot() && row.blocker().indirect() > 0
                                 ? Formats.count(row.blocker().indirect())
                                 : "")
                 .figure();
         listed("causedMillis", (row, _) -> new Cell.Span(row.causedNanos()))
-                .shown("CAUSED", 130)
+                .shown("CAUSED", 124)
                 .styled("figure", "caused-cell");
         listed("since", (row, now) -> now.time(row.sinceNanos()))
                 .shown(
@@ -61,7 +61,7 @@ final class BlockerColumns extends Columns<BlockerRow> {
         ofBlocker("growing", blocker -> new Cell.Flag(blocker.isGrowing()))
                 .shown(
                         "TREND",
-                        98,
+                        96,
                         (row, _) -> row.isRoot() && row.blocker().isGrowing() ? texts().text("growing") : "");
         ofHolder(
                         "presence",

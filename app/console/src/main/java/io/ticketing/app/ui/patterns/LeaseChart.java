@@ -3,6 +3,7 @@ package io.ticketing.app.ui.patterns;
 import io.ticketing.app.drawing.Ink;
 import io.ticketing.app.drawing.Sketch;
 import io.ticketing.app.insight.pattern.PatternFigures;
+import io.ticketing.app.table.PatternColumns;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import java.util.ArrayList;
@@ -29,7 +30,7 @@ final class LeaseChart {
             addHold(texts.text("chart.p99"), figures.holdP99());
             addHold(texts.text("chart.longest"), figures.longestHold());
         }
-        if (figures.shortestLease() == figures.longestLease()) {
+        if (PatternColumns.hasOneLease(figures)) {
             addLease(texts.text("chart.lease"), figures.longestLease(), Ink.MUTED);
         } else {
             addLease(texts.text("chart.lease.shortest"), figures.shortestLease(), Ink.MUTED);
@@ -44,7 +45,7 @@ final class LeaseChart {
 
     private void addLease(String label, long nanos, Ink ink) {
         if (nanos > 0) {
-            rows.add(new Row(label, nanos, Formats.leaseSeconds(TimeUnit.NANOSECONDS.toMillis(nanos)), ink));
+            rows.add(new Row(label, nanos, PatternColumns.wholeSeconds(nanos) + " s", ink));
         }
     }
 

@@ -32,7 +32,7 @@ final class LeasePane extends HBox {
             new DrawingPane(sketch -> shown.ifPresent(row -> new LeaseChart(row).draw(sketch)));
 
     LeasePane(Consumer<KeyPattern> showKeys) {
-        super(24);
+
         keys = Buttons.of("pattern-keys", texts.text("keys"), MaterialDesignK.KEY_VARIANT, () -> shown.map(
                         PatternFigures::pattern)
                 .ifPresent(showKeys));
@@ -47,7 +47,8 @@ final class LeasePane extends HBox {
         setMinWidth(0);
         chart.prefWidthProperty().bind(widthProperty().multiply(0.4));
         chart.minHeightProperty().bind(reasons.fontProperty().map(font -> LeaseChart.HEIGHT_EMS * font.getSize()));
-        getStyleClass().add("lease-pane");
+        getStyleClass().addAll("filter-bar", "lease-pane");
+        setSpacing(24);
         getChildren().addAll(said, chart);
     }
 

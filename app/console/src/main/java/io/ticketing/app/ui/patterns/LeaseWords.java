@@ -20,8 +20,7 @@ final class LeaseWords {
     String reasons(PatternFigures row) {
         List<String> sentences = new ArrayList<>();
         if (row.longestLease() > 0) {
-            sentences.add(texts.text(
-                    row.shortestLease() == row.longestLease() ? "lease" : "leases", PatternColumns.lease(row)));
+            sentences.add(texts.text(PatternColumns.hasOneLease(row) ? "lease" : "leases", PatternColumns.lease(row)));
         }
         sentences.add(
                 row.releases() == 0
