@@ -1,6 +1,7 @@
 package io.ticketing.app.diagnosis;
 
 import io.ticketing.app.insight.series.Series;
+import java.util.List;
 import java.util.OptionalDouble;
 
 /**
@@ -23,6 +24,15 @@ public record EvidenceChart(Metric metric, Series series, OptionalDouble referen
         WAIT_SECONDS,
         /** Nodes, or the single server, that answer the observer. */
         NODES
+    }
+
+    /** A finding's chart is drawn a moment after its end, when the last slot has been counted beyond that end. */
+    EvidenceChart withoutLastSlot() {
+        List<Double> values = series.values();
+        return new EvidenceChart(
+                metric,
+                new Series(series.fromNanos(), series.slotNanos(), values.subList(0, Math.max(0, values.size() - 1))),
+                reference);
     }
 
     EvidenceChart(Metric metric, Series series) {

@@ -159,6 +159,6 @@ final class Symptom {
                         ? new NextStep.ShowTimeLine(keys.getFirst())
                         : nextStep,
                 Collections.unmodifiableSequencedMap(evidence),
-                chart.get());
+                untilNanos.isPresent() ? chart.get().map(EvidenceChart::withoutLastSlot) : chart.get());
     }
 }

@@ -134,11 +134,11 @@ class BlockersTest {
         }
         for (int round = 0; round < 10; round++) {
             for (int who = 2; who <= 4; who++) {
-                locks.queue(who, "shard:" + (3 * round + who));
+                locks.queue(who, "shard:" + (3 * (round % 4) + who));
             }
             locks.after(5);
             for (int who = 2; round < 9 && who <= 4; who++) {
-                locks.timeOut("shard:" + (3 * round + who));
+                locks.timeOut("shard:" + (3 * (round % 4) + who));
             }
             locks.after(round < 9 ? 1 : 0);
         }

@@ -14,6 +14,7 @@ import io.ticketing.protocol.Key;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -24,9 +25,15 @@ public final class Blockages implements LockListener {
     private final LockTracker tracker;
     private final BoundedMap<Key, Blockage> byKey;
 
+    private final Map<Client, Run> byHolder;
+
+    /** A time in which waits for some key of one holder were given up without a pause. */
+    private record Run(long sinceNanos, long lastNanos) {}
+
     /** Follows at most {@code limit} keys of this tracker. */
     public Blockages(LockTracker tracker, int limit) {
         this.tracker = tracker;
+        this.byHolder = new BoundedMap<>(limit, true);
         this.byKey = new BoundedMap<>(limit, false);
     }
 
@@ -52,6 +59,15 @@ public final class Blockages implements LockListener {
         for (Key key : wait.bar().keys()) {
             Blockage blockage = wanted(key);
             blockage.waitEnded(wait.bar(), tokens.add(tracker.keys().token(key)));
+            ObservedHolder holder = tracker.keys().holder(key);
+            if (holder != null && wait.bar().outcome() != Bar.Ending.GRANTED) {
+                Client client = tracker.holds().clientOf(holder);
+                byHolder.put(
+                        client,
+                        new Run(
+                                waitedForSinceNanos(client, wait.bar().fromNanos()),
+                                wait.bar().toNanos()));
+            }
             if (wait.end() != null && wait.bar().outcome() == Bar.Ending.TIMED_OUT) {
                 blockage.failed(wait.client(), wait.end());
             }
@@ -66,6 +82,14 @@ public final class Blockages implements LockListener {
     @Override
     public void holdEnded(Ended hold) {
         hold.bar().keys().forEach(key -> of(key).ifPresent(blockage -> blockage.holdEnded(hold)));
+    }
+
+    /** Returns since when any keys of this holder have been waited for without a pause, given a wait that began at this instant. */
+    long waitedForSinceNanos(Client holder, long waitSinceNanos) {
+        Run run = byHolder.get(holder);
+        return run == null || tracker.coverage().observedNanos(run.lastNanos(), waitSinceNanos) > Blockage.PAUSE_NANOS
+                ? waitSinceNanos
+                : Math.min(run.sinceNanos(), waitSinceNanos);
     }
 
     private int waiters(Key key) {

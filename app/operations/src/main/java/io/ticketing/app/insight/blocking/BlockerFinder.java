@@ -261,7 +261,7 @@ public final class BlockerFinder {
             }
             Client client = convoys.containsKey(root) ? null : holders.get(root);
             if (client != null) {
-                addEarlierWaits(waitedForEarlier.getOrDefault(client, List.of()));
+                addEarlierWaits(client, own);
             }
             return new Blocker(
                     root,
@@ -280,14 +280,16 @@ public final class BlockerFinder {
         }
 
         /** The victims of a client with many keys move from key to key, and it is still one episode. */
-        private void addEarlierWaits(List<Blockage> earlier) {
-            for (Blockage blockage : earlier.stream()
-                    .sorted(Comparator.comparingLong(Blockage::lastGivenUpNanos).reversed())
-                    .toList()) {
-                if (open.coverage().observedNanos(blockage.lastGivenUpNanos(), sinceNanos) <= Blockage.PAUSE_NANOS) {
-                    sinceNanos = Math.min(sinceNanos, blockage.waitedForSinceNanos(blockage.lastGivenUpNanos()));
-                }
-            }
+        private void addEarlierWaits(Client client, List<ObservedKey> own) {
+            List<Blockage> earlier = waitedForEarlier.getOrDefault(client, List.of());
+            long oldestGrantNanos = Stream.concat(
+                            own.stream().map(ObservedKey::key), earlier.stream().map(Blockage::key))
+                    .mapToLong(key ->
+                            Objects.requireNonNull(open.keys().holder(key)).grantedNanos())
+                    .min()
+                    .orElse(sinceNanos);
+            sinceNanos =
+                    Math.min(sinceNanos, Math.max(oldestGrantNanos, blockages.waitedForSinceNanos(client, sinceNanos)));
             for (Blockage blockage : earlier) {
                 causedNanos += blockage.givenUpNanos(sinceNanos);
                 treeKeys.add(blockage.key());

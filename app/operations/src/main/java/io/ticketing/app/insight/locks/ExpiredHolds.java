@@ -4,6 +4,8 @@ import io.ticketing.app.insight.client.Client;
 import io.ticketing.app.state.BoundedMap;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.protocol.Key;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.Optional;
 
@@ -26,7 +28,11 @@ final class ExpiredHolds {
             key = hold.bar().keys().getFirst();
             client = hold.client();
             grantedNanos = hold.bar().fromNanos();
-            leaseNanos = hold.leaseNanos() > 0 ? hold.leaseNanos() : hold.lastedNanos();
+            leaseNanos = hold.leaseNanos() > 0
+                    ? hold.leaseNanos()
+                    : Duration.ofNanos(hold.lastedNanos())
+                            .truncatedTo(ChronoUnit.SECONDS)
+                            .toNanos();
             endedNanos = hold.bar().toNanos();
         }
     }
