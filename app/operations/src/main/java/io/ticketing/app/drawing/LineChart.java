@@ -6,6 +6,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.DoubleStream;
 
 /**
  * A figure over time: a line above a shaded area, a scale from 0, clock times below, and markers for what happened. However many
@@ -15,13 +17,16 @@ import java.util.Map;
  * @param samples in the order of time; those outside the chart's time are left out
  * @param untilMillis after {@code fromMillis}
  */
-public record LineChart(List<Sample> samples, long fromMillis, long untilMillis, Ink ink, List<Marker> markers) {
+public record LineChart(
+        List<Sample> samples, long fromMillis, long untilMillis, Ink ink, List<Marker> markers, Style style) {
     private static final double SCALE_EMS = 3.2;
+    private static final double UNIT_EMS = 0.4;
     private static final double TOP_EMS = 1.4;
     private static final double AXIS_EMS = 1.7;
     private static final double TICK_EMS = 8;
     private static final int STEP_PIXELS = 2;
     private static final double AREA_OPACITY = 0.14;
+    private static final double BAR_OPACITY = 0.55;
 
     /** The figure at a time: 0 or more, or NaN where it is not known, which leaves a gap in the line */
     public record Sample(long wallMillis, double value) {}
@@ -33,7 +38,39 @@ public record LineChart(List<Sample> samples, long fromMillis, long untilMillis,
      */
     public record Marker(long wallMillis, String sign, Ink ink) {}
 
-    /** Of these. */
+    /** A level that is drawn as a dashed line, such as a limit. The scale always includes it. */
+    public record Reference(double value, String label) {}
+
+    /**
+     * How the figure is drawn.
+     *
+     * @param isSeconds whether the scale has that unit, and goes down to tenths
+     * @param barMillis if above 0, each sample is a bar over so long a time before it, and there is no line
+     */
+    public record Style(boolean isSeconds, long barMillis, Optional<Reference> reference) {
+        /** A line on a scale of whole numbers. */
+        public static final Style COUNTS = new Style(false, 0, Optional.empty());
+
+        /** A line on a scale of seconds. */
+        public static final Style SECONDS = new Style(true, 0, Optional.empty());
+
+        /** Returns this style with bars that are so long. */
+        public Style asBars(long millis) {
+            return new Style(isSeconds, millis, reference);
+        }
+
+        /** Returns this style with a reference line. */
+        public Style with(Reference level) {
+            return new Style(isSeconds, barMillis, Optional.of(level));
+        }
+    }
+
+    /** Makes a line on a scale of whole numbers. */
+    public LineChart(List<Sample> samples, long fromMillis, long untilMillis, Ink ink, List<Marker> markers) {
+        this(samples, fromMillis, untilMillis, ink, markers, Style.COUNTS);
+    }
+
+    /** Leaves out what lies outside the chart's time. */
     public LineChart {
         samples = samples.stream()
                 .filter(sample -> sample.wallMillis() >= fromMillis && sample.wallMillis() <= untilMillis)
@@ -48,10 +85,15 @@ public record LineChart(List<Sample> samples, long fromMillis, long untilMillis,
         if (plotWidth(sketch) < sketch.em() || yOf(sketch, 0) <= yOf(sketch, 1)) {
             return;
         }
-        long top = topOfScale();
+        double top = topOfScale();
         drawScale(sketch, top);
         drawTimes(sketch);
-        drawLine(sketch, top);
+        if (style.barMillis() > 0) {
+            drawBars(sketch, top);
+        } else {
+            drawLine(sketch, top);
+        }
+        style.reference().ifPresent(level -> drawReference(sketch, level, top));
         drawMarkers(sketch);
     }
 
@@ -71,25 +113,31 @@ public record LineChart(List<Sample> samples, long fromMillis, long untilMillis,
     }
 
     /** Round, and so is its half. */
-    private long topOfScale() {
-        double highest = samples.stream()
-                .mapToDouble(Sample::value)
+    private double topOfScale() {
+        double highest = DoubleStream.concat(
+                        samples.stream().mapToDouble(Sample::value),
+                        style.reference().stream().mapToDouble(Reference::value))
                 .filter(Double::isFinite)
                 .max()
                 .orElse(0);
-        long power = (long) Math.pow(10, Math.floor(Math.log10(Math.max(1, highest))));
-        return Math.max(1, (long) Math.ceil(highest / (2 * power))) * 2 * power;
+        double power = Math.pow(10, Math.floor(Math.log10(Math.max(style.isSeconds() ? 0.1 : 1, highest))));
+        return Math.max(1, Math.ceil(highest / (2 * power))) * 2 * power;
     }
 
-    private void drawScale(Sketch sketch, long top) {
+    private void drawScale(Sketch sketch, double top) {
         double left = xOf(sketch, fromMillis);
         boolean hasRoomForHalf = yOf(sketch, 0) - yOf(sketch, 1) > 3 * sketch.em();
-        for (long value = 0; value <= top; value += hasRoomForHalf ? top / 2 : top) {
-            double y = Math.floor(yOf(sketch, value / (double) top)) + 0.5;
-            String label = shortened(value);
-            sketch.line(left, y, xOf(sketch, untilMillis), y, value == 0 ? Ink.LINE : Ink.TRACK);
+        for (int halves = 0; halves <= 2; halves += hasRoomForHalf ? 1 : 2) {
+            double y = Math.floor(yOf(sketch, halves / 2.0)) + 0.5;
+            String label = scaleLabel(top * halves / 2);
+            sketch.line(left, y, xOf(sketch, untilMillis), y, halves == 0 ? Ink.LINE : Ink.TRACK);
             sketch.text(left - sketch.widthOf(label + " "), y, label, Ink.MUTED);
         }
+    }
+
+    private String scaleLabel(double value) {
+        String number = value > 0 && value < 1 ? Formats.decimal(value) : shortened(Math.round(value));
+        return style.isSeconds() && value > 0 ? number + " s" : number;
     }
 
     private static String shortened(long round) {
@@ -117,7 +165,36 @@ public record LineChart(List<Sample> samples, long fromMillis, long untilMillis,
         }
     }
 
-    private void drawLine(Sketch sketch, long top) {
+    private void drawBars(Sketch sketch, double top) {
+        double base = yOf(sketch, 0);
+        for (Sample sample : samples) {
+            if (!Double.isNaN(sample.value())) {
+                double left = Math.floor(xOf(sketch, Math.max(fromMillis, sample.wallMillis() - style.barMillis())));
+                double width = Math.max(1, Math.floor(xOf(sketch, sample.wallMillis())) - left - 1);
+                double height = Math.max(1, base - yOf(sketch, sample.value() / top));
+                sketch.box(left, base - height, width, height, ink, BAR_OPACITY);
+            }
+        }
+    }
+
+    /** Its label stands above the chart, where it covers nothing. */
+    private void drawReference(Sketch sketch, Reference level, double top) {
+        double right = xOf(sketch, untilMillis);
+        drawDashes(sketch, xOf(sketch, fromMillis), right, yOf(sketch, level.value() / top));
+        double labelX = right - sketch.widthOf(level.label());
+        drawDashes(sketch, labelX - 2 * sketch.em(), labelX - sketch.em() / 2, sketch.em() * 0.6);
+        sketch.text(labelX, sketch.em() * 0.6, level.label(), Ink.TEXT);
+    }
+
+    private static void drawDashes(Sketch sketch, double left, double right, double y) {
+        double dash = sketch.em() / 3;
+        double sharpY = Math.floor(y) + 0.5;
+        for (double x = left; x < right; x += 1.8 * dash) {
+            sketch.line(x, sharpY, Math.min(right, x + dash), sharpY, Ink.TEXT);
+        }
+    }
+
+    private void drawLine(Sketch sketch, double top) {
         double base = yOf(sketch, 0);
         double lastX = 0;
         double lastY = Double.NaN;
@@ -162,7 +239,7 @@ public record LineChart(List<Sample> samples, long fromMillis, long untilMillis,
     }
 
     private double xOf(Sketch sketch, long wallMillis) {
-        return SCALE_EMS * sketch.em() + plotWidth(sketch) * (wallMillis - fromMillis) / (untilMillis - fromMillis);
+        return scaleEms() * sketch.em() + plotWidth(sketch) * (wallMillis - fromMillis) / (untilMillis - fromMillis);
     }
 
     private static double yOf(Sketch sketch, double share) {
@@ -170,7 +247,11 @@ public record LineChart(List<Sample> samples, long fromMillis, long untilMillis,
         return base - share * (base - TOP_EMS * sketch.em());
     }
 
-    private static double plotWidth(Sketch sketch) {
-        return sketch.width() - (SCALE_EMS + 0.6) * sketch.em();
+    private double scaleEms() {
+        return style.isSeconds() ? SCALE_EMS + UNIT_EMS : SCALE_EMS;
+    }
+
+    private double plotWidth(Sketch sketch) {
+        return sketch.width() - (scaleEms() + 0.6) * sketch.em();
     }
 }

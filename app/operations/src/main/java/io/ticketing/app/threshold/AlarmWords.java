@@ -9,7 +9,6 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
-import java.util.List;
 import java.util.Locale;
 
 /** Alarms in words. */
@@ -76,23 +75,6 @@ public final class AlarmWords {
     /** Where a text is no threshold, and what could stand there. */
     public String problem(ThresholdReader.Reading.Unreadable unreadable) {
         return texts.text("expected." + unreadable.expected(), unreadable.character());
-    }
-
-    /** Alarms that started, in a line; at least one. */
-    public String notice(List<Alarm> started, Names names) {
-        Alarm first = started.getFirst();
-        return started.size() == 1
-                ? texts.text(
-                        "notice.one",
-                        about(first, names),
-                        worst(first),
-                        first.threshold().text())
-                : texts.text(
-                        "notice.many",
-                        Formats.count(started.size()),
-                        about(first, names),
-                        worst(first),
-                        first.threshold().text());
     }
 
     /** A time of day in the machine's zone, with the date unless it is today's. */

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
@@ -29,7 +28,6 @@ public final class AlarmsView extends VBox implements View {
     private final Texts texts = Texts.beside(AlarmsView.class);
     private final AlarmsViewModel model;
     private final ThresholdsForm form;
-    private final ThresholdsStrip strip;
     private final AlarmColumns columns;
     private final LiveTable<LiveRow<Alarm>> table;
     private final Label leftOut = Labels.of("", "warning-text");
@@ -45,7 +43,6 @@ public final class AlarmsView extends VBox implements View {
         this.columns = new AlarmColumns(names);
         this.model = model;
         this.form = form;
-        this.strip = new ThresholdsStrip(form);
         this.table = new LiveTable<>("alarms-table", columns, model.shown(), LiveRow::value, nanoTime);
         getStyleClass().add("overview-tile");
         table.fillWidth(0.58);
@@ -60,11 +57,6 @@ public final class AlarmsView extends VBox implements View {
         getChildren().addAll(Panes.row(12, Labels.title(texts.text("title")), leftOut), table);
     }
 
-    /** What they start at, to stand beside them. */
-    public Node thresholds() {
-        return strip;
-    }
-
     /** The alarms as they are shown, to be exported. */
     @Override
     public List<Exportable> exports(Supplier<Instants> now) {
@@ -74,7 +66,6 @@ public final class AlarmsView extends VBox implements View {
     @Override
     public void accept(Frame frame) {
         form.accept(frame);
-        strip.show(form.target());
         empty.setText(form.target().isPresent() ? texts.text("empty") : "");
     }
 

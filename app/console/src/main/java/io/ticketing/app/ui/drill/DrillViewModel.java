@@ -97,6 +97,12 @@ public final class DrillViewModel {
         return running;
     }
 
+    /** Returns what this console does to the connected cluster now. */
+    public OwnFaults ownFaults() {
+        return new OwnFaults(
+                running.isPresent(), lab().map(lab -> lab.status().faults()).orElse(List.of()));
+    }
+
     /** Whether the operator may do something to a node of the lab now: a drill that runs must have asked for it. */
     public boolean allowsClicks() {
         return (running.isEmpty() || asked.isPresent())

@@ -18,7 +18,7 @@ public final class HelpDialog {
 
     private static String wordsOf(String viewId) {
         return switch (viewId) {
-            case "overview" -> "holder queue grant refusal caused alarm";
+            case "overview" -> "finding severity holder lease refusal alarm";
             case "keys" -> "key holder lease token queue owner gone force";
             case "patterns" -> "pattern lease percentile late";
             case "blocking" -> "holder convoy behind caused cycle gone heat";

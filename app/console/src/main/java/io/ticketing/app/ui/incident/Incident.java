@@ -4,13 +4,11 @@ import io.ticketing.app.archive.EventLine;
 import io.ticketing.app.drawing.Ink;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.ui.overview.ActivityCharts;
-import io.ticketing.app.ui.overview.Finding;
 import io.ticketing.app.ui.overview.Situation;
 import io.ticketing.protocol.Key;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -19,16 +17,13 @@ import java.util.stream.Stream;
  * @param events all that were in memory, the oldest first
  * @param colours of the console's theme, as the web writes them
  */
-record Incident(Situation situation, List<Finding> findings, List<EventLine> events, Map<Ink, String> colours) {
-    /** Those that it is about, the most important first; when it is over, those of the latest alarms and forced releases. */
+record Incident(Situation situation, List<EventLine> events, Map<Ink, String> colours) {
+    /** Returns the keys that it is about: those of the findings, the most important first, and then those of the markers. */
     List<Key> keys() {
-        return Stream.of(
-                        findings.stream().flatMap(finding -> finding.keys().stream()),
+        return Stream.concat(
+                        situation.allFindings().stream().flatMap(finding -> finding.keys().stream()),
                         new ActivityCharts(situation)
-                                .notes().reversed().stream().flatMap(note -> note.key().stream()),
-                        situation.insight().blockers().worst().stream()
-                                .map(blocker -> blocker.keys().getFirst().key()))
-                .flatMap(Function.identity())
+                                .notes().reversed().stream().flatMap(note -> note.key().stream()))
                 .distinct()
                 .toList();
     }

@@ -3,13 +3,16 @@ package io.ticketing.app.ui.incident;
 import io.ticketing.app.archive.EventLine;
 import io.ticketing.app.audit.AuditFile;
 import io.ticketing.app.audit.AuditLine;
+import io.ticketing.app.diagnosis.Diagnosis;
+import io.ticketing.app.diagnosis.Finding;
+import io.ticketing.app.diagnosis.FindingWords;
 import io.ticketing.app.drawing.Drawing;
 import io.ticketing.app.drawing.Html;
 import io.ticketing.app.drawing.LineChart;
 import io.ticketing.app.drawing.Sketch;
 import io.ticketing.app.insight.blocking.Blocker;
 import io.ticketing.app.insight.blocking.Blockers;
-import io.ticketing.app.names.Names;
+import io.ticketing.app.names.Service;
 import io.ticketing.app.table.Column;
 import io.ticketing.app.table.Columns;
 import io.ticketing.app.table.EventColumns;
@@ -18,8 +21,10 @@ import io.ticketing.app.ui.audit.AuditColumns;
 import io.ticketing.app.ui.audit.AuditRow;
 import io.ticketing.app.ui.kit.Charts;
 import io.ticketing.app.ui.overview.ActivityCharts;
-import io.ticketing.app.ui.overview.Finding;
+import io.ticketing.app.ui.overview.Callees;
+import io.ticketing.app.ui.overview.Evidence;
 import io.ticketing.app.ui.overview.Situation;
+import io.ticketing.app.ui.overview.Verdict;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
@@ -47,8 +52,12 @@ final class IncidentPage {
             """
             body { font: 15px/1.5 system-ui, sans-serif; color: var(--TEXT); background: var(--SURFACE);
                    max-width: 76rem; margin: 2rem auto; padding: 0 1.5rem; overflow-wrap: anywhere }
-            header { border-left: 5px solid var(--MUTED); padding-left: 1rem } header p { margin: .2rem 0 }
-            .WRONG { border-color: var(--ALARM) } .CALM { border-color: var(--HELD) }
+            header, article { --tone: var(--MUTED) } header p, article p { margin: .2rem 0 } header { margin-bottom: 1rem }
+            article { display: flex; flex-wrap: wrap; gap: .5rem 1.5rem; margin: .6rem 0; padding: .7rem 1rem; break-inside: avoid;
+              border: 1px solid var(--LINE); border-left: 5px solid var(--tone); border-radius: 6px }
+            article > div { flex: 3 1 26rem } article figure { flex: 1 1 18rem; max-width: 24rem } article figcaption { font-weight: 400 }
+            h3 { font-size: 1.05rem; margin: 0 } h3 small { font-weight: 400; margin-left: .6rem } h1, h3 span { color: var(--tone) }
+            .CRITICAL { --tone: var(--ALARM) } .WARNING { --tone: var(--WAITING) } .NOTICE { --tone: var(--ACCENT) } .CALM { --tone: var(--HELD) }
             h1 { font-size: 1.5rem; line-height: 1.3; margin: 0 0 .5rem } h2 { font-size: 1.15rem; margin: 2rem 0 .5rem }
             a { color: var(--ACCENT) } small, th { color: var(--MUTED) } summary { cursor: pointer }
             .charts { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(28rem, 100%), 1fr)); gap: 1rem; margin-top: 1.5rem }
@@ -61,10 +70,13 @@ final class IncidentPage {
             @media screen { .rows, details ul { max-height: 19rem; overflow: auto } }
             """;
 
-    private static final int MAX_FINDINGS = 20;
+    private static final int MAX_FINDINGS = 50;
+    private static final int MAX_BLOCKERS = 20;
     private static final int MAX_ROWS = 300;
     private static final double CHART_WIDTH = 580;
     private static final double CHART_HEIGHT = 150;
+    private static final double EVIDENCE_WIDTH = 340;
+    private static final double EVIDENCE_HEIGHT = 100;
 
     private final Texts texts = Texts.beside(IncidentPage.class);
     private final Incident incident;
@@ -109,28 +121,57 @@ final class IncidentPage {
     }
 
     private void findings() {
-        List<Finding> all = incident.findings();
-        html.within("header class=" + all.getFirst().severity(), () -> {
-            html.text("h1", all.getFirst().sentence());
-            contacts(all.getFirst());
-            all.stream().limit(MAX_FINDINGS).skip(1).forEach(finding -> {
-                html.text("p", finding.sentence());
-                contacts(finding);
-            });
-            more(all.size() - MAX_FINDINGS);
+        Verdict verdict = Verdict.of(situation);
+        html.within("header class=" + verdict.tone(), () -> {
+            html.text("h1", verdict.headline());
+            paragraphs(verdict.fault(), verdict.scope());
         });
+        Diagnosis diagnosis = situation.diagnosis();
+        findings(diagnosis.standing());
+        if (!diagnosis.ended().isEmpty()) {
+            html.text("h2", texts.text("ended"));
+            html.text("small", texts.text("ended.hint"));
+            findings(diagnosis.ended());
+        }
     }
 
-    private void contacts(Finding finding) {
-        Names names = situation.names();
-        Stream.concat(
-                        names.ofAddress(finding.holderAddress()).stream(),
-                        finding.keys().stream().flatMap(key -> names.ofKey(key.text()).stream()))
-                .distinct()
-                .forEach(service -> html.within("p", () -> {
-                    html.text("small", service.summary());
-                    service.runbookLink().ifPresent(page -> html.link(page, texts.text("runbook")));
-                }));
+    private void findings(List<Finding> all) {
+        for (Finding finding : all.subList(0, Math.min(MAX_FINDINGS, all.size()))) {
+            html.within(finding.stands() ? "article class=" + finding.severity() : "article", () -> {
+                html.within("div", () -> describe(finding));
+                Evidence.of(finding, situation).ifPresent(this::draw);
+            });
+        }
+        more(all.size() - MAX_FINDINGS);
+    }
+
+    private void describe(Finding finding) {
+        FindingWords words = situation.words();
+        html.within("h3", () -> {
+            html.text("span", words.title(finding));
+            html.text("small", words.severity(finding.severity()) + " · " + situation.when(finding));
+        });
+        paragraphs(words.summary(finding), situation.advice(finding));
+        html.text("small", Callees.line(finding, situation.names()));
+        for (Service service : Callees.services(finding, situation.names())) {
+            html.within("p", () -> {
+                html.text("small", service.summary());
+                service.runbookLink().ifPresent(page -> html.link(page, texts.text("runbook")));
+            });
+        }
+    }
+
+    private void paragraphs(String... all) {
+        Stream.of(all).filter(text -> !text.isEmpty()).forEach(text -> html.text("p", text));
+    }
+
+    private void draw(Evidence evidence) {
+        Sketch sketch = new Sketch(EVIDENCE_WIDTH, EVIDENCE_HEIGHT, Charts.EM);
+        evidence.chart().draw(sketch);
+        html.within("figure", () -> {
+            html.within("figcaption", () -> html.text("small", evidence.title()));
+            html.drawing(sketch.done());
+        });
     }
 
     private void charts() {
@@ -158,7 +199,7 @@ final class IncidentPage {
         if (all.worst().isEmpty()) {
             html.text("p", texts.text("none"));
         }
-        int shown = Math.min(MAX_FINDINGS, all.worst().size());
+        int shown = Math.min(MAX_BLOCKERS, all.worst().size());
         for (int place = 0; place < shown; place++) {
             Blocker blocker = all.worst().get(place);
             ObservedHolder holder = blocker.holder();

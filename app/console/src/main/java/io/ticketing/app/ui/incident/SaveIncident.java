@@ -3,6 +3,8 @@ package io.ticketing.app.ui.incident;
 import io.ticketing.app.archive.EventLine;
 import io.ticketing.app.fx.Browser;
 import io.ticketing.app.fx.FxBridge;
+import io.ticketing.app.state.Endpoint;
+import io.ticketing.app.state.Target;
 import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.ThemeColours;
 import io.ticketing.app.ui.overview.OverviewViewModel;
@@ -10,8 +12,12 @@ import io.ticketing.app.words.AppProblem;
 import io.ticketing.app.words.Texts;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import javafx.beans.binding.Bindings;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Hyperlink;
@@ -26,6 +32,10 @@ public final class SaveIncident extends HBox {
     private final Hyperlink open = new Hyperlink(texts.text("open"));
     private final Button button =
             Buttons.of("incident-save", texts.text("save"), MaterialDesignF.FILE_DOCUMENT_OUTLINE, this::save);
+
+    /** The server whose page the link opens. */
+    private final ObjectProperty<Optional<List<Endpoint>>> savedServer = new SimpleObjectProperty<>(Optional.empty());
+
     private final OverviewViewModel model;
     private final Supplier<List<EventLine>> events;
     private final IncidentFiles files;
@@ -47,7 +57,14 @@ public final class SaveIncident extends HBox {
         setAlignment(Pos.CENTER_LEFT);
         open.setId("incident-open");
         open.setMinWidth(USE_PREF_SIZE);
-        open.setVisible(false);
+        open.visibleProperty()
+                .bind(Bindings.createBooleanBinding(
+                        () -> savedServer.get().isPresent()
+                                && savedServer
+                                        .get()
+                                        .equals(model.target().getValue().map(Target::endpoints)),
+                        savedServer,
+                        model.target()));
         open.managedProperty().bind(open.visibleProperty());
         getChildren().addAll(colours.node(), open, button);
     }
@@ -58,8 +75,8 @@ public final class SaveIncident extends HBox {
             say.accept(texts.text("unconnected"));
             return;
         }
-        Incident incident = new Incident(model.situation(), model.findings(), events.get(), colours.asText());
-        open.setVisible(false);
+        Incident incident = new Incident(model.situation(), events.get(), colours.asText());
+        savedServer.set(Optional.empty());
         showSaving(true);
         Thread.ofVirtual().name("console-incident").start(() -> write(incident));
     }
@@ -67,7 +84,7 @@ public final class SaveIncident extends HBox {
     private void write(Incident incident) {
         try {
             IncidentFiles.Saved saved = files.save(incident);
-            FxBridge.later(() -> show(saved));
+            FxBridge.later(() -> show(saved, incident.server()));
         } catch (IOException failed) {
             FxBridge.later(() -> say.accept(texts.text("failed", files.folder(), AppProblem.ofWriting(failed))));
         } catch (InterruptedException ended) {
@@ -82,8 +99,8 @@ public final class SaveIncident extends HBox {
         button.setText(texts.text(isSaving ? "saving" : "save"));
     }
 
-    private void show(IncidentFiles.Saved saved) {
-        open.setVisible(true);
+    private void show(IncidentFiles.Saved saved, Target server) {
+        savedServer.set(Optional.of(server.endpoints()));
         open.setTooltip(new Tooltip(saved.page().toString()));
         open.setOnAction(_ -> Browser.open(saved.page().toUri()));
         say.accept(saved.unrecorded()

@@ -1,5 +1,8 @@
 package io.ticketing.app.ui.overview;
 
+import io.ticketing.app.diagnosis.Finding;
+import io.ticketing.app.diagnosis.FindingKind;
+import io.ticketing.app.diagnosis.Severity;
 import io.ticketing.app.drawing.Drawing;
 import io.ticketing.app.drawing.Ink;
 import io.ticketing.app.drawing.LineChart;
@@ -9,21 +12,20 @@ import io.ticketing.app.insight.activity.Activity;
 import io.ticketing.app.insight.activity.Marker;
 import io.ticketing.app.insight.series.Series;
 import io.ticketing.app.state.ServerFacts;
-import io.ticketing.app.threshold.Alarm;
-import io.ticketing.app.threshold.AlarmSubject;
-import io.ticketing.app.threshold.AlarmWords;
 import io.ticketing.app.ui.kit.Charts;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeyText;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The four charts of a situation, over the last hour or as much of it as is known, with their markers in words. Immutable. */
+/** The charts of a situation, over the last hour or as much of it as is known, with their markers in words. Immutable. */
 public final class ActivityCharts {
     private static final List<Integer> SPANS_MINUTES = List.of(2, 5, 15, 30, 60);
     /** A marker this near, as a share of the chart's width, is the one that is pointed at. */
@@ -37,6 +39,7 @@ public final class ActivityCharts {
     /** What a chart shows. */
     public enum Metric {
         WAITING(Ink.WAITING),
+        WAIT(Ink.WAITING),
         HELD(Ink.HELD),
         GRANTS(Ink.ACCENT),
         REFUSALS(Ink.EXPIRED);
@@ -53,10 +56,27 @@ public final class ActivityCharts {
         }
     }
 
+    /** The kinds of marker, in the order of the legend. */
+    private enum Sign {
+        FINDING("▲", Ink.ALARM),
+        LEADER("◆", Ink.ACCENT),
+        RESTART("●", Ink.ALARM),
+        FORCED("■", Ink.TEXT),
+        ELSEWHERE("□", Ink.MUTED);
+
+        private final String shape;
+        private final Ink ink;
+
+        Sign(String shape, Ink ink) {
+            this.shape = shape;
+            this.ink = ink;
+        }
+    }
+
     /** A marker with what it stands for. */
     public record Note(LineChart.Marker marker, String words, Optional<Key> key) {}
 
-    /** Of this one. */
+    /** Chooses the span of the charts, and collects their markers. */
     public ActivityCharts(Situation situation) {
         this.situation = situation;
         Series any = series(Metric.WAITING);
@@ -69,7 +89,10 @@ public final class ActivityCharts {
                 .orElse(SPANS_MINUTES.getLast());
         this.notes = Stream.concat(
                         situation.insight().activity().markers().stream().map(this::note),
-                        situation.allAlarms().stream().map(this::note))
+                        situation.allFindings().stream()
+                                .filter(finding -> finding.severity().isAtLeast(Severity.WARNING)
+                                        && finding.kind() != FindingKind.RESTART)
+                                .map(this::note))
                 .filter(note -> note.marker().wallMillis() >= fromMillis())
                 .sorted(Comparator.comparingLong(note -> note.marker().wallMillis()))
                 .toList();
@@ -78,19 +101,17 @@ public final class ActivityCharts {
     private Note note(Marker marker) {
         return switch (marker) {
             case Marker.NewLeader leader ->
-                note(leader.atNanos(), "◆", Ink.ACCENT, texts.text("note.leader", leader.node()), Optional.empty());
+                note(leader.atNanos(), Sign.LEADER, texts.text("note.leader", leader.node()), Optional.empty());
             case Marker.Restart restart ->
                 note(
                         restart.atNanos(),
-                        "●",
-                        Ink.ALARM,
+                        Sign.RESTART,
                         texts.text(restart.keptLocks() ? "note.restart.kept" : "note.restart"),
                         Optional.empty());
             case Marker.ForcedRelease forced ->
                 note(
                         forced.atNanos(),
-                        "■",
-                        Ink.TEXT,
+                        forced.isCertain() ? Sign.FORCED : Sign.ELSEWHERE,
                         texts.text(
                                 forced.isCertain() ? "note.forced" : "note.elsewhere",
                                 situation.names().key(forced.key()),
@@ -99,19 +120,19 @@ public final class ActivityCharts {
         };
     }
 
-    private Note note(Alarm alarm) {
+    private Note note(Finding finding) {
+        String about = (situation.words().title(finding) + " " + KeyText.escaped(finding.subject())).strip();
         return note(
-                alarm.start().nanos(),
-                "▲",
-                Ink.ALARM,
-                texts.text("note.alarm", alarm.threshold().text(), new AlarmWords().about(alarm, situation.names())),
-                alarm.about() instanceof AlarmSubject.OfKey(Key key) ? Optional.of(key) : Optional.empty());
+                finding.sinceNanos(),
+                Sign.FINDING,
+                texts.text("note.finding", about),
+                finding.keys().stream().findFirst());
     }
 
-    private Note note(long atNanos, String sign, Ink ink, String words, Optional<Key> key) {
+    private Note note(long atNanos, Sign sign, String words, Optional<Key> key) {
         return new Note(
-                new LineChart.Marker(situation.now().wallMillisAt(atNanos), sign, ink),
-                String.join(" ", sign, situation.time(atNanos), words),
+                new LineChart.Marker(situation.now().wallMillisAt(atNanos), sign.shape, sign.ink),
+                String.join(" ", sign.shape, situation.time(atNanos), words),
                 key);
     }
 
@@ -119,6 +140,7 @@ public final class ActivityCharts {
         Activity activity = situation.insight().activity();
         return switch (metric) {
             case WAITING -> activity.waiting();
+            case WAIT -> activity.waitSeconds();
             case HELD -> activity.held();
             case GRANTS -> activity.grants();
             case REFUSALS -> activity.refusals();
@@ -138,13 +160,17 @@ public final class ActivityCharts {
                 fromMillis(),
                 now.nowWallMillis(),
                 metric.ink,
-                notes.stream().map(Note::marker).toList());
+                notes.stream().map(Note::marker).toList(),
+                metric == Metric.WAIT ? LineChart.Style.SECONDS : LineChart.Style.COUNTS);
     }
 
-    /** Counts as the server said them last, as the top bar has them; rates over the newest slot. */
+    /** Returns counts as the top bar has them, and the other figures of the newest slot; NaN while the server is not seen. */
     public double now(Metric metric) {
+        if (!situation.state().link().isLive()) {
+            return Double.NaN;
+        }
         ServerFacts facts = situation.state().facts();
-        if (facts.figuresNanos() == 0 || metric == Metric.GRANTS || metric == Metric.REFUSALS) {
+        if (facts.figuresNanos() == 0 || (metric != Metric.WAITING && metric != Metric.HELD)) {
             return chart(metric).valueAt(situation.now().nowWallMillis());
         }
         return metric == Metric.WAITING
@@ -157,13 +183,24 @@ public final class ActivityCharts {
         if (Double.isNaN(value)) {
             return "–";
         }
+        if (metric == Metric.WAIT) {
+            return value == 0 ? Formats.count(0) : Formats.duration(Math.round(value * TimeUnit.SECONDS.toNanos(1)));
+        }
         boolean isRate = metric == Metric.GRANTS || metric == Metric.REFUSALS;
         return isRate && value > 0 && value < 10 ? Formats.decimal(value) : Formats.count(Math.round(value));
     }
 
-    /** How far back they reach, and what the signs mean. */
+    /** Returns how far back the charts reach, and what the signs in them mean. */
     public String legend() {
-        return texts.text(minutes == SPANS_MINUTES.getLast() ? "legend.whole" : "legend.part", minutes);
+        String span =
+                texts.text(situation.diagnosis().scope().isLoadingHistory() ? "legend.loading" : "legend", minutes);
+        Stream<String> signs = Stream.of(Sign.values())
+                .filter(sign ->
+                        notes.stream().anyMatch(note -> note.marker().sign().equals(sign.shape)))
+                // A line must not break between a sign and its meaning.
+                .map(sign ->
+                        String.join(" ", sign.shape, texts.text("sign." + sign)).replace(' ', '\u00a0'));
+        return Stream.concat(Stream.of(span), signs).collect(Collectors.joining("   "));
     }
 
     /** How far back they reach. */
@@ -188,7 +225,7 @@ public final class ActivityCharts {
                 + TimeUnit.MILLISECONDS.toNanos(wallMillis - situation.now().nowWallMillis());
     }
 
-    /** All four below each other, to be exported. */
+    /** Returns all charts below each other, to be exported. */
     Drawing drawing() {
         double title = 2 * Charts.EM;
         double each = 14 * Charts.EM;

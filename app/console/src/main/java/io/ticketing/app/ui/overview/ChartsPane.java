@@ -4,27 +4,33 @@ import io.ticketing.app.drawing.LineChart;
 import io.ticketing.app.drawing.Sketch;
 import io.ticketing.app.ui.kit.DrawingPane;
 import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.overview.ActivityCharts.Metric;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.stream.Stream;
+import javafx.geometry.Pos;
 import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/** The four charts, each below its figure: that of now, or that of the time under the pointer, to which a click goes back. */
+/** Shows the charts of the last hour. Each has the figure of now, or of the time under the pointer; a click goes back to that time. */
 final class ChartsPane extends VBox {
+    private static final double LEAST_TILE_EMS = 14;
+
     private final Texts texts = Texts.beside(ChartsPane.class);
     private final Label legend = Labels.paragraph("", "hint");
     private final List<Tile> all;
     private final Tiles tiles;
     private ActivityCharts charts;
 
-    private OptionalDouble pointerX = OptionalDouble.empty();
+    private Optional<Pointer> pointer = Optional.empty();
+
+    private record Pointer(Tile over, double x) {}
 
     ChartsPane(Situation first, Destinations destinations) {
         super(4);
@@ -32,7 +38,8 @@ final class ChartsPane extends VBox {
         all = Stream.of(Metric.values())
                 .map(metric -> new Tile(metric, destinations))
                 .toList();
-        tiles = new Tiles(13, all, List.of(25, 25, 25, 25));
+        tiles = new Tiles(LEAST_TILE_EMS, all);
+        getStyleClass().add("overview-charts");
         legend.setId("overview-legend");
         setVgrow(tiles, Priority.ALWAYS);
         getChildren().addAll(tiles, legend);
@@ -40,29 +47,27 @@ final class ChartsPane extends VBox {
 
     void show(Situation situation) {
         charts = new ActivityCharts(situation);
-        boolean isLive = situation.state().link().isLive();
         for (Tile tile : all) {
             tile.chart = charts.chart(tile.metric);
-            tile.now = isLive ? charts.now(tile.metric) : Double.NaN;
+            tile.now = charts.now(tile.metric);
             tile.canvas.draw();
         }
-        point(pointerX);
+        point(pointer);
     }
 
-    void fit() {
-        tiles.fit();
+    void fit(int maxColumns) {
+        tiles.fit(maxColumns);
     }
 
-    private void point(OptionalDouble x) {
-        pointerX = x;
-        Tile any = all.getFirst();
-        long millis = x.isPresent() ? any.millisAt(x.getAsDouble()) : any.chart.untilMillis();
+    private void point(Optional<Pointer> at) {
+        pointer = at;
+        long millis = at.map(it -> it.over().millisAt(it.x())).orElse(0L);
         for (Tile tile : all) {
             tile.figure.setText(
-                    ActivityCharts.figure(tile.metric, x.isPresent() ? tile.chart.valueAt(millis) : tile.now));
+                    ActivityCharts.figure(tile.metric, at.isPresent() ? tile.chart.valueAt(millis) : tile.now));
         }
         legend.setText(
-                x.isEmpty()
+                at.isEmpty()
                         ? charts.legend()
                         : texts.text(
                                 "pointed",
@@ -73,7 +78,7 @@ final class ChartsPane extends VBox {
 
     private final class Tile extends VBox {
         private final Metric metric;
-        private final Label figure = Labels.of("", "tile-figure");
+        private final Label figure = Labels.uncut("", "tile-figure");
         private final DrawingPane canvas = new DrawingPane(this::draw);
         private LineChart chart;
         private double now = Double.NaN;
@@ -85,8 +90,8 @@ final class ChartsPane extends VBox {
             setId("chart-" + metric.name().toLowerCase(Locale.ROOT));
             getStyleClass().add("overview-tile");
             canvas.getStyleClass().add("tile-chart");
-            canvas.setOnMouseMoved(event -> point(OptionalDouble.of(event.getX())));
-            canvas.setOnMouseExited(_ -> point(OptionalDouble.empty()));
+            canvas.setOnMouseMoved(event -> point(Optional.of(new Pointer(this, event.getX()))));
+            canvas.setOnMouseExited(_ -> point(Optional.empty()));
             canvas.setOnMouseClicked(event -> {
                 long millis = millisAt(event.getX());
                 Optional<ActivityCharts.Note> note = charts.noteNear(millis);
@@ -98,7 +103,9 @@ final class ChartsPane extends VBox {
                                         .orElse(millis)));
             });
             setVgrow(canvas, Priority.ALWAYS);
-            getChildren().addAll(Labels.of(metric.title(), "muted"), figure, canvas);
+            HBox heading = new HBox(Labels.paragraph(metric.title(), "tile-title"), Panes.spacer(), figure);
+            heading.setAlignment(Pos.CENTER_LEFT);
+            getChildren().addAll(heading, canvas);
         }
 
         private void draw(Sketch sketch) {

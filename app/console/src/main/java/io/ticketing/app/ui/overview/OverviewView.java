@@ -5,61 +5,109 @@ import io.ticketing.app.export.Instants;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.ui.alarms.AlarmsView;
 import io.ticketing.app.ui.kit.Buttons;
+import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.View;
 import io.ticketing.app.words.Texts;
 import java.util.List;
+import java.util.function.LongSupplier;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.Scene;
+import javafx.scene.control.Hyperlink;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
+import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 
-/** What is wrong, since when, and because of whom? The first view of a server. */
+/** The first view of a server: it lists the findings, with the charts of the last hour beside or below them. */
 public final class OverviewView extends BorderPane implements View {
+    /** In a view of this size, in ems, the charts fit beside the findings. */
+    private static final double WIDE_EMS = 88;
+
+    private static final double HIGH_EMS = 48;
+    private static final int CHART_COLUMNS = 3;
+
     private final Texts texts = Texts.beside(OverviewView.class);
     private final OverviewViewModel model;
-    private final Summary summary;
-    private final WorstBlockers blockers;
+    private final NodesLine nodes;
+    private final BorderPane top = new BorderPane();
+    private final FlowPane tools = new FlowPane();
+    private final Headline headline = new Headline();
+    private final FindingList standing;
+    private final FindingList ended;
+    private final ChartsPane charts;
     private final AlarmsView alarms;
-    private final Tiles alarmTiles;
+    private final Hyperlink alarmsSwitch = new Hyperlink();
+    private final VBox content;
     private final ScrollPane scroll;
+    private @Nullable Situation shown;
 
     /**
-     * The view.
+     * Shows what the model knows.
      *
      * @param dress gives the wall's scene the console's look, in so many percent of its size
+     * @param paceNanos the clock of the window, which goes on while a recording stands still
      */
     public OverviewView(
             OverviewViewModel model,
             AlarmsView alarms,
             Node saveIncident,
             Destinations destinations,
-            ObjIntConsumer<Scene> dress) {
+            ObjIntConsumer<Scene> dress,
+            LongSupplier paceNanos) {
         this.model = model;
         this.alarms = alarms;
-        this.summary = new Summary(
-                model,
+        this.nodes = new NodesLine(destinations);
+        this.charts = new ChartsPane(model.situation(), destinations);
+        this.standing = new FindingList("findings-standing", destinations, paceNanos);
+        this.ended = new FindingList(
+                "findings-ended",
                 destinations,
-                Buttons.of(
-                        "overview-wall",
-                        texts.text("wall"),
-                        MaterialDesignF.FULLSCREEN,
-                        () -> Wall.show(getScene().getWindow(), model, destinations, dress)),
-                saveIncident);
-        this.blockers = new WorstBlockers(model.situation(), destinations);
-        this.alarmTiles = new Tiles(30, List.of(alarms, alarms.thresholds()), List.of(62, 38));
-        VBox content = Panes.column("overview", 10, summary, blockers, alarmTiles);
-        content.setMinSize(0, USE_PREF_SIZE);
-        VBox.setVgrow(summary, Priority.ALWAYS);
-        VBox.setVgrow(alarmTiles, Priority.ALWAYS);
+                paceNanos,
+                new VBox(
+                        Labels.paragraph(texts.text("ended"), "view-title"),
+                        Labels.paragraph(texts.text("ended.hint"), "hint")));
+        this.content = new VBox(headline, standing, charts, ended, alarmsSwitch, alarms);
         this.scroll = Panes.scrolling(content);
+        getStyleClass().add("overview");
+        tools.getChildren()
+                .addAll(
+                        Buttons.of(
+                                "overview-wall",
+                                texts.text("wall"),
+                                MaterialDesignF.FULLSCREEN,
+                                () -> Wall.show(getScene().getWindow(), model, destinations, dress)),
+                        Buttons.of(
+                                "overview-thresholds",
+                                texts.text("thresholds"),
+                                MaterialDesignT.TUNE,
+                                destinations.thresholds()),
+                        saveIncident);
+        layOut();
+    }
+
+    private void layOut() {
+        tools.getStyleClass().add("overview-tools");
+        top.getStyleClass().add("overview-bar");
+        top.setCenter(nodes);
+        top.setRight(tools);
+        top.setMinWidth(0);
+        content.getStyleClass().add("overview-content");
+        content.setMinSize(0, USE_PREF_SIZE);
+        alarms.setVisible(false);
+        alarms.managedProperty().bind(alarms.visibleProperty());
+        alarmsSwitch.setId("overview-alarms");
+        alarmsSwitch.setOnAction(_ -> showAlarms(!alarms.isVisible()));
+        scroll.setId("overview-scroll");
         scroll.setFitToHeight(true);
+        setTop(top);
         setCenter(scroll);
     }
 
@@ -70,23 +118,85 @@ public final class OverviewView extends BorderPane implements View {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // An unchanged situation is the same object, and a large one.
     public void tick(long nowNanos) {
-        if (summary.refresh()) {
-            blockers.show(model.situation());
+        model.refresh();
+        Situation situation = model.situation();
+        if (situation != shown) {
+            shown = situation;
+            nodes.show(situation.state());
+            headline.show(Verdict.of(situation));
+            standing.show(situation.diagnosis().standing(), situation);
+            ended.show(situation.diagnosis().ended(), situation);
+            charts.show(situation);
+            nameAlarmsSwitch();
         }
-        alarmTiles.fit();
+        placeTools();
+        placeCharts();
         alarms.tick(nowNanos);
+    }
+
+    /** The tools go above the nodes where there is no room beside them. */
+    private void placeTools() {
+        double width = tools.getChildren().stream()
+                .mapToDouble(tool -> Math.ceil(tool.prefWidth(-1) + tools.getHgap()))
+                .sum();
+        tools.setPrefWrapLength(width);
+        boolean fit = getWidth() == 0 || nodes.minWidth(-1) + width <= top.getWidth();
+        if (fit != (top.getRight() != null)) {
+            top.getChildren().remove(tools);
+            (fit ? top.rightProperty() : top.topProperty()).set(tools);
+        }
+    }
+
+    /** The charts fill the view while there is no finding. They then move aside, or below the findings that stand. */
+    private void placeCharts() {
+        double em = alarmsSwitch.getFont().getSize();
+        boolean hasFindings = standing.isVisible() || ended.isVisible();
+        boolean isBeside = hasFindings && getWidth() >= WIDE_EMS * em && getHeight() >= HIGH_EMS * em;
+        if (isBeside && getRight() == null) {
+            content.getChildren().remove(charts);
+            setRight(charts);
+        } else if (!isBeside && getRight() != null) {
+            setRight(null);
+            content.getChildren().add(content.getChildren().indexOf(ended), charts);
+        }
+        Priority growth = hasFindings ? Priority.NEVER : Priority.ALWAYS;
+        if (VBox.getVgrow(charts) != growth) {
+            VBox.setVgrow(charts, growth);
+        }
+        charts.fit(isBeside ? 1 : CHART_COLUMNS);
+    }
+
+    private void showAlarms(boolean isShown) {
+        alarms.setVisible(isShown);
+        nameAlarmsSwitch();
+        if (isShown) {
+            applyCss();
+            layout();
+            scroll.setVvalue(scroll.getVmax());
+        }
+    }
+
+    private void nameAlarmsSwitch() {
+        alarmsSwitch.setText(texts.text(alarms.isVisible() ? "alarms.hide" : "alarms.show"));
     }
 
     @Override
     public void showPart(String formerId) {
-        scroll.setVvalue(scroll.getVmax());
+        showAlarms(true);
     }
 
     @Override
     public List<Exportable> exports(Supplier<Instants> now) {
+        Exportable findings = new Exportable.Table("findings", () -> {
+            Situation situation = model.situation();
+            return () -> new FindingColumns(situation.words()).sheet(situation.allFindings(), situation.now());
+        });
         Exportable charts =
                 new Exportable.Chart("overview-chart", () -> new ActivityCharts(model.situation()).drawing());
-        return Stream.concat(alarms.exports(now).stream(), Stream.of(charts)).toList();
+        return Stream.of(List.of(findings), alarms.exports(now), List.of(charts))
+                .flatMap(List::stream)
+                .toList();
     }
 }

@@ -1,57 +1,56 @@
 package io.ticketing.app.ui.overview;
 
 import java.util.List;
-import javafx.scene.Node;
 import javafx.scene.control.Label;
-import javafx.scene.layout.ColumnConstraints;
-import javafx.scene.layout.GridPane;
+import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
 
-/** Tiles in a row; where that would make them too narrow, in two rows, or four. */
-final class Tiles extends GridPane {
+/** Lays tiles out in rows of equal height. The tiles of a row share its width, and a narrow place gets more rows. */
+final class Tiles extends VBox {
     /** Tells the size of the text. */
     private final Label letter = new Label();
 
-    private final List<? extends Node> tiles;
+    private final List<? extends Region> tiles;
     private final double leastEms;
-    private final List<Integer> percents;
+    private int columns;
 
-    /** On average {@code leastEms} wide at least; {@code percents} are their widths in a single row. */
-    Tiles(double leastEms, List<? extends Node> tiles, List<Integer> percents) {
-        this.percents = percents;
+    /** @param leastEms how wide a tile has to be, unless it is alone in its row */
+    Tiles(double leastEms, List<? extends Region> tiles) {
         this.tiles = tiles;
         this.leastEms = leastEms;
         getStyleClass().add("tiles");
         setMinWidth(0);
         letter.setManaged(false);
-        getChildren().add(letter);
-        getChildren().addAll(tiles);
-        tiles.forEach(tile -> setVgrow(tile, Priority.ALWAYS));
-        arrange(tiles.size());
+        for (Region tile : tiles) {
+            tile.setMinWidth(0);
+            tile.setPrefWidth(0);
+            HBox.setHgrow(tile, Priority.ALWAYS);
+        }
+        arrange(1);
     }
 
-    /** At a tick, since a change in the middle of a layout would not reach the parents. */
-    void fit() {
-        int columns = tiles.size();
-        while (columns > 1
-                && getWidth() > 0
-                && getWidth() / columns < leastEms * letter.getFont().getSize()) {
-            columns /= 2;
-        }
-        if (columns != getColumnConstraints().size()) {
-            arrange(columns);
+    /** Is called at a tick, since a change in the middle of a layout would not reach the parents. */
+    void fit(int maxColumns) {
+        int fitting = getWidth() > 0
+                ? (int) (getWidth() / (leastEms * letter.getFont().getSize()))
+                : maxColumns;
+        int wanted = Math.clamp(fitting, 1, maxColumns);
+        if (wanted != columns) {
+            arrange(wanted);
         }
     }
 
-    private void arrange(int columns) {
-        getColumnConstraints().clear();
-        for (int i = 0; i < columns; i++) {
-            ColumnConstraints column = new ColumnConstraints();
-            column.setPercentWidth(columns == tiles.size() ? percents.get(i) : 100.0 / columns);
-            getColumnConstraints().add(column);
-        }
-        for (int i = 0; i < tiles.size(); i++) {
-            setConstraints(tiles.get(i), i % columns, i / columns);
+    private void arrange(int wanted) {
+        columns = wanted;
+        getChildren().setAll(letter);
+        for (int first = 0; first < tiles.size(); first += columns) {
+            HBox row = new HBox();
+            row.getStyleClass().add("tiles");
+            row.getChildren().setAll(tiles.subList(first, Math.min(tiles.size(), first + columns)));
+            setVgrow(row, Priority.ALWAYS);
+            getChildren().add(row);
         }
     }
 }

@@ -5,6 +5,7 @@ import io.ticketing.app.fx.Ticker;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import java.util.function.ObjIntConsumer;
@@ -15,56 +16,92 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyCodeCombination;
 import javafx.scene.input.KeyCombination;
 import javafx.scene.input.MouseEvent;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
 import javafx.stage.Screen;
 import javafx.stage.Stage;
 import javafx.stage.Window;
+import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
 
-/** The summary on a whole screen, to be read from across a room. A window of its own, so the console stays usable on another screen. */
-final class Wall {
+/** Shows the findings and the charts on a whole screen, to be read from across a room. A window of its own, so the console stays usable on another screen. */
+final class Wall extends VBox {
     /** It is laid out as if the screen had so many pixels, whatever it has. */
-    private static final double WIDTH = 800;
+    private static final double WIDTH = 1_024;
 
-    private static final double HEIGHT = 450;
+    private static final double HEIGHT = 576;
 
-    private Wall() {}
+    private static final int COLUMNS_WITHOUT_FINDINGS = 3;
+
+    private final Texts texts = Texts.beside(Wall.class);
+    private final NodesLine nodes;
+    private final Label clock = Labels.uncut("", "view-title");
+    private final Headline headline = new Headline();
+    private final WallFindings findings = new WallFindings();
+    private final ChartsPane charts;
+    private @Nullable Situation shown;
+
+    private Wall(Situation first, Destinations destinations, Runnable close) {
+        this.nodes = new NodesLine(destinations);
+        this.charts = new ChartsPane(first, destinations);
+        setId("wall");
+        HBox.setHgrow(nodes, Priority.ALWAYS);
+        setVgrow(findings, Priority.ALWAYS);
+        setVgrow(charts, Priority.SOMETIMES);
+        charts.setMinHeight(USE_PREF_SIZE);
+        HBox bar = Panes.row(
+                8,
+                nodes,
+                clock,
+                Buttons.icon("wall-close", texts.text("wall.close"), MaterialDesignF.FULLSCREEN_EXIT, close));
+        bar.getStyleClass().add("overview-bar");
+        getChildren().addAll(bar, headline, findings, charts);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // An unchanged situation is the same object, and a large one.
+    private void refresh(Situation now) {
+        if (now != shown) {
+            shown = now;
+            nodes.show(now.state());
+            // A clock that moves tells that the picture is not frozen.
+            clock.setText(now.state().target().map(Target::name).orElse("") + "   "
+                    + Formats.clockTime(now.now().nowWallMillis()));
+            headline.show(Verdict.of(now));
+            findings.show(now);
+            charts.show(now);
+        }
+        findings.fit();
+        charts.fit(findings.isVisible() ? ActivityCharts.Metric.values().length : COLUMNS_WITHOUT_FINDINGS);
+    }
 
     /** Opens it on the screen of the console; see {@link OverviewView} for {@code dress}. */
     static void show(Window console, OverviewViewModel model, Destinations destinations, ObjIntConsumer<Scene> dress) {
-        Texts texts = Texts.beside(Wall.class);
         Stage stage = new Stage();
-        Label clock = Labels.of("", "strip-title");
-        Summary summary = new Summary(
-                model,
-                destinations,
-                clock,
-                Buttons.icon("wall-close", texts.text("wall.close"), MaterialDesignF.FULLSCREEN_EXIT, stage::close));
-        summary.setId("wall");
+        Wall wall = new Wall(model.situation(), destinations, stage::close);
         // What a click leads to is in the console behind.
-        summary.addEventFilter(MouseEvent.MOUSE_CLICKED, _ -> FxBridge.later(stage::close));
+        wall.addEventFilter(MouseEvent.MOUSE_CLICKED, _ -> FxBridge.later(stage::close));
         Rectangle2D screen = Screen.getScreensForRectangle(
                         console.getX() + console.getWidth() / 2, console.getY() + console.getHeight() / 2, 1, 1)
                 .stream()
                 .findFirst()
                 .orElse(Screen.getPrimary())
                 .getBounds();
-        Scene scene = new Scene(summary, screen.getWidth(), screen.getHeight());
+        Scene scene = new Scene(wall, screen.getWidth(), screen.getHeight());
         dress.accept(scene, (int) (100 * Math.min(screen.getWidth() / WIDTH, screen.getHeight() / HEIGHT)));
         scene.getAccelerators().put(new KeyCodeCombination(KeyCode.ESCAPE), stage::close);
         Ticker ticker = new Ticker(() -> 0);
         ticker.onTick(_ -> {
             if (!console.isShowing()) {
                 stage.close();
-            } else if (summary.refresh()) {
-                Situation now = model.situation();
-                // A clock that moves tells that the picture is not frozen.
-                clock.setText(now.state().target().map(Target::name).orElse("") + "   "
-                        + Formats.clockTime(now.now().nowWallMillis()));
+            } else {
+                model.refresh();
+                wall.refresh(model.situation());
             }
         });
         stage.setOnShown(_ -> ticker.start());
         stage.setOnHidden(_ -> ticker.stop());
-        stage.setTitle(texts.text("wall"));
+        stage.setTitle(wall.texts.text("wall"));
         stage.setScene(scene);
         stage.setX(screen.getMinX());
         stage.setY(screen.getMinY());

@@ -8,12 +8,15 @@ import io.ticketing.app.settings.Settings.Language;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.support.SupportBundle;
-import io.ticketing.app.ui.alarms.AlarmNotifier;
+import io.ticketing.app.ui.alarms.ThresholdsForm;
+import io.ticketing.app.ui.drill.OwnFaults;
 import io.ticketing.app.ui.keys.KeysViewModel;
 import io.ticketing.app.ui.kit.CutTextTooltip;
 import io.ticketing.app.ui.kit.LiveTable;
 import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.ui.names.NamesViewModel;
+import io.ticketing.app.ui.overview.FindingNotifier;
+import io.ticketing.app.ui.overview.OverviewViewModel;
 import io.ticketing.app.ui.palette.Palette;
 import io.ticketing.app.ui.tour.TourPane;
 import io.ticketing.app.words.Texts;
@@ -37,7 +40,7 @@ public final class ConsoleWindow extends BorderPane {
     private final LanguageSwitch languages;
     private final LayoutPerServer layouts;
     private final Notices notices;
-    private final AlarmNotifier bell;
+    private final FindingNotifier bell;
     private final CurrentServer server;
     private final KeyActions actions;
     private final NamesViewModel names;
@@ -58,8 +61,13 @@ public final class ConsoleWindow extends BorderPane {
         this.languages = new LanguageSwitch(services.settings(), this);
         this.layouts = new LayoutPerServer(services.settings());
         this.notices = new Notices(services.clocks().pace(), services.names(), appearance::isStill);
-        this.bell = new AlarmNotifier(
-                services.alarms(), services.names(), this::isQuiet, notices::sayWhereSeen, () -> open("alarms"));
+        OverviewViewModel overview = new OverviewViewModel(
+                services.insights(),
+                services.alarms(),
+                services.isPast() ? () -> OwnFaults.NONE : services.drill()::ownFaults,
+                services::now,
+                services.names());
+        this.bell = new FindingNotifier(overview, this::isQuiet, notices::sayWhereSeen, () -> open(Views.OVERVIEW));
         this.topBar = new TopBar(
                 services,
                 views,
@@ -85,8 +93,8 @@ public final class ConsoleWindow extends BorderPane {
                 services.fx(),
                 problem -> say(Texts.said(problem)));
         LiveTable.nameWithin(this, services.names());
-        views.offer(
-                new FeatureMaker(services, navigation, keysRoom, dialogs).make(names, this::beginTour, notices::say));
+        views.offer(new FeatureMaker(services, navigation, keysRoom, dialogs)
+                .make(overview, names, this::beginTour, notices::say));
         this.tour = new TourPane(services.isPast() ? List.of() : tourStops().all());
         this.footer = new Footer(tour, dialogs::openExport);
         this.commands = new PaletteCommands(views, actions, navigation.keys(), windowCommands()::all);
@@ -114,6 +122,7 @@ public final class ConsoleWindow extends BorderPane {
                 views,
                 services.clocks().shown(),
                 support,
+                new ThresholdsForm(services.alarms(), services.settings()),
                 services.fx());
     }
 

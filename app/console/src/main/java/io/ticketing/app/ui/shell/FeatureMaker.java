@@ -6,7 +6,6 @@ import io.ticketing.app.settings.SettingsKeeper;
 import io.ticketing.app.ui.actions.ActionsView;
 import io.ticketing.app.ui.alarms.AlarmsView;
 import io.ticketing.app.ui.alarms.AlarmsViewModel;
-import io.ticketing.app.ui.alarms.ThresholdsForm;
 import io.ticketing.app.ui.audit.AuditView;
 import io.ticketing.app.ui.audit.AuditViewModel;
 import io.ticketing.app.ui.blocking.BlockingRoutes;
@@ -22,7 +21,6 @@ import io.ticketing.app.ui.kit.View;
 import io.ticketing.app.ui.learn.LearnView;
 import io.ticketing.app.ui.names.NamesView;
 import io.ticketing.app.ui.names.NamesViewModel;
-import io.ticketing.app.ui.overview.Destinations;
 import io.ticketing.app.ui.overview.OverviewView;
 import io.ticketing.app.ui.overview.OverviewViewModel;
 import io.ticketing.app.ui.recordings.ComparisonView;
@@ -65,10 +63,10 @@ final class FeatureMaker {
     }
 
     /** All that have something to show, in the order of the rail; a view that has nothing is not made. Called once. */
-    List<Feature> make(NamesViewModel names, Runnable beginTour, Consumer<String> say) {
+    List<Feature> make(OverviewViewModel overview, NamesViewModel names, Runnable beginTour, Consumer<String> say) {
         Runnable connect = navigation.views()::openConnect;
 
-        add(Views.OVERVIEW, MaterialDesignV.VIEW_DASHBOARD_OUTLINE, overview(say));
+        add(Views.OVERVIEW, MaterialDesignV.VIEW_DASHBOARD_OUTLINE, overview(overview, say));
         add("keys", MaterialDesignK.KEY_VARIANT, keysRoom.view(), keysRoom);
         add("patterns", MaterialDesignA.ASTERISK, navigation.patterns());
         add("blocking", MaterialDesignL.LOCK_CLOCK, blocking(connect));
@@ -128,15 +126,12 @@ final class FeatureMaker {
         return new ActionsView(navigation.requests(), new AuditView(audit, dialogs::openExport));
     }
 
-    private OverviewView overview(Consumer<String> say) {
-        ThresholdsForm form = new ThresholdsForm(services.alarms(), services.settings());
-        var model = new OverviewViewModel(
-                services.insights(), services.alarms(), form::watched, services::now, services.names());
+    private OverviewView overview(OverviewViewModel model, Consumer<String> say) {
         return new OverviewView(
                 model,
                 new AlarmsView(
                         new AlarmsViewModel(services.alarms()),
-                        form,
+                        dialogs.thresholds(),
                         services.clocks().shown(),
                         navigation::lead,
                         services.names()),
@@ -149,14 +144,10 @@ final class FeatureMaker {
                                 services.audit(),
                                 services::saveLastHour),
                         say),
-                new Destinations(
-                        navigation::lead,
-                        navigation::lead,
-                        navigation::showNode,
-                        navigation.views()::open,
-                        navigation::showAt),
+                new FindingRoutes(navigation, keysRoom, model, services.isPast()).destinations(dialogs::openThresholds),
                 (scene, percent) ->
-                        Theming.apply(scene, services.settings().now().theme(), percent));
+                        Theming.apply(scene, services.settings().now().theme(), percent),
+                services.clocks().pace());
     }
 
     private BlockingView blocking(Runnable connect) {

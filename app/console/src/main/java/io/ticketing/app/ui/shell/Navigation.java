@@ -86,7 +86,7 @@ record Navigation(
         views.open(nodes.select(client) ? "nodes" : Views.CONNECT);
     }
 
-    private void showTimeLine(Subject subject) {
+    void showTimeLine(Subject subject) {
         timeLine.show(subject);
         views.open("timeline");
     }

@@ -32,7 +32,7 @@ final class TopBar extends VBox {
     private final SafeguardsBanner safeguards = new SafeguardsBanner();
     private final DivergenceBanner banner;
 
-    /** @param bell the way to the alarms */
+    /** @param bell the way to the findings */
     TopBar(ConsoleServices services, Views views, Node bell, Supplier<Optional<Key>> selected) {
         this.replay = services.recordings() instanceof RecordingsPart.OfPast past
                 ? Optional.of(new ReplayBar(past.model(), past.past(), services.insights()))

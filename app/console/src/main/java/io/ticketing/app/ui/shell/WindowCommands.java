@@ -37,6 +37,7 @@ final class WindowCommands {
                 command("palette.shortcuts", Shortcuts.written(Shortcuts.HELP), dialogs::openShortcuts),
                 command("palette.export", Shortcuts.written(Shortcuts.EXPORT), dialogs::openExport),
                 command("palette.preferences", "", dialogs::openPreferences),
+                command("palette.thresholds", "", dialogs::openThresholds),
                 command("palette.larger", Shortcuts.written(Shortcuts.LARGER), () -> look.step(1)),
                 command("palette.smaller", Shortcuts.written(Shortcuts.SMALLER), () -> look.step(-1)),
                 command("palette.support", "", dialogs::openSupport),

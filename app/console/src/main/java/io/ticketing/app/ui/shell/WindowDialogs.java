@@ -3,6 +3,8 @@ package io.ticketing.app.ui.shell;
 import io.ticketing.app.settings.Settings;
 import io.ticketing.app.settings.Settings.Language;
 import io.ticketing.app.settings.SettingsKeeper;
+import io.ticketing.app.ui.alarms.ThresholdsDialog;
+import io.ticketing.app.ui.alarms.ThresholdsForm;
 import io.ticketing.app.ui.export.ExportDialog;
 import io.ticketing.app.ui.preferences.PreferencesDialog;
 import io.ticketing.file.UserFolders;
@@ -28,9 +30,14 @@ record WindowDialogs(
         Views views,
         LongSupplier shownNanos,
         SupportCommand support,
+        ThresholdsForm thresholds,
         Executor fx) {
     void openShortcuts() {
         ShortcutsPane.show(owner.get());
+    }
+
+    void openThresholds() {
+        ThresholdsDialog.show(owner.get(), thresholds);
     }
 
     void openSupport() {

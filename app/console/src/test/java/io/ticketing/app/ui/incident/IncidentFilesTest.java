@@ -3,6 +3,7 @@ package io.ticketing.app.ui.incident;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.audit.AuditFile;
+import io.ticketing.app.diagnosis.Diagnosis;
 import io.ticketing.app.export.Instants;
 import io.ticketing.app.insight.InsightSnapshot;
 import io.ticketing.app.names.NameTable;
@@ -11,7 +12,7 @@ import io.ticketing.app.state.Store;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.threshold.AlarmsSnapshot;
 import io.ticketing.app.ui.FakeInsights;
-import io.ticketing.app.ui.overview.Finding;
+import io.ticketing.app.ui.drill.OwnFaults;
 import io.ticketing.app.ui.overview.Situation;
 import io.ticketing.problem.Problem;
 import io.ticketing.problem.ProblemException;
@@ -35,17 +36,17 @@ class IncidentFilesTest {
                     store.state(),
                     InsightSnapshot.NONE,
                     AlarmsSnapshot.NONE,
-                    List.of(),
+                    Diagnosis.NONE,
+                    OwnFaults.NONE,
                     new Instants(0, 0),
                     NameTable.EMPTY);
-            Finding lost = new Finding(Finding.Severity.WRONG, "The server is lost.", List.of(), "", _ -> {});
             return new IncidentFiles(
                             folder,
                             new FakeInsights(),
                             new AuditFile(folder.resolve("audit.jsonl")),
                             _ -> CompletableFuture.failedFuture(
                                     new ProblemException(Problem.verbatim("nobody listens"))))
-                    .save(new Incident(situation, List.of(lost), List.of(), Map.of()));
+                    .save(new Incident(situation, List.of(), Map.of()));
         }
     }
 
@@ -55,7 +56,7 @@ class IncidentFilesTest {
 
         assertThat(saved.unrecorded()).isPresent();
         assertThat(Files.readString(saved.page()))
-                .contains("The server is lost.", "There is none: nobody listens")
+                .contains("The state of the locks is unknown", "There is none: nobody listens")
                 .doesNotContain(".rec");
     }
 

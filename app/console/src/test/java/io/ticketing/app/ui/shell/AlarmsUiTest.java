@@ -54,12 +54,14 @@ class AlarmsUiTest {
                 return null;
             });
             robot.push(KeyCode.CONTROL, KeyCode.DIGIT8);
+            robot.clickOn("#overview-thresholds");
             Screenshots.take("alarms-empty-" + suffix, console.window);
             robot.clickOn("#threshold-field").write("waiters>1x");
             assertThat(robot.lookup("#threshold-add").queryButton().isDisabled())
                     .isTrue();
-            Screenshots.take("alarms-problem-" + suffix, console.window);
-            robot.type(KeyCode.BACK_SPACE).type(KeyCode.ENTER);
+            Screenshots.take(
+                    "alarms-problem-" + suffix, robot.lookup(".dialog-pane").query());
+            robot.type(KeyCode.BACK_SPACE).type(KeyCode.ENTER).clickOn("#thresholds-close");
             crowd(console);
             await().until(() -> robot.lookup("#alarm-badge").query().isVisible());
             Screenshots.take("alarms-badge-" + suffix, console.window);
@@ -67,12 +69,12 @@ class AlarmsUiTest {
             robot.clickOn("#alarm-badge");
             await().until(() -> !alarms(robot).getItems().isEmpty());
             Screenshots.take("alarms-" + suffix, console.window);
-            onFx(() -> {
-                alarms(robot).requestFocus();
-                alarms(robot).getSelectionModel().select(0);
-                return null;
-            });
-            robot.type(KeyCode.ENTER);
+            await().until(() -> robot.lookup("#finding-thresholds").query().isVisible());
+            robot.interact(
+                    () -> robot.lookup("#finding-thresholds").queryButton().fire());
+            robot.clickOn("#thresholds-close");
+            robot.interact(() -> robot.lookup("#finding-keys").query().requestFocus());
+            robot.type(KeyCode.SPACE);
             await().until(() -> Key.of("order:1")
                     .equals(onFx(
                             () -> console.window.keys().selectedKeyProperty().get())));

@@ -24,6 +24,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.Slider;
 import javafx.scene.input.KeyCode;
@@ -73,8 +74,8 @@ class OverviewUiTest {
     private void open(Settings.Theme theme, int width, int height) {
         console = onFx(() -> new ConsoleFixture(stage, folder.resolve("s.json"), theme, width, height));
         console.connect(server.target());
-        await().untilAsserted(
-                        () -> assertThat(findings(console.window)).anyMatch(sentence -> sentence.contains("deadlock")));
+        await().untilAsserted(() ->
+                assertThat(findings(console.window)).anyMatch(sentence -> sentence.contains("wait for each other")));
     }
 
     private static Stream<String> findings(Node root) {
@@ -86,24 +87,24 @@ class OverviewUiTest {
     }
 
     @Test
-    void theSentenceNamesKeyClientAndStartWithoutAClickAndLeadsToTheKey() {
+    void theFindingsNameKeyAndClientWithoutAClickAndLeadToTheirKeys() {
         open(Settings.Theme.LIGHT, 1_280, 800);
-        String blamed = "payment:settle is held by " + server.holderOf("payment:settle")
-                + ", which has blocked 40 clients since ";
-
         await().untilAsserted(() -> assertThat(findings(console.window))
-                .satisfiesExactly(
-                        first -> assertThat(server.clockTimesOf(10))
-                                .anyMatch(time -> first.startsWith(blamed + time), first),
-                        second -> assertThat(second)
-                                .contains("refund:batch", "is gone and has blocked 3 clients")
-                                .containsAnyOf(server.clockTimesOf(20).toArray(String[]::new)),
-                        third -> assertThat(third)
-                                .contains("2 clients have been in a deadlock over account:alice, account:bob")
-                                .containsAnyOf(server.clockTimesOf(30).toArray(String[]::new))));
+                .satisfiesExactlyInAnyOrder(
+                        hanging -> assertThat(hanging).contains("has held payment:settle", "clients are blocked"),
+                        gone -> assertThat(gone).contains("refund:batch", "3 clients"),
+                        cycle -> assertThat(cycle).contains("wait for each other", "account:alice", "account:bob")));
+        await().until(() ->
+                robot.lookup("#alarm-badge").queryLabeled().getText().endsWith(" findings"));
+
+        Node keysButton = onFx(() -> cardOf("payment:settle").lookup("#finding-keys"));
+        robot.interact(keysButton::requestFocus);
+        List<String> before = findings(console.window).toList();
+        await("the next update").until(() -> !findings(console.window).toList().equals(before));
+        assertThat(onFx(console.scene::getFocusOwner)).isSameAs(keysButton);
 
         Node wall = openWall();
-        assertThat(findings(wall)).first().asString().startsWith(blamed);
+        assertThat(findings(wall)).first().asString().contains("has held payment:settle");
         assertThat(onFx(() ->
                         ((Labeled) wall.lookup("#overview-sentence")).getFont().getSize()
                                 / wall.getScene().getHeight()))
@@ -111,9 +112,11 @@ class OverviewUiTest {
         robot.type(KeyCode.ESCAPE);
         await().until(() -> robot.lookup("#wall").tryQuery().isEmpty());
 
-        robot.clickOn("#overview-sentence");
-        assertThat(onFx(() -> console.window.keys().selectedKeyProperty().get()))
-                .isEqualTo(Key.of("payment:settle"));
+        robot.clickOn("#rail-keys").clickOn("#key-filter").write("order").clickOn("#rail-overview");
+        robot.interact(keysButton::requestFocus);
+        robot.type(KeyCode.SPACE);
+        await().until(() -> Key.of("payment:settle")
+                .equals(onFx(() -> console.window.keys().selectedKeyProperty().get())));
 
         robot.clickOn("#rail-overview");
         Node chart = robot.lookup("#chart-waiting .tile-chart").query();
@@ -165,8 +168,10 @@ class OverviewUiTest {
 
         robot.clickOn("#rail-overview");
         await().untilAsserted(() -> assertThat(findings(past))
-                .anyMatch(sentence -> sentence.startsWith("payment:settle is held by"))
-                .anyMatch(sentence -> sentence.contains("deadlock")));
+                .anyMatch(sentence -> sentence.contains("has held payment:settle"))
+                .anyMatch(sentence -> sentence.contains("wait for each other")));
+        assertThat(onFx(() -> ShownTexts.of(past.lookup("#findings-standing"))))
+                .noneMatch(text -> text.startsWith("Release "));
         Screenshots.take("overview-past", past);
     }
 
@@ -205,9 +210,12 @@ class OverviewUiTest {
     private List<Node> cutInBars() {
         return Stream.of(
                         console.window.getTop(),
-                        console.window.lookup(".overview-summary"),
+                        console.window.lookup(".overview-bar"),
+                        console.window.lookup(".overview-content"),
                         console.window.lookup(".console-status"))
                 .flatMap(ShownTexts::nodes)
+                // The line of clients may be as long as their names, and has a tooltip where it is cut.
+                .filter(node -> !node.getParent().getStyleClass().contains("finding-clients"))
                 .filter(node -> node instanceof Text text
                         && (text.getText().endsWith("...")
                                 || text.localToScene(text.getLayoutBounds()).getMaxX() > console.scene.getWidth()))
@@ -224,14 +232,45 @@ class OverviewUiTest {
         await().until(() -> findings(console.window).anyMatch(sentence -> sentence.contains(service)));
     }
 
+    private Node cardOf(String key) {
+        return console.window.lookup("#findings-standing").lookupAll(".finding-card").stream()
+                .filter(card -> findings(card).anyMatch(sentence -> sentence.contains(key)))
+                .findFirst()
+                .orElseThrow();
+    }
+
     private void forceRelease(String key, String reason) {
         robot.clickOn("#rail-keys");
         robot.interact(() -> console.window.keys().selectedKeyProperty().set(Key.of(key)));
         await().until(() -> !robot.lookup("#action-force").query().isDisabled());
-        robot.clickOn("#action-force").clickOn("#force-reason").write(reason).clickOn("#force-release");
+        robot.clickOn("#action-force");
+        confirmRelease(key, reason);
+    }
+
+    private void confirmRelease(String key, String reason) {
+        robot.clickOn("#force-reason").write(reason).clickOn("#force-release");
         await().until(() -> robot.lookup("#force-release").tryQuery().isEmpty());
         robot.clickOn("#rail-overview");
-        await().until(() -> findings(console.window).noneMatch(sentence -> sentence.startsWith(key)));
+        await().until(() ->
+                findings(robot.lookup("#findings-ended").query()).anyMatch(sentence -> sentence.contains(key)));
+    }
+
+    @Test
+    void aFindingThatItsButtonHasEndedStaysBelowAndLeadsBackToItsMoment() {
+        open(Settings.Theme.LIGHT, 1_280, 800);
+        robot.interact(() -> cardOf("payment:settle").lookup("#finding-step").requestFocus());
+        robot.type(KeyCode.SPACE);
+        confirmRelease("payment:settle", "it hangs");
+        Node ended = robot.lookup("#findings-ended").query();
+        assertThat(onFx(() -> ShownTexts.of(ended)))
+                .anyMatch(text -> text.startsWith("Over."))
+                .noneMatch(text -> text.startsWith("Release "));
+
+        robot.interact(() -> ((Button) ended.lookup("#finding-back")).fire());
+
+        await().untilAsserted(() -> assertThat(
+                        findings(robot.lookup(".past #findings-standing").query()))
+                .anyMatch(sentence -> sentence.contains("payment:settle")));
     }
 
     private Path saveIncident() {
@@ -252,12 +291,15 @@ class OverviewUiTest {
         server.awaitWaiters(42);
 
         Path page = saveIncident();
-
+        Files.writeString(Path.of("/tmp/ov/page.html"), Files.readString(page));
         assertThat(Files.readString(page))
                 .containsSubsequence(
-                        "<h1>payment:settle (&lt;script&gt;",
-                        "40 clients",
+                        "<h1>",
+                        "payment:settle (&lt;script&gt;",
+                        "clients are blocked",
                         "Team Payments",
+                        "Ended in the last hour",
+                        "refund:batch",
                         "Waiting requests: ",
                         "<svg",
                         "refund:batch was released by force",
@@ -274,6 +316,12 @@ class OverviewUiTest {
         try (Recording recording = Recording.open(Path.of(page.toString().replace(".html", ".rec")))) {
             assertThat(recording.endNanos() - recording.startNanos()).isGreaterThan(TimeUnit.SECONDS.toNanos(90));
         }
+
+        try (PaymentsServer other = new PaymentsServer(new PastFolder(folder.resolve("other")))) {
+            console.connect(other.target());
+            await("the link belongs to the other server")
+                    .until(() -> !robot.lookup("#incident-open").query().isVisible());
+        }
     }
 
     @Test
@@ -286,12 +334,10 @@ class OverviewUiTest {
 
         String document = new Chromium(folder).open(page, "incident", 2_400);
 
-        assertThat(document)
-                .contains(
-                        "<h1>payment:settle (billing &lt;EU&gt;) is held by " + server.holderOf("payment:settle"),
-                        "<tbody>",
-                        "deadlock");
-        assertThat(Pattern.compile("<svg ").matcher(document).results()).hasSize(5);
+        assertThat(document).contains("has held payment:settle (billing &lt;EU&gt;)", "<tbody>", "Deadlock");
+        assertThat(Pattern.compile("<svg ").matcher(document).results())
+                .as("three findings, five charts and the time line")
+                .hasSize(9);
     }
 
     private Node openWall() {
@@ -307,7 +353,8 @@ class OverviewUiTest {
         List.of("payment:settle", "refund:batch", "account:alice").forEach(key -> forceRelease(key, "stuck"));
 
         server.awaitWaiters(0);
-        await().until(() -> findings(console.window).anyMatch(sentence -> sentence.startsWith("Nothing is wrong")));
+        await().until(() ->
+                robot.lookup("#overview-sentence").queryLabeled().getText().startsWith("No trouble"));
         Screenshots.take("overview-calm", console.window);
     }
 

@@ -1,6 +1,5 @@
 package io.ticketing.app.ui.alarms;
 
-import io.ticketing.app.state.Target;
 import io.ticketing.app.threshold.AlarmWords;
 import io.ticketing.app.threshold.ThresholdReader;
 import io.ticketing.app.threshold.ThresholdReader.Reading;
@@ -8,10 +7,10 @@ import io.ticketing.app.ui.kit.Choice;
 import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
-import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.words.Texts;
 import java.util.Optional;
-import javafx.collections.ListChangeListener;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
 import javafx.css.PseudoClass;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
@@ -22,56 +21,81 @@ import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
+import javafx.util.Subscription;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
-/** What alarms start at: each threshold as a button that takes it back, and a field for another one. */
-final class ThresholdsStrip extends VBox {
+/** Shows each threshold as a button that removes it, and a field for another threshold. */
+final class ThresholdsEditor extends VBox {
     private static final PseudoClass PROBLEM = PseudoClass.getPseudoClass("problem");
 
-    private final Texts texts = Texts.beside(ThresholdsStrip.class);
+    private final Texts texts = Texts.beside(ThresholdsEditor.class);
     private final AlarmWords words = new AlarmWords();
     private final ThresholdsForm form;
     private final FlowPane line = new FlowPane(6, 6);
-    private final Choice<ThresholdsForm.Scope> scopes;
+    private final ObjectProperty<ThresholdsForm.Scope> scope = new SimpleObjectProperty<>();
     private final TextField field = new TextField();
     private final Button add = new Button(texts.text("add"));
     private final CheckBox tell = new CheckBox(texts.text("tell"));
     private final Label said = Labels.paragraph("");
 
-    ThresholdsStrip(ThresholdsForm form) {
-        super(6);
+    ThresholdsEditor(ThresholdsForm form) {
+        super(10);
         this.form = form;
-        this.scopes = new Choice<>("alarms", this::scope, form.scopeProperty());
-        getStyleClass().addAll("overview-tile", "thresholds");
+        scope.set(form.scopeProperty().get());
+        scope.addListener((_, _, next) -> form.scopeProperty().set(next));
+        Choice<ThresholdsForm.Scope> scopes = new Choice<>("alarms", this::nameOf, scope);
+        // Only a server that is shown can have thresholds of its own.
+        scopes.setDisable(form.target().isEmpty());
+        getStyleClass().add("thresholds");
         line.setAlignment(Pos.CENTER_LEFT);
         said.setId("threshold-said");
         prepareField();
         tell.setId("alarms-tell");
         tell.setSelected(!form.isQuiet());
         tell.selectedProperty().addListener((_, _, told) -> form.keepQuiet(!told));
-        FlowPane top = new FlowPane(8, 4, Labels.title(texts.text("thresholds")), scopes);
-        tell.setMinWidth(USE_PREF_SIZE);
+        tell.setWrapText(true);
+        tell.setMinHeight(USE_PREF_SIZE);
         add.setMinWidth(USE_PREF_SIZE);
-        getChildren().addAll(top, line, Panes.row(6, field, add, tell), said);
-        form.written().addListener((ListChangeListener<String>) _ -> lay());
-        Retranslation.whenDone(this, this::lay);
+        HBox.setHgrow(field, Priority.ALWAYS);
+        getChildren().addAll(Labels.paragraph(texts.text("intro")), scopes, line, Panes.row(6, field, add), said, tell);
         lay();
+    }
+
+    /** Follows the form until the subscription ends; {@code resized} runs whenever the editor may need another height. */
+    Subscription follow(Runnable resized) {
+        return Subscription.combine(
+                form.written().subscribe(() -> {
+                    lay();
+                    resized.run();
+                }),
+                form.typedProperty().subscribe(typed -> {
+                    if (!typed.equals(field.getText())) {
+                        field.setText(typed);
+                    }
+                    judge();
+                    resized.run();
+                }));
+    }
+
+    void focusField() {
+        field.requestFocus();
     }
 
     private void prepareField() {
         field.setId("threshold-field");
         field.setPromptText(texts.text("field.prompt"));
         field.setAccessibleText(texts.text("field"));
-        field.textProperty().bindBidirectional(form.typedProperty());
-        field.textProperty().addListener(_ -> judge());
+        field.textProperty().addListener((_, _, typed) -> form.typedProperty().set(typed));
         field.setOnAction(_ -> form.add());
         add.setId("threshold-add");
         add.setOnAction(_ -> form.add());
     }
 
-    private String scope(ThresholdsForm.Scope scope) {
-        return switch (scope) {
+    private String nameOf(ThresholdsForm.Scope choice) {
+        return switch (choice) {
             case EVERYWHERE -> texts.text("scope.everywhere");
             case HERE -> texts.text("scope.here");
         };
@@ -122,10 +146,5 @@ final class ThresholdsStrip extends VBox {
             case Reading.Valid _ -> texts.text("full", ThresholdsForm.MAX);
             case Reading.Unreadable unreadable -> words.problem(unreadable);
         };
-    }
-
-    /** Only a server that is shown can have thresholds of its own. */
-    void show(Optional<Target> target) {
-        scopes.setDisable(target.isEmpty());
     }
 }

@@ -1,0 +1,37 @@
+package io.ticketing.app.ui.alarms;
+
+import io.ticketing.app.ui.kit.Dialogs;
+import io.ticketing.app.ui.kit.Ems;
+import io.ticketing.app.words.Texts;
+import javafx.scene.control.ButtonType;
+import javafx.scene.control.Dialog;
+import javafx.scene.control.DialogPane;
+import javafx.stage.Window;
+import javafx.util.Subscription;
+import org.jspecify.annotations.Nullable;
+
+/** The editor of thresholds. Each change counts at once, so the dialog has only a button to close it. On the JavaFX thread. */
+public final class ThresholdsDialog {
+    private static final double WIDTH = 520;
+
+    private ThresholdsDialog() {}
+
+    /** Opens it for the thresholds of this form. */
+    public static void show(@Nullable Window owner, ThresholdsForm form) {
+        Texts texts = Texts.beside(ThresholdsDialog.class);
+        form.follow();
+        ThresholdsEditor editor = new ThresholdsEditor(form);
+        Ems.prefWidth(editor, WIDTH);
+        Dialog<ButtonType> dialog = new Dialog<>();
+        Dialogs.adopt(dialog, owner);
+        dialog.setTitle(texts.text("thresholds"));
+        DialogPane pane = dialog.getDialogPane();
+        pane.setContent(editor);
+        pane.getButtonTypes().add(ButtonType.CLOSE);
+        pane.lookupButton(ButtonType.CLOSE).setId("thresholds-close");
+        Subscription following = editor.follow(() -> Dialogs.fit(pane));
+        dialog.setOnHidden(_ -> following.unsubscribe());
+        dialog.show();
+        editor.focusField();
+    }
+}

@@ -1,0 +1,84 @@
+package io.ticketing.app.ui.overview;
+
+import io.ticketing.app.diagnosis.EvidenceChart;
+import io.ticketing.app.diagnosis.Finding;
+import io.ticketing.app.diagnosis.Severity;
+import io.ticketing.app.drawing.Ink;
+import io.ticketing.app.drawing.LineChart;
+import io.ticketing.app.export.Instants;
+import io.ticketing.app.words.Formats;
+import io.ticketing.app.words.Texts;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The small chart of a finding. Immutable.
+ *
+ * @param title what it shows, with its unit
+ */
+public record Evidence(String title, LineChart chart) {
+    private static final long SHORTEST_MILLIS = TimeUnit.MINUTES.toMillis(1);
+
+    /** A chart begins at least so long before its finding, to show what was normal. */
+    private static final long LEAD_MILLIS = TimeUnit.MINUTES.toMillis(2);
+
+    /** Returns the chart of a finding, unless it has none or nothing in it is known. */
+    public static Optional<Evidence> of(Finding finding, Situation situation) {
+        return finding.chart().flatMap(chart -> of(chart, finding, situation));
+    }
+
+    private static Optional<Evidence> of(EvidenceChart evidence, Finding finding, Situation situation) {
+        Instants now = situation.now();
+        long slotMillis = TimeUnit.NANOSECONDS.toMillis(evidence.series().slotNanos());
+        long endMillis = now.wallMillisAt(finding.untilNanos().orElse(now.nowNanos())) + slotMillis;
+        List<LineChart.Sample> samples = evidence.series().samples(now).stream()
+                .dropWhile(sample -> Double.isNaN(sample.value()))
+                .takeWhile(sample -> sample.wallMillis() <= endMillis)
+                .toList();
+        if (samples.isEmpty()) {
+            return Optional.empty();
+        }
+        long untilMillis = samples.getLast().wallMillis();
+        long sinceMillis = now.wallMillisAt(finding.sinceNanos());
+        long wantedMillis = sinceMillis - Math.max(LEAD_MILLIS, (untilMillis - sinceMillis) / 2);
+        long fromMillis = Math.min(
+                untilMillis - SHORTEST_MILLIS,
+                Math.max(wantedMillis, samples.getFirst().wallMillis() - slotMillis));
+        Ink ink = finding.stands() && !situation.isLastSeen(finding) ? ink(finding.severity()) : Ink.MUTED;
+        return Optional.of(new Evidence(
+                situation.words().metric(evidence.metric()),
+                new LineChart(samples, fromMillis, untilMillis, ink, List.of(), style(evidence, slotMillis))));
+    }
+
+    private static LineChart.Style style(EvidenceChart evidence, long slotMillis) {
+        Texts texts = Texts.beside(Evidence.class);
+        LineChart.Style style =
+                switch (evidence.metric()) {
+                    case HOLD_SECONDS -> LineChart.Style.SECONDS.asBars(slotMillis);
+                    case WAIT_SECONDS -> LineChart.Style.SECONDS;
+                    case WAITERS, REFUSALS, HELD_KEYS, NODES -> LineChart.Style.COUNTS;
+                };
+        if (evidence.reference().isEmpty()) {
+            return style;
+        }
+        double level = evidence.reference().getAsDouble();
+        String duration = Formats.duration(Math.round(level * TimeUnit.SECONDS.toNanos(1)));
+        return style.with(new LineChart.Reference(
+                level,
+                switch (evidence.metric()) {
+                    case HOLD_SECONDS -> texts.text("reference.lease", duration);
+                    case WAIT_SECONDS -> texts.text("reference.threshold", duration);
+                    case NODES -> texts.text("reference.majority", Math.round(level));
+                    case WAITERS, REFUSALS, HELD_KEYS -> texts.text("reference.limit", Math.round(level));
+                }));
+    }
+
+    private static Ink ink(Severity severity) {
+        return switch (severity) {
+            case CRITICAL -> Ink.ALARM;
+            case WARNING -> Ink.WAITING;
+            case NOTICE -> Ink.ACCENT;
+        };
+    }
+}

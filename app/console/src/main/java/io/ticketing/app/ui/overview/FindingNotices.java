@@ -1,0 +1,70 @@
+package io.ticketing.app.ui.overview;
+
+import io.ticketing.app.diagnosis.Finding;
+import io.ticketing.app.diagnosis.Severity;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * Decides which findings to announce, and when. Warnings and critical findings that begin together are announced together, at most twice a
+ * minute. A finding is announced again only if it has become worse, or was away for ten minutes. Has no clock.
+ */
+final class FindingNotices {
+    private static final long GATHER_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final long APART_NANOS = TimeUnit.SECONDS.toNanos(30);
+    private static final long AGAIN_NANOS = TimeUnit.MINUTES.toNanos(10);
+
+    private final Map<Object, Told> told = new HashMap<>();
+    private OptionalLong waitingSinceNanos = OptionalLong.empty();
+    private OptionalLong lastNoticeNanos = OptionalLong.empty();
+
+    private record Told(Severity severity, long seenNanos) {}
+
+    /** Returns the findings to announce at this instant, in their order; mostly there are none. */
+    List<Finding> due(List<Finding> standing, long nowNanos) {
+        told.values().removeIf(known -> nowNanos - known.seenNanos() >= AGAIN_NANOS);
+        List<Finding> news = new ArrayList<>();
+        for (Finding finding : standing) {
+            Optional<Severity> known = identities(finding)
+                    .flatMap(identity -> Stream.ofNullable(told.get(identity)))
+                    .map(Told::severity)
+                    .min(Comparator.naturalOrder());
+            if (known.isPresent() && known.get().isAtLeast(finding.severity())) {
+                remember(finding, known.get(), nowNanos);
+            } else if (finding.severity().isAtLeast(Severity.WARNING)) {
+                news.add(finding);
+            }
+        }
+        if (news.isEmpty()) {
+            waitingSinceNanos = OptionalLong.empty();
+            return List.of();
+        }
+        waitingSinceNanos = OptionalLong.of(waitingSinceNanos.orElse(nowNanos));
+        if (nowNanos - waitingSinceNanos.getAsLong() < GATHER_NANOS
+                || lastNoticeNanos.stream().anyMatch(last -> nowNanos - last < APART_NANOS)) {
+            return List.of();
+        }
+        waitingSinceNanos = OptionalLong.empty();
+        lastNoticeNanos = OptionalLong.of(nowNanos);
+        news.forEach(finding -> remember(finding, finding.severity(), nowNanos));
+        return news;
+    }
+
+    private void remember(Finding finding, Severity severity, long nowNanos) {
+        identities(finding).forEach(identity -> told.put(identity, new Told(severity, nowNanos)));
+    }
+
+    /** The number changes once the history has been read, and the subject changes with the worst key of a finding. */
+    private static Stream<Object> identities(Finding finding) {
+        return Stream.of(
+                List.of(finding.kind(), finding.subject()),
+                List.of(finding.kind(), finding.number(), finding.sinceNanos()));
+    }
+}

@@ -1,0 +1,87 @@
+package io.ticketing.app.ui.overview;
+
+import io.ticketing.app.diagnosis.Finding;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows findings from one diagnosis to the next, and keeps them from changing places while somebody reads. The time that two findings
+ * have lost may overtake each other every second. Has no clock.
+ */
+final class FindingOrder {
+    static final long SETTLED_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    private List<Entry> entries = List.of();
+    private long lastId;
+    private long sortedNanos;
+    private boolean isSortDue;
+
+    /** @param id stays the same as long as the finding is listed */
+    record Entry(long id, Finding finding) {}
+
+    /**
+     * Returns these findings in the order to show them in.
+     *
+     * @param findings in their proper order
+     * @param isTouched whether somebody is pointing at the list, so that new findings go to its end for now
+     */
+    List<Entry> arrange(List<Finding> findings, boolean isTouched, long nowNanos) {
+        List<Entry> proper = identify(findings);
+        Map<Long, Integer> places = new HashMap<>();
+        entries.forEach(entry -> places.put(entry.id(), places.size()));
+        isSortDue |= nowNanos - sortedNanos >= SETTLED_NANOS
+                || proper.stream().anyMatch(entry -> isNewOrRegraded(entry, places));
+        if (isSortDue && !isTouched) {
+            isSortDue = false;
+            sortedNanos = nowNanos;
+            entries = proper;
+        } else {
+            entries = proper.stream()
+                    .sorted(Comparator.comparingInt(entry -> places.getOrDefault(entry.id(), Integer.MAX_VALUE)))
+                    .toList();
+        }
+        return entries;
+    }
+
+    private boolean isNewOrRegraded(Entry entry, Map<Long, Integer> places) {
+        Integer place = places.get(entry.id());
+        return place == null
+                || entries.get(place).finding().severity() != entry.finding().severity();
+    }
+
+    /** Numbers change once the history has been read, and the subject changes with the worst key of a finding. */
+    private List<Entry> identify(List<Finding> findings) {
+        List<Entry> unclaimed = new ArrayList<>(entries);
+        Map<Integer, Long> ids = new HashMap<>();
+        List<BiPredicate<Finding, Finding>> likenesses = List.of(
+                (was, is) -> was.number() == is.number() && was.subject().equals(is.subject()),
+                (was, is) -> was.subject().equals(is.subject()),
+                (was, is) -> was.number() == is.number());
+        for (BiPredicate<Finding, Finding> likeness : likenesses) {
+            for (int place = 0; place < findings.size(); place++) {
+                ids.computeIfAbsent(place, at -> claim(unclaimed, findings.get(at), likeness));
+            }
+        }
+        return IntStream.range(0, findings.size())
+                .mapToObj(place -> new Entry(ids.computeIfAbsent(place, _ -> ++lastId), findings.get(place)))
+                .toList();
+    }
+
+    private static @Nullable Long claim(
+            List<Entry> unclaimed, Finding finding, BiPredicate<Finding, Finding> likeness) {
+        for (int i = 0; i < unclaimed.size(); i++) {
+            Finding was = unclaimed.get(i).finding();
+            if (was.kind() == finding.kind() && likeness.test(was, finding)) {
+                return unclaimed.remove(i).id();
+            }
+        }
+        return null;
+    }
+}

@@ -1,0 +1,45 @@
+package io.ticketing.app.ui.overview;
+
+import io.ticketing.app.diagnosis.Finding;
+import io.ticketing.app.diagnosis.FindingWords;
+import io.ticketing.app.ui.kit.Icons;
+import io.ticketing.app.ui.kit.Labels;
+import javafx.css.PseudoClass;
+import javafx.scene.Node;
+import javafx.scene.control.Label;
+import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.VBox;
+import org.kordamp.ikonli.javafx.FontIcon;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
+
+/** Shows the heading and the sentences of a finding, on a card or on the wall. */
+final class FindingText extends VBox {
+    private static final PseudoClass FADED = PseudoClass.getPseudoClass("faded");
+
+    private final FontIcon icon = Icons.of(MaterialDesignA.ALERT, "finding-icon");
+    private final Label title = Labels.uncut("", "finding-title");
+    private final Label severity = Labels.uncut("", "finding-severity");
+    private final Label when = Labels.uncut("", "finding-when");
+    private final Label summary = Labels.paragraph("", "finding");
+
+    FindingText() {
+        getStyleClass().add("finding-text");
+        title.setGraphic(icon);
+        FlowPane heading = new FlowPane(title, severity, when);
+        heading.getStyleClass().add("finding-heading");
+        getChildren().addAll(heading, summary);
+    }
+
+    /** Shows a finding, and gives the card around this text the finding's colour. */
+    void show(Finding finding, Situation situation, Node card) {
+        FindingWords words = situation.words();
+        Tones.mark(card, finding.severity());
+        card.pseudoClassStateChanged(FADED, !finding.stands() || situation.isLastSeen(finding));
+        icon.setIconCode(finding.stands() ? Tones.icon(finding.severity()) : MaterialDesignH.HISTORY);
+        title.setText(words.title(finding));
+        severity.setText(words.severity(finding.severity()));
+        when.setText(situation.when(finding));
+        summary.setText(words.summary(finding));
+    }
+}

@@ -1,0 +1,41 @@
+package io.ticketing.app.ui.overview;
+
+import io.ticketing.app.diagnosis.Severity;
+import java.util.Locale;
+import javafx.css.PseudoClass;
+import javafx.scene.Node;
+import org.kordamp.ikonli.Ikon;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignI;
+
+/** Gives each severity and each tone a shape of its own, and a pseudo-class for its colour. */
+final class Tones {
+    private Tones() {}
+
+    static Ikon icon(Severity severity) {
+        return switch (severity) {
+            case CRITICAL -> MaterialDesignA.ALERT_OCTAGON;
+            case WARNING -> MaterialDesignA.ALERT;
+            case NOTICE -> MaterialDesignI.INFORMATION_OUTLINE;
+        };
+    }
+
+    static Ikon icon(Verdict.Tone tone) {
+        return switch (tone) {
+            case CRITICAL -> icon(Severity.CRITICAL);
+            case WARNING -> icon(Severity.WARNING);
+            case UNKNOWN -> MaterialDesignH.HELP_CIRCLE_OUTLINE;
+            case CALM -> MaterialDesignC.CHECK_CIRCLE;
+        };
+    }
+
+    /** Sets the pseudo-class that is named like this constant, and clears those of the other constants. */
+    static <E extends Enum<E>> void mark(Node node, E constant) {
+        for (E each : constant.getDeclaringClass().getEnumConstants()) {
+            node.pseudoClassStateChanged(
+                    PseudoClass.getPseudoClass(each.name().toLowerCase(Locale.ROOT)), each.equals(constant));
+        }
+    }
+}

@@ -1,0 +1,78 @@
+package io.ticketing.app.ui.overview;
+
+import io.ticketing.app.diagnosis.Finding;
+import io.ticketing.app.diagnosis.FindingWords;
+import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.words.Texts;
+import io.ticketing.protocol.KeyText;
+import java.util.List;
+import java.util.stream.Stream;
+import javafx.scene.control.Label;
+import javafx.scene.layout.VBox;
+
+/** Shows as many findings as the wall has room for, and names the rest in one line. Nobody scrolls a wall. */
+final class WallFindings extends VBox {
+    private static final int MAX_CARDS = 6;
+
+    private final Texts texts = Texts.beside(WallFindings.class);
+    private final FindingOrder order = new FindingOrder();
+    private final List<FindingText> cards =
+            Stream.generate(FindingText::new).limit(MAX_CARDS).toList();
+    private final Label rest = Labels.of("", "strip-title");
+    private List<String> titles = List.of();
+
+    WallFindings() {
+        getStyleClass().add("finding-list");
+        setMinHeight(0);
+        setPrefHeight(0);
+        rest.setId("wall-rest");
+        for (FindingText card : cards) {
+            card.getStyleClass().add("finding-card");
+            card.setVisible(false);
+            card.managedProperty().bind(card.visibleProperty());
+        }
+        managedProperty().bind(visibleProperty());
+        getChildren().addAll(cards);
+        getChildren().add(rest);
+    }
+
+    void show(Situation situation) {
+        List<Finding> findings =
+                order
+                        .arrange(
+                                situation.diagnosis().standing(),
+                                false,
+                                situation.now().nowNanos())
+                        .stream()
+                        .map(FindingOrder.Entry::finding)
+                        .toList();
+        for (int i = 0; i < Math.min(MAX_CARDS, findings.size()); i++) {
+            cards.get(i).show(findings.get(i), situation, cards.get(i));
+        }
+        FindingWords words = situation.words();
+        titles = findings.stream()
+                .map(finding -> (words.title(finding) + " " + KeyText.escaped(finding.subject())).strip())
+                .toList();
+        setVisible(!findings.isEmpty());
+    }
+
+    /** Is called at a tick, since a change in the middle of a layout would not reach the parents. */
+    void fit() {
+        int count = 0;
+        double height = 0;
+        while (count < Math.min(MAX_CARDS, titles.size())) {
+            height += cards.get(count).prefHeight(getWidth()) + getSpacing();
+            double needed = height + (count + 1 < titles.size() ? rest.prefHeight(-1) : -getSpacing());
+            if (count > 0 && needed > getHeight()) {
+                break;
+            }
+            count++;
+        }
+        for (int i = 0; i < MAX_CARDS; i++) {
+            cards.get(i).setVisible(i < count);
+        }
+        List<String> others = titles.subList(count, titles.size());
+        rest.setText(others.isEmpty() ? "" : texts.text("wall.rest", others.size(), String.join(" · ", others)));
+        rest.setManaged(!others.isEmpty());
+    }
+}

@@ -1,0 +1,53 @@
+package io.ticketing.app.ui.shell;
+
+import io.ticketing.app.diagnosis.NextStep;
+import io.ticketing.app.insight.client.Subject;
+import io.ticketing.app.ui.overview.Destinations;
+import io.ticketing.app.ui.overview.OverviewViewModel;
+import io.ticketing.protocol.Key;
+import java.util.function.Predicate;
+
+/** Leads from a finding to the view or the dialog of its next step. On the JavaFX thread. */
+record FindingRoutes(Navigation navigation, KeysPage keys, OverviewViewModel model, boolean isPast) {
+    Destinations destinations(Runnable thresholds) {
+        return new Destinations(
+                this::showKeys, this::take, this::isPossible, navigation::showNode, navigation::showAt, thresholds);
+    }
+
+    private void showKeys(String title, Predicate<Key> concerned) {
+        keys.showOnly(title, concerned);
+        navigation.views().open(Views.KEYS);
+    }
+
+    private void take(NextStep step) {
+        Views views = navigation.views();
+        switch (step) {
+            case NextStep.Release release -> keys.actions().forceReleaseAll(release.keys());
+            case NextStep.ShowKeys _ -> views.open(Views.KEYS);
+            case NextStep.ShowTimeLine(Key key) -> navigation.showTimeLine(new Subject.OfKey(key));
+            case NextStep.ShowPattern _ -> views.open("patterns");
+            case NextStep.ShowNodes _ -> views.open("nodes");
+            case NextStep.ShowEvents _ -> views.open("events");
+            case NextStep.CheckConnection _ -> views.openConnect();
+        }
+    }
+
+    private boolean isPossible(NextStep step) {
+        return switch (step) {
+            case NextStep.Release _ -> !isPast && !isReadOnly();
+            case NextStep.CheckConnection _ -> !isPast;
+            case NextStep.ShowKeys _,
+                    NextStep.ShowTimeLine _,
+                    NextStep.ShowPattern _,
+                    NextStep.ShowNodes _,
+                    NextStep.ShowEvents _ -> true;
+        };
+    }
+
+    private boolean isReadOnly() {
+        return model.target()
+                .getValue()
+                .filter(target -> target.safeguards().readOnly())
+                .isPresent();
+    }
+}

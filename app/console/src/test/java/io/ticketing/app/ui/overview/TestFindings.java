@@ -1,0 +1,47 @@
+package io.ticketing.app.ui.overview;
+
+import io.ticketing.app.diagnosis.EvidenceChart;
+import io.ticketing.app.diagnosis.Finding;
+import io.ticketing.app.diagnosis.FindingKind;
+import io.ticketing.app.diagnosis.NextStep;
+import io.ticketing.app.diagnosis.Sentence;
+import io.ticketing.app.diagnosis.Severity;
+import io.ticketing.protocol.Key;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** Makes findings for tests that do not care how they were found. */
+final class TestFindings {
+    private TestFindings() {}
+
+    static Finding warning(long number, String key) {
+        return of(number, key, Severity.WARNING, OptionalLong.empty(), Optional.empty());
+    }
+
+    static Finding critical(long number, String key) {
+        return of(number, key, Severity.CRITICAL, OptionalLong.empty(), Optional.empty());
+    }
+
+    static Finding of(
+            long number, String key, Severity severity, OptionalLong untilNanos, Optional<EvidenceChart> chart) {
+        return new Finding(
+                number,
+                FindingKind.HOT_KEY,
+                severity,
+                key,
+                List.of(),
+                new LinkedHashSet<>(List.of(Key.of(key))),
+                Optional.empty(),
+                0,
+                untilNanos,
+                0,
+                List.of(new Sentence("hot.blameless", List.of())),
+                new Sentence("hot.advice", List.of()),
+                new NextStep.ShowKeys(),
+                new LinkedHashMap<>(),
+                chart);
+    }
+}
