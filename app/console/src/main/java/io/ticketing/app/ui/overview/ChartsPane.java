@@ -20,8 +20,6 @@ import javafx.scene.layout.VBox;
 
 /** Shows the charts of the last hour. Each has the figure of now, or of the time under the pointer; a click goes back to that time. */
 final class ChartsPane extends VBox {
-    private static final double LEAST_TILE_EMS = 14;
-
     private final Texts texts = Texts.beside(ChartsPane.class);
     private final Label legend = Labels.paragraph("", "hint");
     private final List<Tile> all;
@@ -32,13 +30,14 @@ final class ChartsPane extends VBox {
 
     private record Pointer(Tile over, double x) {}
 
-    ChartsPane(Situation first, Destinations destinations) {
+    /** @param leastTileEms how wide a chart has to be */
+    ChartsPane(Situation first, Destinations destinations, double leastTileEms) {
         super(4);
         charts = new ActivityCharts(first);
         all = Stream.of(Metric.values())
                 .map(metric -> new Tile(metric, destinations))
                 .toList();
-        tiles = new Tiles(LEAST_TILE_EMS, all);
+        tiles = new Tiles(leastTileEms, all);
         getStyleClass().add("overview-charts");
         legend.setId("overview-legend");
         setVgrow(tiles, Priority.ALWAYS);
@@ -103,8 +102,8 @@ final class ChartsPane extends VBox {
                                         .orElse(millis)));
             });
             setVgrow(canvas, Priority.ALWAYS);
-            HBox heading = new HBox(Labels.paragraph(metric.title(), "tile-title"), Panes.spacer(), figure);
-            heading.setAlignment(Pos.CENTER_LEFT);
+            HBox heading = new HBox(Labels.of(metric.title(), "tile-title"), Panes.spacer(), figure);
+            heading.setAlignment(Pos.BASELINE_LEFT);
             getChildren().addAll(heading, canvas);
         }
 

@@ -36,7 +36,7 @@ final class FindingCard extends HBox {
     private final Texts texts = Texts.beside(FindingCard.class);
     private final Destinations destinations;
     private final FindingText text = new FindingText();
-    private final Label advice = Labels.paragraph("", "finding-advice");
+    private final SteadyParagraph advice = new SteadyParagraph("finding-advice");
     private final ContactPane contact;
     private final CopyLabel clients = new CopyLabel(texts.text("clients.copy"), "finding-clients");
     private final Button step = button("finding-step", this::takeStep);
@@ -91,7 +91,7 @@ final class FindingCard extends HBox {
         finding = next;
         situation = now;
         text.show(finding, situation, this);
-        advice.setText(situation.advice(finding));
+        advice.say(situation.advice(finding));
         showCallees();
         showButtons();
         evidence = Evidence.of(finding, situation);

@@ -21,7 +21,7 @@ final class FindingText extends VBox {
     private final Label title = Labels.uncut("", "finding-title");
     private final Label severity = Labels.uncut("", "finding-severity");
     private final Label when = Labels.uncut("", "finding-when");
-    private final Label summary = Labels.paragraph("", "finding");
+    private final SteadyParagraph summary = new SteadyParagraph("finding");
 
     FindingText() {
         getStyleClass().add("finding-text");
@@ -40,6 +40,6 @@ final class FindingText extends VBox {
         title.setText(words.title(finding));
         severity.setText(words.severity(finding.severity()));
         when.setText(situation.when(finding));
-        summary.setText(words.summary(finding));
+        summary.say(words.summary(finding));
     }
 }

@@ -14,11 +14,12 @@ final class Headline extends HBox {
     private final FontIcon icon = Icons.of(MaterialDesignH.HELP_CIRCLE_OUTLINE, "headline-icon");
     private final Label headline = Labels.note("overview-sentence");
     private final Label fault = Labels.note("overview-fault", "warning-text");
-    private final Label scope = Labels.note("overview-scope", "muted");
+    private final SteadyParagraph scope = new SteadyParagraph("hint");
 
     Headline() {
         getStyleClass().add("headline");
         setMinHeight(USE_PREF_SIZE);
+        scope.setId("overview-scope");
         VBox lines = new VBox(headline, fault, scope);
         setHgrow(lines, Priority.ALWAYS);
         getChildren().addAll(icon, lines);
@@ -29,6 +30,6 @@ final class Headline extends HBox {
         icon.setIconCode(Tones.icon(verdict.tone()));
         headline.setText(verdict.headline());
         fault.setText(verdict.fault());
-        scope.setText(verdict.scope());
+        scope.say(verdict.scope());
     }
 }

@@ -33,6 +33,7 @@ public final class OverviewView extends BorderPane implements View {
 
     private static final double HIGH_EMS = 48;
     private static final int CHART_COLUMNS = 3;
+    private static final double TILE_EMS = 20;
 
     private final Texts texts = Texts.beside(OverviewView.class);
     private final OverviewViewModel model;
@@ -65,7 +66,7 @@ public final class OverviewView extends BorderPane implements View {
         this.model = model;
         this.alarms = alarms;
         this.nodes = new NodesLine(destinations);
-        this.charts = new ChartsPane(model.situation(), destinations);
+        this.charts = new ChartsPane(model.situation(), destinations, TILE_EMS);
         this.standing = new FindingList("findings-standing", destinations, paceNanos);
         this.ended = new FindingList(
                 "findings-ended",

@@ -33,6 +33,7 @@ final class Wall extends VBox {
     private static final double HEIGHT = 576;
 
     private static final int COLUMNS_WITHOUT_FINDINGS = 3;
+    private static final double TILE_EMS = 14;
 
     private final Texts texts = Texts.beside(Wall.class);
     private final NodesLine nodes;
@@ -44,7 +45,7 @@ final class Wall extends VBox {
 
     private Wall(Situation first, Destinations destinations, Runnable close) {
         this.nodes = new NodesLine(destinations);
-        this.charts = new ChartsPane(first, destinations);
+        this.charts = new ChartsPane(first, destinations, TILE_EMS);
         setId("wall");
         HBox.setHgrow(nodes, Priority.ALWAYS);
         setVgrow(findings, Priority.ALWAYS);

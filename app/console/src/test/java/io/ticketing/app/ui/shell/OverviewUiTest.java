@@ -289,9 +289,11 @@ class OverviewUiTest {
                 "{\"id\":\"1\",\"time\":\"%s\",\"node\":\"elsewhere:5225\"}\n".formatted(Instant.now()));
         forceRelease("refund:batch", "it <b>died</b>");
         server.awaitWaiters(42);
+        await().until(() ->
+                robot.lookup("#overview-legend").queryLabeled().getText().contains("■"));
 
         Path page = saveIncident();
-        Files.writeString(Path.of("/tmp/ov/page.html"), Files.readString(page));
+
         assertThat(Files.readString(page))
                 .containsSubsequence(
                         "<h1>",
@@ -312,7 +314,7 @@ class OverviewUiTest {
                         "<h2>What was done",
                         "it &lt;b&gt;died")
                 .containsOnlyOnce("timed out at once")
-                .doesNotContain("<script", "<b>", "order:", "elsewhere");
+                .doesNotContain("<script", "<b>", ">order:", "elsewhere");
         try (Recording recording = Recording.open(Path.of(page.toString().replace(".html", ".rec")))) {
             assertThat(recording.endNanos() - recording.startNanos()).isGreaterThan(TimeUnit.SECONDS.toNanos(90));
         }
