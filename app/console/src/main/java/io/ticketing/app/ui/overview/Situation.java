@@ -2,6 +2,7 @@ package io.ticketing.app.ui.overview;
 
 import io.ticketing.app.diagnosis.Diagnosis;
 import io.ticketing.app.diagnosis.Finding;
+import io.ticketing.app.diagnosis.FindingKind;
 import io.ticketing.app.diagnosis.FindingWords;
 import io.ticketing.app.diagnosis.NextStep;
 import io.ticketing.app.diagnosis.Scope;
@@ -16,6 +17,7 @@ import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -85,6 +87,8 @@ public record Situation(
 
     /** Returns the finding's advice; it is empty where it speaks of releasing a grant whose trouble is over. */
     public String advice(Finding finding) {
-        return !finding.stands() && finding.nextStep() instanceof NextStep.Release ? "" : words().advice(finding);
+        boolean advisesRelease = Set.of(FindingKind.HANGING_HOLDER, FindingKind.DEAD_HOLDER, FindingKind.ORPHANED_GRANT)
+                .contains(finding.kind());
+        return !finding.stands() && advisesRelease ? "" : words().advice(finding);
     }
 }

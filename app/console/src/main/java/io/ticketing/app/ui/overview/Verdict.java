@@ -9,6 +9,7 @@ import io.ticketing.app.ui.drill.OwnFaults;
 import io.ticketing.app.words.Texts;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
  * @param fault whole sentences on what this console does to the server; empty if it does nothing
  */
 public record Verdict(Tone tone, String headline, String scope, String fault) {
+    private static final long SHORTEST_LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final Texts texts = Texts.beside(Verdict.class);
 
     /** How a verdict looks. */
@@ -46,7 +48,9 @@ public record Verdict(Tone tone, String headline, String scope, String fault) {
         if (diagnosis.needsAttention() || situation.faults().any()) {
             return Tone.WARNING;
         }
-        return situation.seesKeys() && !diagnosis.scope().isLoadingHistory() ? Tone.CALM : Tone.UNKNOWN;
+        Scope scope = diagnosis.scope();
+        boolean hasLooked = scope.heardNanos() - scope.fromNanos() >= SHORTEST_LOOK_NANOS;
+        return situation.seesKeys() && hasLooked && !scope.isLoadingHistory() ? Tone.CALM : Tone.UNKNOWN;
     }
 
     private static String headline(Tone tone, Situation situation) {
@@ -64,7 +68,10 @@ public record Verdict(Tone tone, String headline, String scope, String fault) {
             if (situation.state().link() instanceof Link.None) {
                 return texts.text("verdict.unconnected");
             }
-            return texts.text(situation.seesKeys() ? "verdict.loading" : "verdict.unknown");
+            if (!situation.seesKeys()) {
+                return texts.text("verdict.unknown");
+            }
+            return texts.text(diagnosis.scope().isLoadingHistory() ? "verdict.loading" : "verdict.begun");
         }
         if (!diagnosis.standing().isEmpty()) {
             return texts.text("verdict.notices", diagnosis.standing().size());

@@ -48,7 +48,6 @@ final class Wall extends VBox {
         this.charts = new ChartsPane(first, destinations, TILE_EMS);
         setId("wall");
         HBox.setHgrow(nodes, Priority.ALWAYS);
-        setVgrow(findings, Priority.ALWAYS);
         setVgrow(charts, Priority.SOMETIMES);
         charts.setMinHeight(USE_PREF_SIZE);
         HBox bar = Panes.row(

@@ -8,11 +8,13 @@ import io.ticketing.protocol.KeyText;
 import java.util.List;
 import java.util.stream.Stream;
 import javafx.scene.control.Label;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 /** Shows as many findings as the wall has room for, and names the rest in one line. Nobody scrolls a wall. */
 final class WallFindings extends VBox {
     private static final int MAX_CARDS = 6;
+    private static final int FEW = 2;
 
     private final Texts texts = Texts.beside(WallFindings.class);
     private final FindingOrder order = new FindingOrder();
@@ -24,7 +26,6 @@ final class WallFindings extends VBox {
     WallFindings() {
         getStyleClass().add("finding-list");
         setMinHeight(0);
-        setPrefHeight(0);
         rest.setId("wall-rest");
         for (FindingText card : cards) {
             card.getStyleClass().add("finding-card");
@@ -54,6 +55,10 @@ final class WallFindings extends VBox {
                 .map(finding -> (words.title(finding) + " " + KeyText.escaped(finding.subject())).strip())
                 .toList();
         setVisible(!findings.isEmpty());
+        // A few findings leave the rest of the wall to the charts; many take all that the charts can spare.
+        boolean areFew = findings.size() <= FEW;
+        setPrefHeight(areFew ? USE_COMPUTED_SIZE : 0);
+        setVgrow(this, areFew ? Priority.NEVER : Priority.ALWAYS);
     }
 
     /** Is called at a tick, since a change in the middle of a layout would not reach the parents. */
@@ -63,7 +68,7 @@ final class WallFindings extends VBox {
         while (count < Math.min(MAX_CARDS, titles.size())) {
             height += cards.get(count).prefHeight(getWidth()) + getSpacing();
             double needed = height + (count + 1 < titles.size() ? rest.prefHeight(-1) : -getSpacing());
-            if (count > 0 && needed > getHeight()) {
+            if (count > 0 && titles.size() > FEW && needed > getHeight()) {
                 break;
             }
             count++;

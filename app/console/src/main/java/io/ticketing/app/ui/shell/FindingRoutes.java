@@ -2,6 +2,7 @@ package io.ticketing.app.ui.shell;
 
 import io.ticketing.app.diagnosis.NextStep;
 import io.ticketing.app.insight.client.Subject;
+import io.ticketing.app.insight.pattern.KeyPattern;
 import io.ticketing.app.ui.overview.Destinations;
 import io.ticketing.app.ui.overview.OverviewViewModel;
 import io.ticketing.protocol.Key;
@@ -25,7 +26,7 @@ record FindingRoutes(Navigation navigation, KeysPage keys, OverviewViewModel mod
             case NextStep.Release release -> keys.actions().forceReleaseAll(release.keys());
             case NextStep.ShowKeys _ -> views.open(Views.KEYS);
             case NextStep.ShowTimeLine(Key key) -> navigation.showTimeLine(new Subject.OfKey(key));
-            case NextStep.ShowPattern _ -> views.open("patterns");
+            case NextStep.ShowPattern(KeyPattern pattern) -> navigation.showPattern(pattern);
             case NextStep.ShowNodes _ -> views.open("nodes");
             case NextStep.ShowEvents _ -> views.open("events");
             case NextStep.CheckConnection _ -> views.openConnect();

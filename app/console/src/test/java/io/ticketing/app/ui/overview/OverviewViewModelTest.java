@@ -150,6 +150,7 @@ class OverviewViewModelTest {
 
     @Test
     void calmIsNotClaimedWhileAFaultOrADrillOfThisConsoleIsInForce() {
+        assertThat(verdictAt(0).tone()).as("before any time was observed").isEqualTo(Verdict.Tone.UNKNOWN);
         assertThat(verdictAt(1).tone()).isEqualTo(Verdict.Tone.CALM);
 
         faults = new OwnFaults(false, List.of(Set.of(), Set.of(Fault.CUT_CLIENTS), Set.of()));

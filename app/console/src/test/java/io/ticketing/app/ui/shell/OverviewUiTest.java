@@ -113,8 +113,8 @@ class OverviewUiTest {
         await().until(() -> robot.lookup("#wall").tryQuery().isEmpty());
 
         robot.clickOn("#rail-keys").clickOn("#key-filter").write("order").clickOn("#rail-overview");
-        robot.interact(keysButton::requestFocus);
-        robot.type(KeyCode.SPACE);
+        assertThat(onFx(keysButton::getScene)).as("the card is still the same").isNotNull();
+        robot.clickOn(keysButton);
         await().until(() -> Key.of("payment:settle")
                 .equals(onFx(() -> console.window.keys().selectedKeyProperty().get())));
 
