@@ -127,7 +127,7 @@ final class IncidentPage {
             paragraphs(verdict.fault(), verdict.scope());
         });
         Diagnosis diagnosis = situation.diagnosis();
-        findings(diagnosis.standing());
+        findings(situation.standing());
         if (!diagnosis.ended().isEmpty()) {
             html.text("h2", texts.text("ended"));
             html.text("small", texts.text("ended.hint"));

@@ -127,7 +127,7 @@ public final class OverviewView extends BorderPane implements View {
             shown = situation;
             nodes.show(situation.state());
             headline.show(Verdict.of(situation));
-            standing.show(situation.diagnosis().standing(), situation);
+            standing.show(situation.standing(), situation);
             ended.show(situation.diagnosis().ended(), situation);
             charts.show(situation);
             nameAlarmsSwitch();

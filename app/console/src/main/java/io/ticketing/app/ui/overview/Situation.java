@@ -16,6 +16,7 @@ import io.ticketing.app.ui.drill.OwnFaults;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -50,10 +51,16 @@ public record Situation(
         return Stream.concat(alarms.current().stream(), alarms.ended().stream()).toList();
     }
 
+    /** Returns the findings that stand. Those that are known of now come before those that are only as last seen. */
+    public List<Finding> standing() {
+        return diagnosis.standing().stream()
+                .sorted(Comparator.comparing(this::isLastSeen))
+                .toList();
+    }
+
     /** Returns the findings that stand, then those that ended. */
     public List<Finding> allFindings() {
-        return Stream.concat(diagnosis.standing().stream(), diagnosis.ended().stream())
-                .toList();
+        return Stream.concat(standing().stream(), diagnosis.ended().stream()).toList();
     }
 
     /** Returns the wording of findings for this moment. */

@@ -38,15 +38,11 @@ final class WallFindings extends VBox {
     }
 
     void show(Situation situation) {
-        List<Finding> findings =
-                order
-                        .arrange(
-                                situation.diagnosis().standing(),
-                                false,
-                                situation.now().nowNanos())
-                        .stream()
-                        .map(FindingOrder.Entry::finding)
-                        .toList();
+        List<Finding> findings = order
+                .arrange(situation.standing(), false, situation.now().nowNanos())
+                .stream()
+                .map(FindingOrder.Entry::finding)
+                .toList();
         for (int i = 0; i < Math.min(MAX_CARDS, findings.size()); i++) {
             cards.get(i).show(findings.get(i), situation, cards.get(i));
         }

@@ -115,8 +115,10 @@ class OverviewUiTest {
         robot.clickOn("#rail-keys").clickOn("#key-filter").write("order").clickOn("#rail-overview");
         assertThat(onFx(keysButton::getScene)).as("the card is still the same").isNotNull();
         robot.clickOn(keysButton);
-        await().until(() -> Key.of("payment:settle")
-                .equals(onFx(() -> console.window.keys().selectedKeyProperty().get())));
+        await().untilAsserted(() -> assertThat(
+                        onFx(() -> ShownTexts.of(robot.lookup(".keys-table").query())))
+                .contains("payment:settle")
+                .doesNotContain("refund:batch"));
 
         robot.clickOn("#rail-overview");
         Node chart = robot.lookup("#chart-waiting .tile-chart").query();

@@ -74,7 +74,7 @@ class TourUiTest {
                 return ShownTexts.of(words);
             }));
         }
-        assertThat(explained).hasSize(12).anySatisfy(words -> assertThat(words).contains("Lease", "Broken link"));
+        assertThat(explained).hasSize(13).anySatisfy(words -> assertThat(words).contains("Lease", "Broken link"));
     }
 
     @Test
