@@ -32,7 +32,7 @@ final class Wall extends VBox {
 
     private static final double HEIGHT = 576;
 
-    private static final int COLUMNS_WITHOUT_FINDINGS = 3;
+    private static final int COLUMNS_OF_LARGE_CHARTS = 3;
     private static final double TILE_EMS = 14;
 
     private final Texts texts = Texts.beside(Wall.class);
@@ -72,7 +72,10 @@ final class Wall extends VBox {
             charts.show(now);
         }
         findings.fit();
-        charts.fit(findings.isVisible() ? ActivityCharts.Metric.values().length : COLUMNS_WITHOUT_FINDINGS);
+        charts.fit(
+                now.diagnosis().standing().size() > 1
+                        ? ActivityCharts.Metric.values().length
+                        : COLUMNS_OF_LARGE_CHARTS);
     }
 
     /** Opens it on the screen of the console; see {@link OverviewView} for {@code dress}. */

@@ -14,7 +14,7 @@ import javafx.scene.layout.VBox;
 /** Shows as many findings as the wall has room for, and names the rest in one line. Nobody scrolls a wall. */
 final class WallFindings extends VBox {
     private static final int MAX_CARDS = 6;
-    private static final int FEW = 2;
+    private static final int FEW = 3;
 
     private final Texts texts = Texts.beside(WallFindings.class);
     private final FindingOrder order = new FindingOrder();
