@@ -94,6 +94,9 @@ public final class PaymentsStory implements AutoCloseable {
 
     private void dieWhileHolding() {
         Worker dying = new Worker();
+        // A client that takes one key and leaves at once would look like a command that holds it on purpose.
+        dying.hold(REFUNDS);
+        dying.releaseAll().join();
         dying.hold(REFUNDS);
         dying.client.close();
         for (int i = 0; i < 3; i++) {

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.testfx.framework.junit5.Start;
 
 /** The sandbox in this process, on loopback. Thread-safe. */
 public final class EmbeddedSandbox implements Sandbox {
@@ -88,10 +89,11 @@ public final class EmbeddedSandbox implements Sandbox {
         HostPort observer = old.observerAddress().orElseThrow();
         old.close();
         server = null;
-        switch (listen(listeners.getFirst().address(), listeners.getLast().address(), observer)) {
-            case StartOutcome.Started(TicketingServer started) -> server = started;
+        server = switch (listen(
+                listeners.getFirst().address(), listeners.getLast().address(), observer)) {
+            case StartOutcome.Started(TicketingServer started) -> started;
             case StartOutcome.Failed(String problem, boolean _) -> throw new IOException(problem);
-        }
+        };
     }
 
     private StartOutcome listen() {

@@ -20,14 +20,17 @@ public final class SavedThresholds {
                 : Optional.of(of(target, AlarmSettings.FIRST));
     }
 
-    /** Returns the server's own thresholds if they are in use, or else those for every server. One that cannot be read is left out. */
+    /** Returns the server's own thresholds if they are in use, or else those for every server. */
     public static List<Threshold> of(Target target, AlarmSettings alarms) {
-        return alarms
-                .of(target.clientText())
+        return read(alarms.of(target.clientText())
                 .filter(AlarmSettings.Own::inUse)
                 .map(AlarmSettings.Own::thresholds)
-                .orElse(alarms.everywhere())
-                .stream()
+                .orElse(alarms.everywhere()));
+    }
+
+    /** Returns the thresholds that are written so. One that cannot be read is left out. */
+    public static List<Threshold> read(List<String> written) {
+        return written.stream()
                 .flatMap(text -> ThresholdReader.read(text) instanceof Reading.Valid(Threshold threshold)
                         ? Stream.of(threshold)
                         : Stream.empty())

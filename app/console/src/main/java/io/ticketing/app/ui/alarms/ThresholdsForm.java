@@ -2,6 +2,7 @@ package io.ticketing.app.ui.alarms;
 
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.settings.AlarmSettings;
+import io.ticketing.app.settings.SavedThresholds;
 import io.ticketing.app.settings.SettingsKeeper;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.threshold.Alarms;
@@ -137,7 +138,7 @@ public final class ThresholdsForm {
         boolean here = own().filter(AlarmSettings.Own::inUse).isPresent();
         scope.set(here ? Scope.HERE : Scope.EVERYWHERE);
         written.setAll(counting());
-        watched = written.stream().flatMap(ThresholdsForm::threshold).toList();
+        watched = SavedThresholds.read(written);
         alarms.watch(watched);
     }
 
@@ -145,12 +146,6 @@ public final class ThresholdsForm {
         return own().filter(AlarmSettings.Own::inUse)
                 .map(AlarmSettings.Own::thresholds)
                 .orElseGet(() -> settings.now().alarms().everywhere());
-    }
-
-    private static Stream<Threshold> threshold(String text) {
-        return ThresholdReader.read(text) instanceof Reading.Valid(Threshold threshold)
-                ? Stream.of(threshold)
-                : Stream.empty();
     }
 
     /** A server's own begin as those for every server, and are kept while they do not count. */

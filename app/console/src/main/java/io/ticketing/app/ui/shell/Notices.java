@@ -14,7 +14,6 @@ import io.ticketing.app.ui.kit.Clipboards;
 import io.ticketing.app.ui.requests.RequestStatusWords;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
-import io.ticketing.protocol.KeyText;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -80,7 +79,7 @@ final class Notices {
         }
         before.requests().stream().filter(entry -> isTold(entry, nowNanos)).forEach(entry -> {
             heldBack.remove(entry.id());
-            say(texts.text("notice.request", KeyText.escaped(entry.key()), words.of(entry.status())));
+            say(texts.text("notice.request", words.subjectOf(entry), words.of(entry.status())));
         });
     }
 

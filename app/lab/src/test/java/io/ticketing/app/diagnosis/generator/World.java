@@ -134,6 +134,7 @@ final class World {
     }
 
     /** Keeps a choice of the story for the report of a miss. Fractions are rounded. */
+    @SuppressWarnings("AnnotateFormatMethod") // The tests do not depend on Error Prone's annotations.
     void note(String format, Object... values) {
         notes.add(String.format(Locale.ROOT, format, values));
     }
