@@ -22,7 +22,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.testfx.framework.junit5.Start;
 
 /** The sandbox in this process, on loopback. Thread-safe. */
 public final class EmbeddedSandbox implements Sandbox {
