@@ -73,8 +73,8 @@ final class Audit {
         lastId += requests.size();
         try (ExecutorService thread = new SerialExecutor("force-release")) {
             Releaser releaser = new Releaser(marked, client, target::clientText, trail, thread);
-            return CompletableFuture.supplyAsync(() -> releaser.release(order, requests, WireTap.NONE, _ -> {}), thread)
-                    .thenCompose(results -> results)
+            return CompletableFuture.completedFuture(order)
+                    .thenComposeAsync(_ -> releaser.release(order, requests, WireTap.NONE, _ -> {}), thread)
                     .join();
         }
     }
