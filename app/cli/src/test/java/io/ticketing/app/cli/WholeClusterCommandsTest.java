@@ -122,7 +122,7 @@ class WholeClusterCommandsTest {
                             .out())
                     .contains(key, "\"waiters\":1"));
 
-            assertThat(questionOfForceRelease(server, key)).containsAnyOf("(owner 2) next.", "1 wait for it.");
+            assertThat(questionOfForceRelease(server, key)).containsAnyOf("(owner 2).", "1 wait for it.");
             assertThat(waiter.join()).isInstanceOf(AcquireOutcome.Granted.class);
         }
     }
