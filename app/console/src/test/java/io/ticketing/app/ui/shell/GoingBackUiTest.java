@@ -131,6 +131,8 @@ class GoingBackUiTest {
     @Test
     void aMinuteAgoIsTwoClicksAwayAndSaysThatTheServerDidNotRun(FxRobot robot) {
         console.connect(target);
+        // The menu offers only what a live node can give, and the figures arrive before the node counts as live.
+        awaitKey(Key.of("today"));
         await().until(() -> console.past.live().facts().figures().getHistoryMillis() > 60_000);
 
         robot.clickOn("#go-back").clickOn("#go-back-1");
