@@ -5,7 +5,7 @@
 
   <groupId>io.ticketing</groupId>
   <artifactId>ticketing-parent</artifactId>
-  <version>0.1.0</version>
+  <version>0.2.0</version>
   <packaging>pom</packaging>
   <name>Ticketing</name>
   <description>A lock server, its client, its command line and a desktop console to see inside.</description>
@@ -46,7 +46,7 @@
     <nullaway.version>0.14.3</nullaway.version>
     <palantir.version>2.75.0</palantir.version>
     <!-- One wrapper gives the tests a screen where the machine has none. -->
-    <test.jvm>${maven.multiModuleProjectDirectory}/.mvn/bin/java-test</test.jvm>
+    <test.jvm>${maven.multiModuleProjectDirectory}/.mvn/bin/isolated-java</test.jvm>
     <!-- The tags of docs/testing.md. -->
     <test.left.out>pictures,clusters,clients,slow,fuzz,failures</test.left.out>
     <!-- Tests and the nodes that they start are short-lived: the quick compiler alone halves their processor time,
