@@ -10,10 +10,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A grant that has lasted a while, and whose key others have wanted during that time. Instants are of the local monotonic clock.
+ * A grant that has been held for a while and whose key other clients have asked for during that time. Times are from
+ * the local monotonic clock.
  *
- * @param blockage null if only the state tells of the waiters
- * @param lastWantedNanos now, while somebody waits
+ * @param blockage the recorded waits and refusals for the key, or null if the waiters are known only from the key's
+ *     state
+ * @param lastWantedNanos when the key was last asked for; the current time while a request is waiting
  */
 record BlockedGrant(
         ObservedKey state,
@@ -27,14 +29,17 @@ record BlockedGrant(
         return state.key();
     }
 
-    /** Returns the clients whose tries failed under this grant. */
+    /** Returns the failed acquire attempts of each client that has failed since this grant began. */
     Stream<FailedTries> failedTries() {
         return blockage == null
                 ? Stream.empty()
                 : blockage.failedTries().stream().filter(tries -> tries.lastNanos() > holder.grantedNanos());
     }
 
-    /** Returns whether somebody has stood in the queue for it, as opposed to asking without a wait. */
+    /**
+     * Returns whether any request has queued for the key during this grant. Requests that ask without waiting do not
+     * count.
+     */
     boolean wasWaitedFor() {
         return state.waiters() > 0 || (blockage != null && blockage.givenUpNanos(holder.grantedNanos()) > 0);
     }

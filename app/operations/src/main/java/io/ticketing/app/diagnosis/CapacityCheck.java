@@ -18,12 +18,18 @@ import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** Finds limits of the server that refuse requests or are nearly reached. An answer B does not say which limit it is, so the figures do. */
+/**
+ * Finds server limits that are causing refusals or are almost reached. A B (busy) reply does not name the limit, so
+ * this check infers the limit from the server's statistics.
+ */
 final class CapacityCheck implements Check {
     private static final long QUIET_NANOS = 10 * SECOND;
     private static final double NEAR = 0.9;
 
-    /** The figures are a quarter of a second old, so a limit that refuses may look less than full. */
+    /**
+     * The share of a limit from which the limit is blamed for B replies. The server's statistics are a quarter of a
+     * second old, so a limit that refuses requests may not look fully used.
+     */
     private static final double LIKELY = 0.7;
 
     private static final int MAX_REMEMBERED = 200;
@@ -32,7 +38,7 @@ final class CapacityCheck implements Check {
     private final Map<Place, Refusals> refusals = new BoundedMap<>(MAX_REMEMBERED, false);
     private ServerFacts facts = ServerFacts.NONE;
 
-    /** The names are those of the server's settings. */
+    /** A server limit. The constants are named after the server's settings. */
     private enum Limit {
         WAITERS_PER_KEY,
         WAITERS,
@@ -45,7 +51,7 @@ final class CapacityCheck implements Check {
         }
     }
 
-    /** Only the limit of one queue has a key. */
+    /** A limit that was reached. The key is present only for the limit on the waiters of one key. */
     private record Place(Limit limit, Optional<Key> key) {}
 
     private static final class Refusals {
@@ -157,7 +163,8 @@ final class CapacityCheck implements Check {
         }
         refusals.values().removeIf(known -> !now.isWithin(QUIET_NANOS, known.lastNanos));
         if (refusals.size() > 1) {
-            // The first answers B can come before the figures show which limit was reached.
+            // The first B replies can arrive before the statistics show which limit was reached. They are attributed to
+            // the pipelining limit, so drop that entry once there is another one.
             refusals.remove(new Place(Limit.PIPELINED_PER_CONNECTION, Optional.empty()));
         }
         refusals.forEach((place, known) -> {

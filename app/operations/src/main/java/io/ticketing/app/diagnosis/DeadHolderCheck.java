@@ -15,11 +15,14 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Finds a client that has disconnected and still holds keys. A holder that a new leader has not seen yet is not one, because no connection
- * of it was seen to close.
+ * Finds a client that has disconnected and still holds keys. A holder that has not yet connected to a new leader is not
+ * reported, because none of its connections was seen to close.
  */
 final class DeadHolderCheck implements Check {
-    /** A client that lost its connection is back sooner than this. */
+    /**
+     * How long a client must stay disconnected to be reported. A client that only lost its connection reconnects
+     * sooner.
+     */
     private static final long GRACE_NANOS = 3 * SECOND;
 
     private static final long COMMAND_EXITS_NANOS = 2 * SECOND;
@@ -65,8 +68,9 @@ final class DeadHolderCheck implements Check {
     }
 
     /**
-     * Returns whether a disconnected client looks like {@code ticketing acquire}, which takes one grant, exits at once, and releases later from
-     * another process. If the disconnect was not seen, a client with one grant cannot be told from that command.
+     * Returns whether a disconnected client looks like the {@code ticketing acquire} command, which takes one grant,
+     * exits at once, and releases later from another process. If the disconnect was not observed, any client with only
+     * one grant looks like that command.
      */
     static boolean isCommand(Client client, List<ObservedKey> keys) {
         ObservedHolder first = holder(keys.getFirst());

@@ -25,27 +25,34 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
- * Finds clients that wait for each other, or for themselves. The server does not know threads: if a client has several, one may be working
- * while another waits. Such a cycle has to last longer before it counts, and is worded as a guess.
+ * Finds clients that wait for each other, or for themselves. The server knows nothing about a client's threads, so one
+ * thread may be working while another waits. A cycle through a multi-threaded client must therefore last longer before
+ * it is reported, and the finding says that it is a guess.
  */
 final class DeadlockCheck implements Check {
-    /** This is less than the five seconds after which many clients give up and try again. */
+    /**
+     * How long a certain cycle must last to be reported. It is shorter than the five seconds after which many clients
+     * time out and retry.
+     */
     private static final long CLEAR_CYCLE_NANOS = 7 * SECOND / 2;
 
     private static final long DOUBTFUL_CYCLE_NANOS = 10 * SECOND;
 
-    /** A cycle opens for a moment each time that a wait times out and is repeated. */
+    /**
+     * How long a cycle is remembered after it was last seen. A cycle breaks briefly whenever a wait times out and is
+     * retried.
+     */
     private static final long RETRY_NANOS = 3 * SECOND;
 
     private static final long RECURRENCE_NANOS = 60 * SECOND;
     private static final int MAX_CYCLES = 1_000;
 
-    /** The cycles that were seen lately, by the tokens of their grants. */
+    /** Recently seen cycles, keyed by the fencing tokens of their grants. */
     private final Map<Set<Long>, Cycle> cycles = new BoundedMap<>(MAX_CYCLES, false);
 
     private final Map<Set<Key>, Long> reportedNanos = new BoundedMap<>(MAX_CYCLES, false);
 
-    /** What those who hold and those who wait are known to have in common, the strongest proof first. */
+    /** What links the holders in a cycle to its waiters. The strongest evidence comes first. */
     private enum Proof {
         SAME_OWNERS,
         SAME_CLIENTS,
@@ -97,7 +104,10 @@ final class DeadlockCheck implements Check {
         }
     }
 
-    /** Wire 0.4 does not say which connections are one program, so there a cycle between hosts counts too, as a guess. */
+    /**
+     * Records the cycles among these grants. Wire 0.4 does not reveal which connections belong to one program, so for
+     * that wire a cycle between hosts is recorded too, as a guess.
+     */
     private void noteCycles(
             Map<Key, BlockedGrant> grants, UnaryOperator<Client> together, boolean isByHost, Examination now) {
         for (WaitCycle cycle : WaitGraphBuilder.cyclesAmong(
@@ -117,8 +127,9 @@ final class DeadlockCheck implements Check {
     }
 
     /**
-     * Each thread of a deadlock within one program has one wait, which it began during its usual work. More waits, or later ones, are those of
-     * other threads behind a slow one.
+     * Records a cycle if the client waits for keys that it holds itself. In a deadlock within one program, each thread
+     * has one wait, which began within the usual hold time. If there are more waits, or they began later, other threads
+     * are merely queued behind a slow thread.
      */
     private void noteWaitsForOwnKeys(Client client, Examination now) {
         List<BlockedGrant> own = new ArrayList<>();
@@ -135,7 +146,7 @@ final class DeadlockCheck implements Check {
         if (own.isEmpty() || waits.size() > own.size()) {
             return;
         }
-        // The holder's own owner over another connection is a retry, or a forked twin.
+        // A wait with the holder's own owner on another connection is a retry or comes from a forked process.
         if (own.size() == 1
                 && (client.queuesBehindItself()
                         || waits.getFirst().owner() == own.getFirst().holder().owner())) {
@@ -208,7 +219,7 @@ final class DeadlockCheck implements Check {
     private void report(Cycle cycle, List<BlockedGrant> members, Examination now) {
         reportedNanos.put(Set.copyOf(cycle.keys()), now.nanos());
         List<Client> clients = clientsOf(members);
-        // The youngest grant has the least work behind it.
+        // Suggest releasing the newest grant, because its holder loses the least work.
         BlockedGrant youngest = Collections.max(
                 members, Comparator.comparingLong(grant -> grant.holder().grantedNanos()));
         Symptom symptom = new Symptom(kind(), Set.copyOf(cycle.keys()), Severity.WARNING, cycle.closedNanos())
@@ -236,7 +247,10 @@ final class DeadlockCheck implements Check {
         now.reportCause(Victims.of(members, now).describe(symptom));
     }
 
-    /** Clients that give up often meet again at once, which is still the same trouble. */
+    /**
+     * Keeps the finding open briefly. Clients that time out often deadlock again at once, and that is still the same
+     * problem.
+     */
     @Override
     public long lingerNanos() {
         return 2 * SECOND;

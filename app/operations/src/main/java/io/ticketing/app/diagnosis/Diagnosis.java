@@ -3,17 +3,18 @@ package io.ticketing.app.diagnosis;
 import java.util.List;
 
 /**
- * What is wrong with a server at one instant, and what was wrong in the hour before. Immutable.
+ * The problems of a server at one instant and in the preceding hour. Instances are immutable.
  *
- * @param standing the findings that go on, the most important first. While the scope is not live, those about keys are as last seen
- * @param ended the findings that ended in the last hour, the newest first; 500 at most
- * @param leftOut how many more findings stand than the 100 that are listed
+ * @param standing the active findings, most important first. While the scope is not live, findings about keys are as
+ *     they were last seen
+ * @param ended the findings that ended in the last hour, newest first; at most 500
+ * @param leftOut the number of active findings beyond the 100 that are listed
  */
 public record Diagnosis(List<Finding> standing, List<Finding> ended, int leftOut, Scope scope) {
-    /** The diagnosis before anything was seen. */
+    /** The diagnosis before anything has been observed. */
     public static final Diagnosis NONE = new Diagnosis(List.of(), List.of(), 0, Scope.NONE);
 
-    /** Returns the same findings as those that were last seen, with nothing known of the time since. */
+    /** Returns a copy with the same findings whose scope says that observation has been interrupted. */
     public Diagnosis interrupted() {
         return new Diagnosis(
                 standing,
@@ -29,7 +30,7 @@ public record Diagnosis(List<Finding> standing, List<Finding> ended, int leftOut
                         scope.startedNanos()));
     }
 
-    /** Returns whether a critical finding or a warning stands. */
+    /** Returns whether any active finding is a warning or critical. */
     public boolean needsAttention() {
         return standing.stream().anyMatch(finding -> finding.severity().isAtLeast(Severity.WARNING));
     }

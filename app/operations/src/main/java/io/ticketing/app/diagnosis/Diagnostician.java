@@ -7,11 +7,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs all checks about once a second of observed time, and keeps their findings. It has no clock and no thread, and belongs to the thread
- * that feeds the tracker. Instants are of the local monotonic clock.
+ * Runs all checks about once per second of observed time and keeps their findings. This class has no clock or thread of
+ * its own; use it only on the thread that feeds the tracker. Times are from the local monotonic clock.
  */
 public final class Diagnostician {
-    /** A round goes over all keys that are wanted. Where those are many, rounds are rarer: one in five seconds at 20,000. */
+    /**
+     * The pause between rounds for each contended key. A round visits every contended key, so rounds become less
+     * frequent when there are many: at 20,000 keys there is one round every five seconds.
+     */
     private static final long NANOS_PER_WANTED_KEY = 250_000;
 
     private static final long LONGEST_REST_NANOS = 5 * Check.SECOND;
@@ -24,10 +27,10 @@ public final class Diagnostician {
     private long dueNanos = Long.MIN_VALUE;
     private @Nullable Diagnosis diagnosis;
 
-    /** Begins to listen to the tracker of these observations. */
+    /** Creates the checks and registers them as listeners of the observations' tracker. */
     public Diagnostician(Observations seen) {
         this.seen = seen;
-        // A cause comes before the checks that would find its effects.
+        // The order matters: a check for a cause runs before the checks that would report its effects.
         this.checks = List.of(
                 new UnreachableCheck(nodes),
                 new NoLeaderCheck(nodes),
@@ -46,7 +49,10 @@ public final class Diagnostician {
         checks.forEach(seen.tracker()::listen);
     }
 
-    /** Lets time pass. It is called after each step of the store, and before the findings are read. */
+    /**
+     * Advances to the given time and runs the checks if they are due. Call this method after each step of the store and
+     * before reading the findings.
+     */
     public void pass(ConsoleState state, boolean isLoadingHistory, long nowNanos) {
         nodes.see(state.nodes(), nowNanos);
         Scope.Sight sight = sight(state, nowNanos);
@@ -105,7 +111,7 @@ public final class Diagnostician {
                         .findFirst());
     }
 
-    /** Returns the findings of the last round. It is the same object until the next round. */
+    /** Returns the findings of the latest round. The same instance is returned until the next round. */
     public Diagnosis diagnosis() {
         if (diagnosis == null) {
             diagnosis = episodes.diagnosis(scope);

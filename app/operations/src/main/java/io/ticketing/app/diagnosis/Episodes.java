@@ -10,16 +10,24 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/** Gives symptoms a beginning and an end. An episode lasts while its symptom is reported, and is then kept for an hour. */
+/**
+ * Turns the symptoms of successive rounds into episodes with a start and an end. An episode lasts as long as its
+ * symptom is reported, and is kept for an hour after it ends.
+ */
 final class Episodes {
     private static final int MAX_STANDING = 100;
     private static final int MAX_ENDED = 500;
     private static final long KEPT_NANOS = TimeWindow.HOUR.nanos();
 
-    /** An effect shows a moment after its cause, or is dated a moment before it. */
+    /**
+     * How far apart a cause and its effect may start. An effect can appear shortly after its cause, or be dated shortly
+     * before it.
+     */
     private static final long TOGETHER_NANOS = 2 * Check.SECOND;
 
-    /** These are about two holders of a key. Whatever blocks that key does not explain them. */
+    /**
+     * Kinds of finding that are never explained by a blocked key, because they are about a key that has two holders.
+     */
     private static final Set<FindingKind> NEVER_EFFECTS = Set.of(FindingKind.LEASE_OVERRUN, FindingKind.RESTART);
 
     private final Map<Identity, Episode> standing = new LinkedHashMap<>();
@@ -47,7 +55,7 @@ final class Episodes {
         return episode != null && episode.symptom.severity().isAtLeast(Severity.WARNING);
     }
 
-    /** Takes the symptoms of one round. Episodes of kinds that were not checked stay as they are. */
+    /** Applies the symptoms of one round. Episodes of kinds that were not checked in this round stay unchanged. */
     void update(Examination now, List<Check> checked) {
         leftOut = 0;
         now.symptoms().stream()
@@ -65,7 +73,7 @@ final class Episodes {
         Episode episode = standing.get(identity);
         long sinceNanos = Math.min(symptom.sinceNanos(), nowNanos);
         if (episode != null && !symptom.severity().isAtLeast(episode.symptom.severity())) {
-            // The worse part stays on record as an episode of its own.
+            // The severity has dropped. Keep the more severe part as a separate, ended episode.
             end(episode);
             standing.remove(identity);
             sinceNanos = nowNanos;
@@ -84,7 +92,10 @@ final class Episodes {
         episode.seenNanos = nowNanos;
     }
 
-    /** A flood of lesser findings must not hide a worse one, or one of another kind. */
+    /**
+     * Returns whether a symptom may be added although the list is full, and evicts a less severe episode if necessary.
+     * Many minor findings must not hide a more severe finding or a finding of another kind.
+     */
     private boolean makesRoomFor(Symptom symptom) {
         if (standing.keySet().stream().noneMatch(identity -> identity.kind() == symptom.kind())) {
             return true;
@@ -96,7 +107,10 @@ final class Episodes {
                 .isPresent();
     }
 
-    /** A restart explains why the server could not be reached just before. */
+    /**
+     * If the symptom is a restart, removes the "unreachable" findings that ended just before it, because the restart
+     * explains them.
+     */
     private void withdrawOutageOf(Symptom symptom) {
         if (symptom.kind() == FindingKind.RESTART) {
             ended.removeIf(finding -> finding.kind() == FindingKind.UNREACHABLE
@@ -114,7 +128,7 @@ final class Episodes {
                 .flatMap(key -> now.causeAt(key).stream())
                 .findFirst();
         if (cause.isPresent() && cause.get().sinceNanos() <= episode.sinceNanos + TOGETHER_NANOS) {
-            // It was only an effect of a cause that took longer to recognise.
+            // Drop the episode without a record: it was only an effect of a cause that took longer to detect.
             return true;
         }
         if (cause.isEmpty() && check.lingerNanos() > 0 && now.isWithin(check.lingerNanos(), episode.seenNanos)) {
@@ -124,7 +138,10 @@ final class Episodes {
         return true;
     }
 
-    /** That the observer was blind for a while needs no action once it sees again. */
+    /**
+     * Records an episode as ended. An "unreachable" finding becomes a notice, because it needs no action once the
+     * observer has reconnected.
+     */
     private void end(Episode episode) {
         Severity severity =
                 episode.symptom.kind() == FindingKind.UNREACHABLE ? Severity.NOTICE : episode.symptom.severity();

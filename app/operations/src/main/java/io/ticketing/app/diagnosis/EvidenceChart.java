@@ -5,28 +5,35 @@ import java.util.List;
 import java.util.OptionalDouble;
 
 /**
- * The figure that shows a finding best, over the minutes up to now or up to the finding's end. Immutable.
+ * A chart of the metric that best illustrates a finding. It covers the minutes before now, or before the end of the
+ * finding. Instances are immutable.
  *
  * @param reference a level to draw as a line: the lease, a limit, or the size of a majority
  */
 public record EvidenceChart(Metric metric, Series series, OptionalDouble reference) {
-    /** What a chart shows. */
+    /** The quantity that a chart shows. */
     public enum Metric {
-        /** Requests in the queues concerned. */
+        /** The number of requests in the affected queues. */
         WAITERS,
-        /** Answers T and B a second. */
+        /** The number of T (timeout) and B (busy) replies per second. */
         REFUSALS,
-        /** Keys with a holder. */
+        /** The number of keys that have a holder. */
         HELD_KEYS,
-        /** The longest hold that was released in each slot, in seconds. Slots without a release are NaN, so it is best drawn as bars. */
+        /**
+         * The longest hold that was released in each slot, in seconds. Slots without a release are NaN, so bars suit
+         * this metric better than a line.
+         */
         HOLD_SECONDS,
         /** The longest wait, in seconds. */
         WAIT_SECONDS,
-        /** Nodes, or the single server, that answer the observer. */
+        /** The number of nodes that respond to the observer. A single server counts as one node. */
         NODES
     }
 
-    /** A finding's chart is drawn a moment after its end, when the last slot has been counted beyond that end. */
+    /**
+     * Returns the chart without its last slot. The chart of a finding is built shortly after the finding ends, so the
+     * last slot includes time after the end.
+     */
     EvidenceChart withoutLastSlot() {
         List<Double> values = series.values();
         return new EvidenceChart(

@@ -35,11 +35,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One round of all checks at one instant. One cause is one finding: a check that has explained why a key is blocked takes that key away from
- * the checks after it.
+ * The context of one round of checks at one instant. Each cause should produce only one finding, so once a check has
+ * explained why a key is blocked, later checks no longer see that key.
  */
 final class Examination {
-    /** Younger grants are ordinary traffic, and state and events may not agree on them yet. */
+    /**
+     * The age from which a grant can count as blocking. Younger grants are ordinary traffic, and the key's state and
+     * the events may not agree on them yet.
+     */
     private static final long SETTLED_NANOS = 2 * Check.SECOND;
 
     private static final int ENOUGH_HOLDS_OF_A_KEY = 3;
@@ -69,17 +72,20 @@ final class Examination {
         return state;
     }
 
-    /** Returns the instant, by the local monotonic clock. */
+    /** Returns the time of this round, from the local monotonic clock. */
     long nanos() {
         return nanos;
     }
 
-    /** Returns whether no more than this much observed time has passed since an instant. An outage does not count. */
+    /**
+     * Returns whether at most {@code spanNanos} of observed time have passed since {@code sinceNanos}. Time during an
+     * outage is not counted.
+     */
     boolean isWithin(long spanNanos, long sinceNanos) {
         return seen.tracker().coverage().observedNanos(sinceNanos, nanos) <= spanNanos;
     }
 
-    /** Returns whether a warning or worse of this identity stands already. */
+    /** Returns whether a finding with this kind and identity is already active as a warning or as critical. */
     boolean stands(FindingKind kind, Object identity) {
         return episodes.stands(kind, identity);
     }
@@ -88,7 +94,10 @@ final class Examination {
         symptoms.add(symptom);
     }
 
-    /** Reports a symptom as the cause of all waiting for its keys, and for the keys that its single-threaded victims hold meanwhile. */
+    /**
+     * Reports a symptom as the cause of all waiting for its keys. If a single-threaded client waits for one of those
+     * keys, the symptom also explains the waiting for the keys that this client holds.
+     */
     void reportCause(Symptom symptom) {
         report(symptom);
         ArrayDeque<Key> next = new ArrayDeque<>(symptom.keys());
@@ -121,12 +130,12 @@ final class Examination {
         return symptoms;
     }
 
-    /** Returns the clients that hold keys which others have wanted. */
+    /** Returns the clients that hold keys that other clients have asked for. */
     Set<Client> blockers() {
         return blocked().keySet();
     }
 
-    /** Returns this client's grants that others have wanted and that no check has explained yet, the oldest first. */
+    /** Returns this client's grants that block other clients and that no check has explained yet, oldest first. */
     List<BlockedGrant> blockedBy(Client client) {
         return blocked().getOrDefault(client, List.of()).stream()
                 .filter(grant -> !causes.containsKey(grant.key()))
@@ -174,10 +183,10 @@ final class Examination {
         return nanos - grant.holder().grantedNanos();
     }
 
-    /** Returns the usual hold of the key itself or, if too few of its holds were counted, that of its pattern. */
+    /** Returns the typical hold time of the key, or that of its pattern if too few holds of the key were counted. */
     Optional<UsualHold> usualHold(Key key) {
         PatternHistory history = seen.patterns().of(key);
-        // The keys for whose patterns there is no room have nothing in common.
+        // Keys in the overflow pattern have nothing in common, so that pattern has no typical hold time.
         Optional<UsualHold> ofPattern = history.pattern().equals(PatternStatistics.OTHERS)
                 ? Optional.empty()
                 : usualHolds.computeIfAbsent(history, _ -> history.usualHold(nanos));
@@ -190,7 +199,7 @@ final class Examination {
         return own.count() >= ENOUGH_HOLDS_OF_A_KEY ? UsualHold.of(own) : ofPattern;
     }
 
-    /** Returns the only key, or else the pattern that most of these keys have. */
+    /** Returns the key if there is only one, and otherwise the most common pattern among the keys. */
     Object subjectOf(Collection<Key> keys) {
         if (keys.size() == 1) {
             return keys.iterator().next();
@@ -201,7 +210,10 @@ final class Examination {
         return Collections.max(counts.entrySet(), Map.Entry.comparingByValue()).getKey();
     }
 
-    /** Returns the names for several keys in a sentence: their patterns, or the keys themselves if there are few. */
+    /**
+     * Returns how a sentence names these keys: the keys themselves if there are at most two, and otherwise their
+     * patterns.
+     */
     List<?> named(Collection<Key> keys) {
         return keys.size() <= 2
                 ? List.copyOf(keys)
@@ -216,7 +228,7 @@ final class Examination {
         return seen.queues().queue(key, seen.tracker().openWaits(), nanos);
     }
 
-    /** Charts the queues of these keys or, if nobody has waited for them, their refusals. */
+    /** Returns a chart of the queue lengths of these keys, or of their refusals if no request has queued. */
     EvidenceChart demandChart(Collection<Key> keys) {
         List<Key> some = keys.stream().limit(MAX_KEYS_IN_A_CHART).toList();
         Series waiters = some.stream().map(this::queue).reduce(Series.NONE, Series::plus);

@@ -11,17 +11,19 @@ import java.util.SequencedMap;
 import java.util.SequencedSet;
 
 /**
- * One episode of trouble. Instants are of the local monotonic clock. Immutable.
+ * One episode of a problem. Times are from the local monotonic clock. Instances are immutable.
  *
- * @param number tells it from the other findings of one diagnosis and of those that follow it. It changes when the server's history has been
- *     read; kind and subject do not
- * @param subject the key, pattern or node that it is about; users' text, not escaped; empty for the server as a whole
- * @param clients whom to call: the holders at fault, or else the clients that suffer; 20 at most
- * @param keys that it is about, the most important first; 10,000 at most, and 500 once it has ended
- * @param pattern present if it is about all keys of a pattern
- * @param untilNanos when it ended; empty while it stands. The sentences of an ended finding describe its last moment
- * @param lostNanos the time that clients have lost by it, added up
- * @param evidence the numbers behind the sentences, by name; times are in seconds
+ * @param number identifies the finding in this diagnosis and in later ones. The number changes once the server's
+ *     history has been loaded; the kind and the subject do not
+ * @param subject the affected key, pattern or node, as unescaped user text; empty if the finding is about the whole
+ *     server
+ * @param clients the holders that cause the problem, or else the clients that suffer from it; at most 20
+ * @param keys the affected keys, most important first; at most 10,000, and at most 500 once the finding has ended
+ * @param pattern present if the finding is about all keys of a pattern
+ * @param untilNanos when the finding ended; empty while it is active. The sentences of an ended finding describe its
+ *     last moment
+ * @param lostNanos the total time that clients have lost because of the problem
+ * @param evidence the numbers that the sentences are based on, by name; times are in seconds
  */
 public record Finding(
         long number,
@@ -40,17 +42,17 @@ public record Finding(
         SequencedMap<String, Number> evidence,
         Optional<EvidenceChart> chart) {
 
-    /** Orders by severity, then by the time lost, then the older first. */
+    /** Orders findings by severity, then by the time lost (most first), then by age (oldest first). */
     public static final Comparator<Finding> MOST_IMPORTANT_FIRST = Comparator.comparing(Finding::severity)
             .thenComparing(Comparator.comparingLong(Finding::lostNanos).reversed())
             .thenComparingLong(Finding::sinceNanos);
 
-    /** Returns whether it goes on. */
+    /** Returns whether the finding is still active. */
     public boolean stands() {
         return untilNanos.isEmpty();
     }
 
-    /** Returns whether it is about this key. */
+    /** Returns whether the finding lists this key or has a pattern that matches it. */
     public boolean concerns(Key key) {
         return keys.contains(key) || pattern.filter(all -> all.matches(key)).isPresent();
     }

@@ -2,37 +2,37 @@ package io.ticketing.app.diagnosis;
 
 import java.util.Locale;
 
-/** The kinds of trouble that a lock service can have. */
+/** The kinds of problem that the diagnosis detects. */
 public enum FindingKind {
-    /** One grant lasts far longer than usual while others want its key. */
+    /** One grant lasts far longer than usual while other clients want its key. */
     HANGING_HOLDER,
     /** Holders take turns, but the queue never empties. */
     HOT_KEY,
-    /** Holders work past the end of their lease, or come close to it. */
+    /** Holders keep working after their lease has ended, or come close to doing so. */
     LEASE_OVERRUN,
     /** A client has disconnected and still holds keys. */
     DEAD_HOLDER,
     /** A grant's reply never reached its client. */
     ORPHANED_GRANT,
-    /** A client tries again and again and never gets a key, while others do. */
+    /** A client retries repeatedly and never gets a key, while other clients do get it. */
     STARVATION,
-    /** More and more keys of a pattern are held. */
+    /** The number of held keys of a pattern keeps growing. */
     LEAK,
     /** Clients wait for each other, or a client waits for itself. */
     DEADLOCK,
-    /** A limit of the server is reached or near. */
+    /** A server limit has been reached or is almost reached. */
     CAPACITY,
-    /** A single server has restarted and forgotten its locks. */
+    /** A single server has restarted and lost its locks. */
     RESTART,
     /** A cluster has no leader. */
     NO_LEADER,
-    /** A node of a cluster is away. */
+    /** A node of a cluster is down or cut off from the leader. */
     NODE_DOWN,
-    /** Two nodes have applied the same log and differ. */
+    /** Two nodes have applied the same log entries but have different states. */
     REPLICAS_DIFFER,
-    /** The observer cannot see the server, its leader or a node. */
+    /** The observer cannot reach the server, the leader or a node. */
     UNREACHABLE,
-    /** A threshold is passed, and no other finding explains it. */
+    /** A threshold is exceeded, and no other finding explains why. */
     THRESHOLD;
 
     /** Returns the name that scripts match on, such as {@code hot-key}. */

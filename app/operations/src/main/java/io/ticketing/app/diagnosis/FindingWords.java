@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** Puts findings into the language of the moment. Keys and addresses are escaped, and come with their names. Any thread. */
+/**
+ * Formats findings in the current language. Keys and addresses are escaped and shown with their configured names. This
+ * class is thread-safe.
+ */
 public final class FindingWords {
     private static final int MAX_NAMED = 3;
     private static final long UNAMBIGUOUS_NANOS = TimeUnit.HOURS.toNanos(12);
@@ -24,7 +27,11 @@ public final class FindingWords {
     private final Names names;
     private final Instants now;
 
-    /** @param now the moment that is shown, by which instants become times of day */
+    /**
+     * Creates a formatter.
+     *
+     * @param now the instant being displayed, which is used to convert monotonic times to times of day
+     */
     public FindingWords(Names names, Instants now) {
         this.names = names;
         this.now = now;
@@ -37,12 +44,14 @@ public final class FindingWords {
                 isNearMiss ? "title.tight-lease" : "title." + finding.kind().id());
     }
 
-    /** Returns the name of a severity. */
     public String severity(Severity severity) {
         return texts.text("severity." + severity.id());
     }
 
-    /** Returns what is wrong and what shows it, in whole sentences. For an ended finding, they describe its last moment. */
+    /**
+     * Returns the problem and its evidence in whole sentences. For an ended finding, the sentences describe its last
+     * moment.
+     */
     public String summary(Finding finding) {
         return finding.summary().stream().map(this::say).collect(Collectors.joining(" "));
     }
@@ -76,12 +85,15 @@ public final class FindingWords {
         };
     }
 
-    /** Returns what a chart shows, with its unit. */
+    /** Returns the label of a chart's metric, including the unit. */
     public String metric(EvidenceChart.Metric metric) {
         return texts.text("metric." + metric);
     }
 
-    /** Returns what was looked at and for how long, or why nothing can be said now. It never claims that all is well. */
+    /**
+     * Describes what was observed and for how long, or why no diagnosis is possible now. The text never claims that the
+     * server is healthy.
+     */
     public String scope(Scope scope) {
         List<String> sentences = new ArrayList<>();
         sentences.add(
@@ -141,7 +153,10 @@ public final class FindingWords {
                 : texts.text("list", String.join(", ", some.subList(0, some.size() - 1)), some.getLast());
     }
 
-    /** Sentences are read aloud, so "5.0 s" and "4 min 00 s" lose their zeros. */
+    /**
+     * Formats a duration without trailing zeros, which read badly in a sentence: "5.0 s" becomes "5 s" and "4 min 00 s"
+     * becomes "4 min".
+     */
     private static String span(long nanos) {
         return Formats.duration(nanos).replaceFirst("[.,]0+ (m?s)$", " $1").replaceFirst(" 00 (s|min)$", "");
     }

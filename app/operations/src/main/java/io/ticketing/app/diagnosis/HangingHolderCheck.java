@@ -8,15 +8,21 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds a client that has held a key far longer than usual while others want it. */
+/** Finds a client that has held a key far longer than usual while other clients want the key. */
 final class HangingHolderCheck implements Check {
     private static final long SHORTEST_HANG_NANOS = 10 * SECOND;
     private static final int TIMES_A_LONG_HOLD = 3;
 
-    /** One round of tries, as by the instances of a scheduler, is no demand. */
+    /**
+     * How long other clients must want the key. A single round of attempts, such as from the instances of a scheduler,
+     * is too short to count.
+     */
     private static final long SHORTEST_DEMAND_NANOS = 3 * SECOND;
 
-    /** Without a usual hold to compare with, only the time that others have lost tells. */
+    /**
+     * How long other clients must want the key if its typical hold time is unknown. Their lost time is then the only
+     * evidence.
+     */
     private static final long DEMAND_WITHOUT_USUAL_HOLD_NANOS = 20 * SECOND;
 
     @Override
@@ -24,7 +30,10 @@ final class HangingHolderCheck implements Check {
         return FindingKind.HANGING_HOLDER;
     }
 
-    /** A holder that waits for another key may be a victim itself, so those that wait for nothing come first. */
+    /**
+     * Examines the holders that are not waiting first, because a holder that waits for another key may itself be a
+     * victim.
+     */
     @Override
     public void examine(Examination now) {
         for (Client client : now.blockers().stream()
@@ -44,7 +53,7 @@ final class HangingHolderCheck implements Check {
         return heldNanos >= SHORTEST_HANG_NANOS
                 && now.usualHold(grant.key())
                         .map(usual -> usual.isExceeded(TIMES_A_LONG_HOLD, heldNanos))
-                        // A full queue is then the better explanation.
+                        // If the key had B replies recently, a full queue is the better explanation.
                         .orElseGet(() -> grant.blockage() == null
                                 || grant.blockage().lastBusyNanos() < now.nanos() - SHORTEST_HANG_NANOS);
     }
@@ -58,7 +67,8 @@ final class HangingHolderCheck implements Check {
                 || !victims.areCurrent(now.stands(kind(), client) || usual.isEmpty(), now)) {
             return;
         }
-        // Standby instances poll the key of their leader for days, and a command holds a key on purpose.
+        // Some long holds are intended: standby instances poll their leader's key for days, and the acquire command
+        // holds a key on purpose.
         boolean isDeliberate = client.wasDisconnectSeen() && DeadHolderCheck.isCommand(client, List.of(oldest.state()));
         boolean isTrouble =
                 usual.isPresent() || (!isDeliberate && overdue.stream().anyMatch(BlockedGrant::wasWaitedFor));

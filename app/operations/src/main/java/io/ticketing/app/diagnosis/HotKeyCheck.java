@@ -21,12 +21,18 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds keys whose holders take turns while the queue never empties. The hot keys of one pattern are one finding. */
+/**
+ * Finds keys whose holders take turns while the queue never empties (a lock convoy). All hot keys of one pattern form
+ * one finding.
+ */
 final class HotKeyCheck implements Check {
-    /** A burst that drains sooner is no convoy. */
+    /** How long a queue must last to be reported. A queue that drains sooner is only a burst. */
     private static final long SHORTEST_NANOS = 15 * SECOND;
 
-    /** In a queue that never empties, a wait is as many turns long as there are waiters. */
+    /**
+     * The queue length from which a key is hot. In a queue that never empties, each request waits for as many holds as
+     * there are waiters.
+     */
     private static final double FEWEST_WAITERS = 3.2;
 
     private static final long SHORTEST_WAIT_NANOS = 3 * SECOND / 4;
@@ -34,7 +40,10 @@ final class HotKeyCheck implements Check {
     private static final int MAX_EXAMINED = 200;
     private static final int MAX_REMEMBERED = 20_000;
 
-    /** The queue behind a holder that hung drains with many hand-overs, and is still that holder's doing. */
+    /**
+     * When another check last explained each key. The queue behind a hung holder drains with many handovers, and must
+     * not be reported as a hot key.
+     */
     private final Map<Key, Long> explainedNanos = new BoundedMap<>(MAX_REMEMBERED, false);
 
     private Set<Key> hot = Set.of();
@@ -83,7 +92,7 @@ final class HotKeyCheck implements Check {
                 || (explained != null && now.isWithin(SHORTEST_NANOS, explained))) {
             return Optional.empty();
         }
-        // A convoy that was found stays one while it is half as bad, so that it does not come and go.
+        // A key that is already hot needs only half the thresholds to stay hot, so that the finding does not flap.
         double share = hot.contains(key) ? 0.5 : 1;
         Series queue = now.queue(key);
         int first = firstSlotOfQueue(queue, share * FEWEST_WAITERS);
@@ -100,7 +109,10 @@ final class HotKeyCheck implements Check {
                 .filter(convoy -> convoy.waitNanos() >= share * SHORTEST_WAIT_NANOS);
     }
 
-    /** Returns the slot since which the queue has been this long. Slots that were not observed, and the newest one, do not end the run. */
+    /**
+     * Returns the first slot of the current run in which the queue had at least this many waiters. Unobserved slots and
+     * the newest slot do not end the run.
+     */
     private static int firstSlotOfQueue(Series queue, double waiters) {
         List<Double> lengths = queue.values();
         int first = lengths.size();
@@ -114,7 +126,7 @@ final class HotKeyCheck implements Check {
         return first;
     }
 
-    /** Returns the shortest recent span in which the key changed hands twice. */
+    /** Returns the counts of the shortest recent window in which the key had at least two handovers. */
     private static Optional<EventCounts> recentTurns(Key key, long queueSinceNanos, Examination now) {
         Contention contention = now.seen().contention();
         return Stream.concat(

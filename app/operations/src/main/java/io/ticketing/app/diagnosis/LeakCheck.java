@@ -12,15 +12,19 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Finds patterns of which more and more keys are held. The number has to rise in each of five steps: of ten seconds, or for a slow leak of a
- * minute. A job that takes many keys once rises in one or two.
+ * Finds patterns whose number of held keys keeps growing. The number must rise in each of five consecutive steps. A
+ * step is ten seconds, or one minute for a slow leak. A job that takes many keys at once causes a rise in only one or
+ * two steps.
  */
 final class LeakCheck implements Check {
     private static final int STEPS = 5;
     private static final List<Integer> SLOTS_OF_A_STEP = List.of(2, 12);
     private static final int FEWEST_KEYS = 15;
 
-    /** Keys with a shorter lease level off within moments of being noticed, as those that are left to expire on purpose do. */
+    /**
+     * Patterns with shorter leases are not reported. Their number of held keys levels off soon after it is noticed, as
+     * it does for keys that are left to expire on purpose.
+     */
     private static final long SHORTEST_LEASE_NANOS = 100 * SECOND;
 
     private record Growth(double keys, long nanos, long sinceNanos) {
@@ -56,7 +60,8 @@ final class LeakCheck implements Check {
                 .findFirst()
                 .ifPresent(growth -> {
                     PatternFigures figures = history.figures(TimeWindow.FIVE_MINUTES, now.nanos());
-                    // Rising load holds more keys too, but never more than its rate and its holds explain.
+                    // Rising load also increases the number of held keys, but at most to the grant rate times the hold
+                    // time.
                     double explained = figures.grantsPerSecond() * figures.holdP99() / SECOND;
                     if (figures.longestLease() >= Math.max(SHORTEST_LEASE_NANOS, 2 * growth.nanos())
                             && growth.keys() >= FEWEST_KEYS + 2 * explained) {
@@ -65,10 +70,13 @@ final class LeakCheck implements Check {
                 });
     }
 
-    /** A leak that was found goes on as long as its last two steps rise at all. A step with an outage in it may rise less. */
+    /**
+     * Returns the growth of the series if it looks like a leak. A leak that is already reported continues as long as
+     * there is any rise over its last two steps. A step that contains an outage need not rise.
+     */
     private static Optional<Growth> growth(Series held, int slotsOfAStep, boolean stands, Examination now) {
         List<Double> values = held.values();
-        // The newest slot is not over yet.
+        // Skip the newest slot, which is still incomplete.
         int last = values.size() - 2;
         int first = last - STEPS * slotsOfAStep;
         double total = values.get(last) - values.get(first);
@@ -99,7 +107,7 @@ final class LeakCheck implements Check {
         while (begin < last && values.get(begin + 1) <= values.get(begin)) {
             begin++;
         }
-        // The first step may have begun before the leak did, so the rate is that of the others.
+        // The first step may have begun before the leak did, so compute the rate from the other steps.
         int measured = first + slotsOfAStep;
         double keys = (values.get(last) - values.get(measured)) * STEPS / (STEPS - 1);
         return Optional.of(new Growth(keys, (last - first) * held.slotNanos(), held.nanosAt(begin + 1)));
@@ -135,7 +143,10 @@ final class LeakCheck implements Check {
                 symptom, perSecond, held, figures.longestLease(), now.state().facts()));
     }
 
-    /** Leases end, so a leak levels off, unless it reaches the key limit before. */
+    /**
+     * Adds a forecast to the symptom: either the leak reaches the server's key limit, or it levels off because leases
+     * expire.
+     */
     private static Symptom forecast(Symptom symptom, double perSecond, long held, long leaseNanos, ServerFacts facts) {
         long level = Math.round(perSecond * leaseNanos / SECOND);
         long limit = facts.welcome().getLimits().getKeys();

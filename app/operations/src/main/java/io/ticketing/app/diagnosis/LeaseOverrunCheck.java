@@ -15,9 +15,12 @@ import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.Set;
 
-/** Finds patterns whose holders release after their lease has ended, and gives notice of those that come close. */
+/**
+ * Finds patterns whose holders release after their lease has ended. It also reports a notice for patterns whose holds
+ * come close to the lease.
+ */
 final class LeaseOverrunCheck implements Check {
-    /** An episode has ended when no holder was late for this long. */
+    /** An episode ends when there has been no late release for this long. */
     private static final long QUIET_NANOS = 120 * SECOND;
 
     private static final int MAX_PATTERNS = 500;

@@ -5,30 +5,30 @@ import io.ticketing.observer.ObservedKey;
 import io.ticketing.protocol.Key;
 import java.util.List;
 
-/** What an operator would do next about a finding. Immutable. */
+/** The action that a finding suggests to the operator. Instances are immutable. */
 public sealed interface NextStep {
     /**
-     * Release these keys by force.
+     * Suggests force-releasing keys.
      *
-     * @param keys each with the holder and token that the finding is about; 10,000 at most
+     * @param keys the keys, each with the holder and token that the finding is about; at most 10,000
      */
     record Release(List<ObservedKey> keys) implements NextStep {}
 
-    /** Look at the keys that the finding {@linkplain Finding#concerns concerns}. */
+    /** Suggests looking at the keys that the finding {@linkplain Finding#concerns concerns}. */
     record ShowKeys() implements NextStep {}
 
-    /** Look at the holds and waits of a key over time. */
+    /** Suggests looking at the timeline of a key's holds and waits. */
     record ShowTimeLine(Key key) implements NextStep {}
 
-    /** Compare the holds of a pattern with its lease. */
+    /** Suggests comparing the hold times of a pattern with its lease. */
     record ShowPattern(KeyPattern pattern) implements NextStep {}
 
-    /** Look at the nodes of the cluster. */
+    /** Suggests looking at the nodes of the cluster. */
     record ShowNodes() implements NextStep {}
 
-    /** Look at the events. */
+    /** Suggests looking at the events. */
     record ShowEvents() implements NextStep {}
 
-    /** Check the address of the server, and the way to it. */
+    /** Suggests checking the server's address and the network path to it. */
     record CheckConnection() implements NextStep {}
 }

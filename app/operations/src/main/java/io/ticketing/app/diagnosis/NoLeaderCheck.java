@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
-/** Finds a cluster in which the nodes that answer know of no leader. */
+/** Finds a cluster in which none of the responding nodes knows a leader. */
 final class NoLeaderCheck implements Check {
-    /** An ordinary failover takes less than this. */
+    /** How long a cluster must lack a leader to be reported. An ordinary failover takes less time. */
     static final long ELECTION_NANOS = 5 * SECOND;
 
     private final NodeWatch watch;

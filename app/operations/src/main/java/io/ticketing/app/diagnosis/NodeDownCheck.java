@@ -8,11 +8,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Finds a node that is away from its cluster. The leader's word counts, because the observer may be the one that is cut off. */
+/**
+ * Finds a node that has lost contact with its cluster. The check relies on the leader's report, because the observer
+ * itself may be cut off from a healthy node.
+ */
 final class NodeDownCheck implements Check {
     private static final long GRACE_NANOS = 3 * SECOND;
 
-    /** A node that is restarted on purpose is back sooner than this. */
+    /** How long a missing node is only a notice before it becomes a warning. A planned restart takes less time. */
     private static final long RESTART_NANOS = 20 * SECOND;
 
     private final Map<HostPort, Long> downSinceNanos = new HashMap<>();
@@ -44,7 +47,10 @@ final class NodeDownCheck implements Check {
         }
     }
 
-    /** Without a leader, a node that was down stays so until it answers. One that goes then belongs to the lost majority. */
+    /**
+     * Returns since when the node has been down, or empty if it is not down. While there is no leader, a node that was
+     * already down stays down until it responds, and a node that fails is left to {@link NoLeaderCheck}.
+     */
     private OptionalLong downSince(NodeState node, Examination now) {
         Nodes nodes = now.state().nodes();
         Long known = downSinceNanos.get(node.id());
@@ -53,7 +59,7 @@ final class NodeDownCheck implements Check {
             return known != null && !node.isLive() ? OptionalLong.of(known) : OptionalLong.empty();
         }
         OptionalLong contactNanos = NodeWatch.lastContactNanos(nodes, node);
-        // A new leader counts from its election, whether it has heard from the node or not.
+        // A new leader reports its election as the last contact even if it has never heard from the node.
         boolean isHeard =
                 contactNanos.orElse(Long.MIN_VALUE) > now.seen().tracker().termSinceNanos() + SECOND;
         if (known != null && !isHeard && !node.isLive()) {
@@ -91,7 +97,10 @@ final class NodeDownCheck implements Check {
         now.report(nodes.leader().isPresent() && spare == 0 ? symptom.says("down.last") : symptom);
     }
 
-    /** A recording knows a node only by its observer port, but the nodes tell each other's client addresses. */
+    /**
+     * Returns the node's name with its client address. A recording knows a node only by its observer port, so the
+     * address is taken from the node lists that the nodes send.
+     */
     static String nameWithAddress(NodeState node, Nodes nodes) {
         return nodes.all().stream()
                 .map(each -> each.facts().welcome().getNodesList())

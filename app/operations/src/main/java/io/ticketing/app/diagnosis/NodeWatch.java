@@ -16,7 +16,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Remembers since when each node has not answered the observer, and why. Instants are of the local monotonic clock. */
+/** Tracks since when and why each node has not responded to the observer. Times are from the local monotonic clock. */
 final class NodeWatch {
     private static final int SLOTS = 60;
     private static final TimeWindow WINDOW = TimeWindow.FIVE_MINUTES;
@@ -26,9 +26,17 @@ final class NodeWatch {
             new SlidingWindow<>(WINDOW.nanos(), SLOTS, () -> new double[] {Double.NaN});
     private long withoutLeaderNanos = Long.MAX_VALUE;
 
-    /** @param reason empty while the node is silent, or a first attempt has not ended */
+    /**
+     * A period in which a node does not respond.
+     *
+     * @param reason the connection error; empty if the node is merely silent or the first connection attempt is still
+     *     running
+     */
     record Absence(long sinceNanos, Optional<Problem> reason) {
-        /** Returns whether the node's machine said that nothing listens there, which is better evidence than silence. */
+        /**
+         * Returns whether the node's machine refused the connection. That is stronger evidence of a stopped node than
+         * silence is.
+         */
         boolean isRefused() {
             return reason.filter(problem -> problem.code().startsWith("nobody.listens"))
                     .isPresent();
@@ -69,14 +77,20 @@ final class NodeWatch {
         return Optional.ofNullable(absences.get(node.id()));
     }
 
-    /** Returns since when nodes answer and none of them leads, if that has lasted longer than an election. */
+    /**
+     * Returns since when nodes have been responding without a leader, or empty if that has not lasted longer than an
+     * election.
+     */
     OptionalLong withoutLeaderSince(long nowNanos) {
         return withoutLeaderNanos <= nowNanos - NoLeaderCheck.ELECTION_NANOS
                 ? OptionalLong.of(withoutLeaderNanos)
                 : OptionalLong.empty();
     }
 
-    /** Returns when the leader last heard from this node, if there is a leader and it says so. */
+    /**
+     * Returns when the leader last heard from this node, or empty if there is no leader or the leader does not report
+     * it.
+     */
     static OptionalLong lastContactNanos(Nodes nodes, NodeState node) {
         return nodes.leader().stream()
                 .map(NodeState::facts)

@@ -9,9 +9,9 @@ import io.ticketing.app.insight.locks.LockTracker;
 import io.ticketing.app.insight.pattern.PatternStatistics;
 
 /**
- * The statistics that checks read. They belong to the thread that feeds the tracker.
+ * The statistics that checks read. Use them only on the thread that feeds the tracker.
  *
- * @param queues the lengths of the queues over the last five minutes
+ * @param queues the queue lengths of the last five minutes
  */
 public record Observations(
         LockTracker tracker,

@@ -19,15 +19,20 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Finds grants whose reply never reached the client. On wire 0.3 the client repeats its acquire with the same owner over a new connection,
- * which is good evidence unless forked workers share their owners. Without such a retry, a grant from the last moment of a leader that has
- * lasted far too long is named as a guess.
+ * Finds grants whose reply never reached the client. On wire 0.3 such a client retries its acquire with the same owner
+ * on a new connection. That retry is good evidence, unless forked workers share their owners.
+ *
+ * <p>Without a retry, a grant is reported as a guess if the previous leader issued it just before it failed and the
+ * grant has lasted far longer than usual.
  */
 final class OrphanedGrantCheck implements Check {
     private static final int MAX_REMEMBERED = 20_000;
     private static final int TIMES_A_LONG_HOLD = 10;
 
-    /** After a longer gap, nobody knows when the old leader stopped. */
+    /**
+     * The longest gap between leaders that is taken into account. After a longer gap, it is unknown when the old leader
+     * stopped.
+     */
     private static final long LONGEST_ELECTION_NANOS = 15 * SECOND;
 
     private final LockTracker tracker;
@@ -75,7 +80,9 @@ final class OrphanedGrantCheck implements Check {
         queued(event, client);
     }
 
-    /** One program never uses an owner again after it has released. */
+    /**
+     * Marks the client as forked if it reuses an owner that it has already released. A single process never does that.
+     */
     private void noteReuse(ObservedEvent acquire, Client client) {
         if (client.equals(finishedByOwner.get(acquire.owner()))) {
             forked.add(client);
@@ -113,7 +120,7 @@ final class OrphanedGrantCheck implements Check {
     }
 
     private boolean isRetried(BlockedGrant grant) {
-        // The retry may have come before the state showed the holder.
+        // The retry may have arrived before the key's state showed the holder, so check the queue again.
         tracker.queues().of(new Subject.OfKey(grant.key())).stream()
                 .filter(wait -> wait.owner() == grant.holder().owner())
                 .forEach(wait -> noteRetry(wait.queued(), wait.client()));
@@ -126,7 +133,7 @@ final class OrphanedGrantCheck implements Check {
         Hold hold = tracker.holds().get(grant.holder().fencingToken());
         boolean isInherited = grant.holder().grantedNanos() < tracker.termSinceNanos();
         if (hold == null && isInherited) {
-            // Only the owner says whose grant it is.
+            // The grant's event was not seen, so only the owner links the grant to the retrying client.
             return !retrier.sharesOwnersWithOtherHosts();
         }
         boolean isStillConnected = !isInherited
@@ -140,7 +147,7 @@ final class OrphanedGrantCheck implements Check {
         if (grantedNanos >= tracker.termSinceNanos() || grantedNanos <= lastOldTermNanos - SECOND) {
             return false;
         }
-        // The holder could not release while there was no leader.
+        // Measure from the start of the term, because the holder could not release while there was no leader.
         long heldNanos = now.nanos() - tracker.termSinceNanos();
         return heldNanos > 5 * SECOND
                 && now.isWithin(15 * SECOND, grant.lastWantedNanos())

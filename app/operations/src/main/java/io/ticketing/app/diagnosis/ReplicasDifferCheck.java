@@ -6,7 +6,7 @@ import io.ticketing.app.words.Formats;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Finds nodes that have applied the same log entries and hold different locks. */
+/** Finds nodes that have applied the same log entries but hold different locks. */
 final class ReplicasDifferCheck implements Check {
 
     @Override
@@ -26,7 +26,7 @@ final class ReplicasDifferCheck implements Check {
             return;
         }
         Divergence first = all.getFirst();
-        // The node that differs from most others is the likeliest to be wrong.
+        // The node that differs from the most other nodes is the most likely to be wrong.
         boolean isOtherOdd = all.stream()
                         .filter(each -> each.concerns(first.other()))
                         .count()

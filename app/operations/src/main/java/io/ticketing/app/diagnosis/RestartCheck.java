@@ -27,20 +27,26 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds a single server that has restarted and forgotten locks whose holders may still be working. If the old process was never seen, the
- * evidence is releases of tokens that the new one cannot have issued.
+ * Finds a single server that has restarted and lost locks whose holders may still be working. If the old process was
+ * never observed, the restart is inferred from releases of tokens that the new process cannot have issued.
  */
 final class RestartCheck implements Check {
     private static final long SHORTEST_NANOS = 120 * SECOND;
     private static final long LONGEST_NANOS = 3_600 * SECOND;
 
-    /** People mistype tokens, but not this many over one connection. */
+    /**
+     * The number of unknown tokens from one connection that indicates a restart. A few unknown tokens could be typing
+     * mistakes.
+     */
     private static final int STRANGE_TOKENS_OF_A_CONNECTION = 5;
 
-    /** Tokens follow the time of day. Those of the last two days are less than this share below today's. */
+    /**
+     * Fencing tokens are derived from the wall clock. A token from the last two days is smaller than a current token by
+     * less than this fraction.
+     */
     private static final double RECENT_TOKEN_SHARE = 1e-4;
 
-    /** Clients keep a connection open by releasing this token. */
+    /** Clients release this token as a keep-alive for their connection. */
     private static final long KEEP_ALIVE_TOKEN = -1;
 
     private final Observations seen;
@@ -53,7 +59,7 @@ final class RestartCheck implements Check {
     private boolean hasNewKeys;
     private int forgotten;
 
-    /** Forgotten locks whose holders may be working, and that cannot be followed. */
+    /** The number of lost locks whose holders may still be working but that are not tracked individually. */
     private int untracked;
 
     private long firstToken = Long.MAX_VALUE;
@@ -72,7 +78,9 @@ final class RestartCheck implements Check {
         return FindingKind.RESTART;
     }
 
-    /** Returns when a single server that keeps no locks was started. */
+    /**
+     * Returns when the server started if it is a single server that does not persist its locks, and otherwise empty.
+     */
     static OptionalLong forgetfulStartNanos(ConsoleState state) {
         ServerFacts facts = state.facts();
         return state.nodes().isCluster()
@@ -97,7 +105,8 @@ final class RestartCheck implements Check {
             ObservedHolder holder = state.holder();
             if (holder != null && !state.isExpiredAt(atNanos)) {
                 forgotten++;
-                // Work that began as usual has ended during an outage that lasted much longer.
+                // If the hold was of normal length when the outage began and the outage lasted much longer, assume that
+                // the holder has finished.
                 boolean isDone = usualHolds
                         .computeIfAbsent(seen.patterns().of(state.key()), history -> history.usualHold(atNanos))
                         .filter(usual -> heardNanos - holder.grantedNanos() <= 3 * usual.longNanos() + SECOND
@@ -116,7 +125,7 @@ final class RestartCheck implements Check {
         atRisk.values().forEach(each -> holders.add(each.client()));
     }
 
-    /** A server can be started with a copy of its locks. */
+    /** Forgets the locks that the new process turns out to have. A server can be started from a copy of its locks. */
     @Override
     public void keysReplaced() {
         if (!hasNewKeys) {
@@ -172,7 +181,7 @@ final class RestartCheck implements Check {
         OptionalLong startNanos = forgetfulStartNanos(now.state());
         atRisk.values().removeIf(old -> old.holder().leaseEndsNanos() <= now.nanos());
         if (forgotten > 0 && now.nanos() - restartNanos < (atRisk.isEmpty() ? SHORTEST_NANOS : LONGEST_NANOS)) {
-            // The figures may still be those of the old process.
+            // The statistics may still be those of the old process.
             boolean hasNewFigures = now.state().facts().figuresNanos() >= restartNanos;
             reportSeen(hasNewFigures ? Math.min(startNanos.orElse(restartNanos), restartNanos) : restartNanos, now);
         } else if (startNanos.isPresent()

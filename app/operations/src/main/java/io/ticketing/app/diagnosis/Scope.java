@@ -3,14 +3,16 @@ package io.ticketing.app.diagnosis;
 import java.util.OptionalLong;
 
 /**
- * What a diagnosis has looked at. Having no finding means something only within this. Instants are of the local monotonic clock. Immutable.
+ * Describes what a diagnosis has observed. The absence of findings means something only within this scope. Times are
+ * from the local monotonic clock. Instances are immutable.
  *
- * @param fromNanos since when the server was observed, or an hour ago if that is later
- * @param heardNanos up to when it was observed
- * @param unobservedNanos how much of that time is missing
- * @param events how many events were seen
- * @param isLoadingHistory whether the server's history is being read, so that more findings may come
- * @param startedNanos when a single server that keeps no locks started, if nothing before that is known
+ * @param fromNanos when observation began, but at most one hour ago
+ * @param heardNanos the time up to which the server was observed
+ * @param unobservedNanos how much time between the two was not observed
+ * @param events the number of events seen
+ * @param isLoadingHistory whether the server's history is still being loaded, so that more findings may appear
+ * @param startedNanos when the server started, if it is a single server that does not persist its locks and nothing
+ *     earlier is known
  */
 public record Scope(
         Sight sight,
@@ -22,15 +24,18 @@ public record Scope(
         OptionalLong startedNanos) {
     static final Scope NONE = new Scope(Sight.NO_SERVER, 0, 0, 0, 0, false, OptionalLong.empty());
 
-    /** Whether keys and events can be seen now. Only {@link #LIVE} may be shown as calm. */
+    /**
+     * Says whether keys and events are currently arriving. Only in the state {@link #LIVE} may the console show that
+     * there are no problems.
+     */
     public enum Sight {
-        /** No server is chosen. */
+        /** No server is selected. */
         NO_SERVER,
-        /** A server is chosen, and nothing was seen of its keys yet. */
+        /** A server is selected, but none of its keys has been received yet. */
         NOT_YET,
-        /** Keys and events are of now. */
+        /** Keys and events are up to date. */
         LIVE,
-        /** They were seen before, and are not now. */
+        /** Keys and events were arriving earlier and have stopped. */
         INTERRUPTED
     }
 }

@@ -4,19 +4,20 @@ import io.ticketing.app.threshold.Alarm;
 import java.util.List;
 
 /**
- * A sentence that {@link FindingWords} puts into a language when it is shown. Immutable.
+ * A message that {@link FindingWords} formats in the current language when it is shown. Instances are immutable.
  *
- * @param name of a string in this package
- * @param parts the values for its places: keys, patterns, clients, lists of these, numbers, problems, alarms, and the types below
+ * @param name the name of a string in this package's strings files
+ * @param parts the values of the placeholders: keys, patterns, clients, lists of those, numbers, problems, alarms, and
+ *     the records nested in this type
  */
 public record Sentence(String name, List<Object> parts) {
-    /** A length of time. */
+    /** A duration. */
     record Span(long nanos) {}
 
     /** An instant of the local monotonic clock. */
     record Time(long nanos) {}
 
-    /** The worst figure of an alarm, with its unit. */
+    /** A placeholder value that is formatted as the alarm's worst value, with its unit. */
     record Worst(Alarm alarm) {}
 
     static Sentence of(String name, Object... parts) {

@@ -2,13 +2,13 @@ package io.ticketing.app.diagnosis;
 
 import java.util.Locale;
 
-/** How urgent a finding is, the most urgent first. */
+/** The urgency of a finding. The most urgent level comes first. */
 public enum Severity {
-    /** A key had two holders, or nothing is served. */
+    /** A key had two holders, or the service cannot serve requests. */
     CRITICAL,
-    /** Clients lose time or requests now, or soon will. */
+    /** Clients are losing time or being refused, or soon will be. */
     WARNING,
-    /** It is worth knowing, and needs no action now. */
+    /** The finding is worth knowing about but needs no action now. */
     NOTICE;
 
     /** Returns the name that scripts match on, such as {@code warning}. */
@@ -16,7 +16,7 @@ public enum Severity {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Returns whether this is as urgent as the other, or more so. */
+    /** Returns whether this level is at least as urgent as the other level. */
     public boolean isAtLeast(Severity other) {
         return compareTo(other) <= 0;
     }

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Finds clients that try again and again and never get a key, while others do. The instances of a scheduler look alike, but their key is
- * free between rounds, and each tries once for each grant.
+ * Finds clients that retry repeatedly and never get a key while other clients do. The instances of a scheduler look
+ * similar but are not reported: their key is free between rounds, and each instance tries once per grant.
  */
 final class StarvationCheck implements Check {
     private static final long SHORTEST_NANOS = 15 * SECOND;
@@ -22,7 +22,10 @@ final class StarvationCheck implements Check {
     private static final int FEWEST_HAND_OVERS = 3;
     private static final double LARGEST_FREE_SHARE = 0.1;
 
-    /** Where all ask without a wait, luck decides. After so many grants for each winner, a client has had more than bad luck. */
+    /**
+     * If all clients ask without waiting, chance decides who gets the key. A client counts as starved only after this
+     * many grants per winning client.
+     */
     private static final int GRANTS_PER_WINNER = 8;
 
     private record Starved(Key key, FailedTries tries, Blockage.Turnover others) {
@@ -74,7 +77,10 @@ final class StarvationCheck implements Check {
                 : !triesOnceARound && grants >= (long) GRANTS_PER_WINNER * blockage.winners();
     }
 
-    /** A convoy explains why waits time out. It does not explain a client that never joins the queue, which needs other advice. */
+    /**
+     * Returns whether another finding explains the starvation. A hot key explains waits that time out. It does not
+     * explain a client that never joins the queue, which needs different advice.
+     */
     private static boolean isExplained(Starved starved, Examination now) {
         return now.causeAt(starved.key())
                 .filter(cause ->

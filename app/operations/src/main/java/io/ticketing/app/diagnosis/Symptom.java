@@ -19,7 +19,10 @@ import java.util.SequencedSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What a check sees at one instant, put together step by step. {@link Episodes} turns the symptoms of one identity into a finding. */
+/**
+ * A builder for what a check has detected in one round. {@link Episodes} combines the symptoms with the same identity
+ * into one finding.
+ */
 final class Symptom {
     private static final int MAX_CLIENTS = 20;
     private static final int MAX_KEYS_ONCE_ENDED = 500;
@@ -40,7 +43,11 @@ final class Symptom {
     private NextStep nextStep = new NextStep.ShowKeys();
     private Supplier<Optional<EvidenceChart>> chart = Optional::empty;
 
-    /** @param identity equal for all symptoms of one episode of this kind */
+    /**
+     * Creates a symptom.
+     *
+     * @param identity a value that is equal for all symptoms of one episode of this kind
+     */
     Symptom(FindingKind kind, Object identity, Severity severity, long sinceNanos) {
         this.kind = kind;
         this.identity = identity;
@@ -48,7 +55,7 @@ final class Symptom {
         this.sinceNanos = sinceNanos;
     }
 
-    /** Names the key, pattern or node. */
+    /** Sets the subject, which is a key, a pattern or the name of a node. */
     Symptom about(Object named) {
         subject = switch (named) {
             case Key key -> key.text();
@@ -109,7 +116,7 @@ final class Symptom {
         return this;
     }
 
-    /** The chart is drawn only when somebody asks for the findings, which in a replay is seldom. */
+    /** Sets the chart. It is built only when the findings are read, which happens rarely during a replay. */
     Symptom chart(Supplier<EvidenceChart> lazily) {
         chart = () -> Optional.of(lazily.get());
         return this;
@@ -153,8 +160,8 @@ final class Symptom {
                 lostNanos,
                 List.copyOf(summary),
                 Objects.requireNonNull(advice),
-                // The tokens of a finding that has ended are no longer worth releasing, and would fill memory for an
-                // hour.
+                // Once a finding has ended, there is no point in releasing its tokens, and keeping them for an hour
+                // would waste memory.
                 untilNanos.isPresent() && nextStep instanceof NextStep.Release
                         ? new NextStep.ShowTimeLine(keys.getFirst())
                         : nextStep,

@@ -23,16 +23,23 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Turns alarms into findings, unless another finding explains them. A threshold that the user chose gives a warning. The default thresholds
- * give notices, because they do not know the application: keys that are left to expire on purpose pass one, for example.
+ * Turns alarms into findings, unless another finding explains them. A threshold that the user chose produces a warning.
+ * The default thresholds produce notices, because they may not suit the application: for example, keys that are left to
+ * expire on purpose exceed one of them.
  */
 public final class ThresholdFindings {
-    /** An alarm counts over a window, and so may begin or end a little apart from its cause. */
+    /**
+     * The tolerance for matching an alarm to its cause. An alarm is measured over a window, so it may begin or end
+     * slightly apart from the cause.
+     */
     private static final long SLACK_NANOS = 15 * Check.SECOND;
 
     private ThresholdFindings() {}
 
-    /** Returns the diagnosis with a finding for each alarm of the last hour that none of its findings explains. Any thread. */
+    /**
+     * Returns the diagnosis with an added finding for each alarm of the last hour that no existing finding explains.
+     * This method may be called from any thread.
+     */
     public static Diagnosis add(Diagnosis diagnosis, AlarmsSnapshot alarms, Activity activity) {
         List<Finding> causes = Stream.concat(diagnosis.standing().stream(), diagnosis.ended().stream())
                 .toList();
@@ -58,7 +65,10 @@ public final class ThresholdFindings {
                 diagnosis.scope());
     }
 
-    /** The keys that pass one threshold at the same time are one finding. */
+    /**
+     * Returns the value by which alarms are grouped. Keys that exceed the same threshold at the same time form one
+     * finding.
+     */
     private static Object cause(Alarm alarm) {
         return alarm.about() instanceof AlarmSubject.OfKey
                 ? List.of(alarm.threshold(), alarm.end().map(end -> end.nanos() / SLACK_NANOS))

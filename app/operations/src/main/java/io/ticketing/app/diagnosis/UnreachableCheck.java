@@ -6,12 +6,12 @@ import io.ticketing.app.state.Nodes;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** Finds that the observer cannot see the server, the leader or a node. That says nothing about what their clients get. */
+/** Reports that the observer cannot reach the server, the leader or a node. Clients may still be able to reach it. */
 final class UnreachableCheck implements Check {
-    /** A connection that is made anew takes less than this. */
+    /** How long a follower must be unreachable to be reported. A reconnect takes less time. */
     private static final long GRACE_NANOS = 3 * SECOND;
 
-    /** A server that is restarted on purpose is usually back sooner than this. */
+    /** How long the server must be unreachable to be reported. A planned restart usually takes less time. */
     private static final long RESTART_NANOS = 5 * SECOND;
 
     private final NodeWatch watch;

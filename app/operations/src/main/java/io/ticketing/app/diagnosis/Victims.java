@@ -10,16 +10,20 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Those who want the keys of some grants. Instants are of the local monotonic clock.
+ * The clients that are blocked by a set of grants. Times are from the local monotonic clock.
  *
- * @param clients how many wait or have failed lately; a waiter whose request was not seen counts as a client
- * @param requests how many requests wait now
- * @param lostNanos what they have waited, and for how long those who do not wait have been trying
+ * @param clients the number of clients that are waiting or have failed recently; each waiter whose request was not seen
+ *     counts as one client
+ * @param requests the number of requests that are waiting now
+ * @param lostNanos the total time that these clients have waited, or have spent retrying if they ask without waiting
  */
 record Victims(int clients, int requests, long sinceNanos, long lastWantedNanos, long lostNanos) {
     private static final long LATELY_NANOS = 90 * Check.SECOND;
 
-    /** A job that tries every few minutes is still blocked in between. */
+    /**
+     * How long an active finding survives without a request for its keys. A job that tries every few minutes is still
+     * blocked between its attempts.
+     */
     private static final long LONGEST_PAUSE_NANOS = 600 * Check.SECOND;
 
     static Victims of(Collection<BlockedGrant> grants, Examination now) {
@@ -54,7 +58,10 @@ record Victims(int clients, int requests, long sinceNanos, long lastWantedNanos,
         return new Victims(Math.max(1, clients.size() + unseen), requests, sinceNanos, lastNanos, lostNanos);
     }
 
-    /** Returns whether the keys are still wanted. A finding that stands outlasts a longer pause than one needs to begin. */
+    /**
+     * Returns whether the keys are still wanted. An active finding tolerates a longer pause between requests than a new
+     * finding does.
+     */
     boolean areCurrent(boolean stands, Examination now) {
         return lastWantedNanos != Long.MIN_VALUE
                 && now.isWithin(stands ? LONGEST_PAUSE_NANOS : 15 * Check.SECOND, lastWantedNanos);

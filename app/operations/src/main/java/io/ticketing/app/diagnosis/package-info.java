@@ -1,7 +1,7 @@
 /**
- * Turns what is observed into findings. Each kind of trouble has one {@link io.ticketing.app.diagnosis.Check}, which reads the statistics of
- * {@code app.insight} and reports symptoms; {@link io.ticketing.app.diagnosis.Episodes} gives them a beginning and an end. The manual's page
- * {@code docs/slow-or-stuck.md} describes the kinds.
+ * Turns observations into findings. Each kind of problem has one {@link io.ticketing.app.diagnosis.Check}, which reads
+ * the statistics of {@code app.insight} and reports symptoms. {@link io.ticketing.app.diagnosis.Episodes} combines the
+ * symptoms into findings with a start and an end. See {@code docs/slow-or-stuck.md} for the kinds.
  */
 @NullMarked
 package io.ticketing.app.diagnosis;

@@ -12,7 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Steps put together, with at most one entry for each key after the last snapshot. */
+/**
+ * Several store steps merged into one. It keeps the latest snapshot of the keys and at most one later change per key.
+ */
 final class BacklogPart {
     private final boolean isOtherServer;
     private ConsoleState state;
@@ -22,7 +24,10 @@ final class BacklogPart {
     private final Map<Key, Optional<ObservedKey>> keys = new LinkedHashMap<>();
     private final List<ObservedEvent> events = new ArrayList<>();
 
-    /** Begins with the marks of this step; what it brings is to be added. */
+    /**
+     * Creates a part with the step's "new server" flag and count of missed events. The caller must still add the step's
+     * keys and events with {@link #add}.
+     */
     BacklogPart(ConsoleState state, Changes first) {
         this.isOtherServer = first.newServer() && first.replaceAll();
         this.state = state;
@@ -42,7 +47,7 @@ final class BacklogPart {
         events.addAll(changes.events());
     }
 
-    /** Adds a later part. */
+    /** Merges a later part into this one. */
     void merge(BacklogPart later) {
         add(later.state, later.changes());
         missed += later.missed;

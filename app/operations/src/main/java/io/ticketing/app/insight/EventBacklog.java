@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The steps that wait between the store's thread and the one that works out the insight. It is bounded: where too many events wait, all of
- * them are dropped and counted as missed, and what is known of keys is kept once for each key. Safe for any thread.
+ * A bounded queue of store steps from the store's thread to the insight thread. When too many events are queued, all of
+ * them are dropped and counted as missed. Key changes are merged so that each key is kept only once. This class is
+ * thread-safe.
  */
 final class EventBacklog {
     private static final int MAX_PARTS = 64;
@@ -18,7 +19,7 @@ final class EventBacklog {
     private final ArrayDeque<BacklogPart> parts = new ArrayDeque<>();
     private int events;
 
-    /** Several steps of a store as one, with the state after the last. */
+    /** Several store steps merged into one, with the state after the last of them. */
     record Step(ConsoleState state, Changes changes) {}
 
     EventBacklog(int maxEvents) {
@@ -44,7 +45,10 @@ final class EventBacklog {
         notifyAll();
     }
 
-    /** What came before a change of leader or process must not be taken for what came after it. */
+    /**
+     * Returns whether the link, the term or the server process has changed. Steps from before and after such a change
+     * must not be merged.
+     */
     private static boolean isOtherSource(ConsoleState before, ConsoleState now) {
         return before.link().isLive() != now.link().isLive()
                 || before.facts().figures().getTerm() != now.facts().figures().getTerm()
@@ -63,7 +67,7 @@ final class EventBacklog {
         events = 0;
     }
 
-    /** Returns what has come, in order. It waits up to this time for something. */
+    /** Removes and returns all queued steps in order. If there are none, waits up to {@code millis} for one. */
     synchronized List<Step> take(long millis) throws InterruptedException {
         long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
         long leftNanos = endNanos - System.nanoTime();

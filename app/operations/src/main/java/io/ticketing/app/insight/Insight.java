@@ -18,12 +18,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the steps of a store into statistics and findings. The live view, a server's history and a recording all go through this class,
- * and so give the same results. A restart or a change of leader erases nothing; only choosing another server does. It has no clock and no
- * thread, and all instants are of the local monotonic clock. One thread at a time.
+ * Turns the steps of a store into statistics and findings. The live view, a server's history and a recording all use
+ * this class, so they give the same results. The statistics survive a restart or a change of leader, and are reset only
+ * when another server is selected.
+ *
+ * <p>This class has no clock or thread of its own and is not thread-safe. Times are from the local monotonic clock.
  */
 public final class Insight {
-    /** The smallest history keeps more keys than this. Below it, a total that differs is only ahead of the keys. */
+    /**
+     * Even the smallest history keeps more keys than this. If the server reports fewer keys in total, no keys were
+     * omitted, and a mismatch only means that the total is newer than the list of keys.
+     */
     private static final int ALWAYS_KEPT_KEYS = 1_000;
 
     private final Limits limits;
@@ -38,10 +43,10 @@ public final class Insight {
 
     private record Term(int slot, long number) {}
 
-    /** How many keys had a holder, by the server's figures. */
+    /** The number of keys that had a holder according to the server's statistics. */
     private record Reported(long held, long atNanos) {}
 
-    /** Creates an insight that has seen nothing. */
+    /** Creates an empty insight with the default limits. */
     public Insight() {
         this(Limits.USUAL);
     }
@@ -51,7 +56,10 @@ public final class Insight {
         this.statistics = new Statistics(limits);
     }
 
-    /** Takes one step of a store: the state after it, and what it changed. Time passes only through this method and the two that read. */
+    /**
+     * Applies one step of a store, given as the state after the step and the changes that it made. Time advances only
+     * through this method, {@link #diagnosis} and {@link #snapshot}.
+     */
     public void accept(ConsoleState next, Changes changes, long nowNanos) {
         if (changes.newServer() && changes.replaceAll()) {
             beginAnew(nowNanos);
@@ -67,8 +75,8 @@ public final class Insight {
         tracker.knowForcedReleases(this::isOwnForcedRelease);
         tracker.accept(changes, nowNanos);
         noteTotals(nowNanos);
-        // A recording begins with several steps at one instant. The server was heard before them, so they are no new
-        // connection.
+        // A recording begins with several steps at the same instant. The server was already connected before them, so
+        // they must not count as a reconnect.
         if (nowNanos != begunNanos || next.link().isLive()) {
             tracker.link(next.link().isLive(), nowNanos);
         }
@@ -122,7 +130,10 @@ public final class Insight {
         return false;
     }
 
-    /** The history of a large table has only the contended keys, and the server's totals. */
+    /**
+     * Records the server's own totals. The history of a large lock table contains only the contended keys and these
+     * totals.
+     */
     private void noteTotals(long nowNanos) {
         if (reported != null) {
             statistics.activity.reportedHeld(reported.held(), reported.atNanos(), nowNanos);
@@ -146,7 +157,7 @@ public final class Insight {
         statistics.diagnostician.pass(state, isLoadingHistory, nowNanos);
     }
 
-    /** Takes the prefixes of the table of names. A snapshot takes them from its query. */
+    /** Sets the key prefixes from the name table. {@link #snapshot} sets them from its query. */
     public void usePrefixes(List<String> next) {
         if (!next.equals(prefixes)) {
             prefixes = next;
@@ -154,25 +165,30 @@ public final class Insight {
         }
     }
 
-    /** Says whether the server's history is being read, so that findings of earlier times are still to come. */
+    /**
+     * Sets whether the server's history is being loaded, in which case findings about earlier times may still appear.
+     */
     void setLoadingHistory(boolean isLoading) {
         isLoadingHistory = isLoading;
     }
 
-    /** Returns who waits for this key, in order, as far as events have told. */
+    /** Returns the waiters for this key in queue order, as far as they are known from events. */
     public List<ObservedWaiter> queueOf(Key key) {
         return statistics.tracker.queues().of(new Subject.OfKey(key)).stream()
                 .map(Wait::asObserved)
                 .toList();
     }
 
-    /** Returns the findings at this instant, without the user's thresholds. This costs far less than a snapshot. */
+    /**
+     * Returns the current findings, without those from the user's thresholds. This is much cheaper than
+     * {@link #snapshot}.
+     */
     public Diagnosis diagnosis(long nowNanos) {
         pass(nowNanos);
         return statistics.diagnostician.diagnosis();
     }
 
-    /** Returns all that can be said at this instant. */
+    /** Returns the current statistics and findings for this query. */
     public InsightSnapshot snapshot(InsightQuery query, long nowNanos) {
         usePrefixes(query.prefixes());
         pass(nowNanos);

@@ -7,8 +7,8 @@ import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 
 /**
- * Works out of what a store learns what can be said of it, on a thread of its own, several times a second. The store's
- * thread only leaves its changes here, a bounded number.
+ * Feeds the steps of a store to an {@link Insight} on a separate thread, and publishes a snapshot several times a
+ * second. The store's thread only adds its changes to a bounded backlog.
  */
 public final class InsightFeed implements Insights, AutoCloseable {
     private static final int MAX_EVENTS = 50_000;
@@ -25,13 +25,13 @@ public final class InsightFeed implements Insights, AutoCloseable {
     private volatile InsightQuery query = InsightQuery.FIRST;
     private volatile boolean isLoadingHistory;
 
-    /** An insight, and what it has not been told yet. */
+    /** An insight and the steps that have not been applied to it yet. */
     private record InsightAndBacklog(Insight insight, EventBacklog backlog) {}
 
     /**
-     * Begins to follow this store.
+     * Subscribes to the store and starts the thread.
      *
-     * @param nanoTime the clock of all its instants
+     * @param nanoTime the monotonic clock that all times are taken from
      */
     public InsightFeed(Store store, LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
@@ -43,12 +43,15 @@ public final class InsightFeed implements Insights, AutoCloseable {
         fed.backlog().add(state, changes);
     }
 
-    /** Says whether the server's history is being read. Any thread. */
+    /** Sets whether the server's history is being loaded. This method may be called from any thread. */
     public void setLoadingHistory(boolean isLoading) {
         isLoadingHistory = isLoading;
     }
 
-    /** Goes on with an insight that has seen every step so far, and a longer past. On the store's thread. */
+    /**
+     * Replaces the insight with one that has seen every step so far and also older history. Call this method on the
+     * store's thread.
+     */
     public void continueWith(Insight next) {
         fed = new InsightAndBacklog(next, new EventBacklog(MAX_EVENTS));
     }
@@ -71,13 +74,16 @@ public final class InsightFeed implements Insights, AutoCloseable {
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();
         } finally {
-            // If a bug ends this thread, what it said last must not pass for the present.
+            // If a bug ends this thread, the last snapshot must not be shown as current.
             subscription.close();
             newest = newest.interrupted();
         }
     }
 
-    /** Returns when the next is due. Where a large table makes them slow they are rarer, and leave time for the events. */
+    /**
+     * Publishes a snapshot and returns when the next one is due. If a large table makes snapshots slow, they are taken
+     * less often to leave time for the events.
+     */
     private long publish(Insight insight) {
         long startNanos = nanoTime.getAsLong();
         insight.setLoadingHistory(isLoadingHistory);

@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the views want to see. Immutable.
+ * Selects the data that the views need from a snapshot. Instances are immutable.
  *
- * @param grouping of the figures of contention
- * @param window of those figures and of the heat map
- * @param focus whose time line is wanted
- * @param selected the key whose queue is wanted over time
- * @param patternWindow of the statistics of patterns
- * @param prefixes from the table of names; they add to the patterns that are found without them
+ * @param grouping how the contention statistics are grouped
+ * @param window the time window of the contention statistics and the heat map
+ * @param focus the subject whose timeline is wanted
+ * @param selected the key whose queue length over time is wanted
+ * @param patternWindow the time window of the pattern statistics
+ * @param prefixes the key prefixes from the name table, which add patterns to those that are detected automatically
  */
 public record InsightQuery(
         Grouping grouping,
@@ -24,7 +24,7 @@ public record InsightQuery(
         Optional<Key> selected,
         TimeWindow patternWindow,
         List<String> prefixes) {
-    /** The query before any view has asked for something. */
+    /** The default query, which is used until a view changes it. */
     public static final InsightQuery FIRST = new InsightQuery(
             Grouping.KEY,
             TimeWindow.FIVE_MINUTES,
@@ -38,27 +38,27 @@ public record InsightQuery(
         return new InsightQuery(next, window, focus, selected, patternWindow, prefixes);
     }
 
-    /** Returns this query with another window. */
+    /** Returns this query with another window for the contention statistics and the heat map. */
     public InsightQuery over(TimeWindow next) {
         return new InsightQuery(grouping, next, focus, selected, patternWindow, prefixes);
     }
 
-    /** Returns this query with the time line of another subject. */
+    /** Returns this query with the timeline of another subject. */
     public InsightQuery at(Subject next) {
         return new InsightQuery(grouping, window, Optional.of(next), selected, patternWindow, prefixes);
     }
 
-    /** Returns this query with the queue of another key, or of none. */
+    /** Returns this query with another selected key, or with none. */
     public InsightQuery selecting(Optional<Key> next) {
         return new InsightQuery(grouping, window, focus, next, patternWindow, prefixes);
     }
 
-    /** Returns this query with another window for patterns. */
+    /** Returns this query with another window for the pattern statistics. */
     public InsightQuery patternsOver(TimeWindow next) {
         return new InsightQuery(grouping, window, focus, selected, next, prefixes);
     }
 
-    /** Returns this query with the prefixes of another table of names. */
+    /** Returns this query with other key prefixes. */
     public InsightQuery withPrefixes(List<String> next) {
         return new InsightQuery(grouping, window, focus, selected, patternWindow, next);
     }

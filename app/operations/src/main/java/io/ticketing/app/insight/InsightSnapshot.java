@@ -15,19 +15,19 @@ import io.ticketing.app.threshold.AlarmsSnapshot;
 import java.util.List;
 
 /**
- * What can be said at an instant. Immutable.
+ * The statistics and findings at one instant. Instances are immutable.
  *
- * @param atNanos local monotonic instant
- * @param figuresNanos when {@code rows}, {@code blockers} and what goes over time were counted
- * @param query that {@code rows} and {@code timeLine} answer
- * @param rows the figures of all contended subjects, in no order
- * @param events that were seen
- * @param missed events that were not
- * @param leftOut what was given up for lack of room
- * @param heatMap over the window of the query
+ * @param atNanos when the snapshot was taken, from the local monotonic clock
+ * @param figuresNanos when {@code rows}, {@code blockers} and the time series were computed
+ * @param query the query that {@code rows} and {@code timeLine} answer
+ * @param rows the statistics of all contended subjects, in no particular order
+ * @param events the number of events that were seen
+ * @param missed the number of events that were missed
+ * @param leftOut what was dropped because of size limits
+ * @param heatMap the heat map for the query's window
  * @param queue the average length of the selected key's queue over the last five minutes
- * @param patterns over the query's window for patterns, in no order
- * @param diagnosis what is wrong, without the user's thresholds
+ * @param patterns the statistics of each pattern for the query's pattern window, in no particular order
+ * @param diagnosis the findings, without those from the user's thresholds
  */
 public record InsightSnapshot(
         long atNanos,
@@ -46,7 +46,7 @@ public record InsightSnapshot(
         Series queue,
         List<PatternFigures> patterns,
         Diagnosis diagnosis) {
-    /** Before anything was seen. */
+    /** The snapshot before anything has been observed. */
     public static final InsightSnapshot NONE = new InsightSnapshot(
             0,
             0,
@@ -65,7 +65,7 @@ public record InsightSnapshot(
             List.of(),
             Diagnosis.NONE);
 
-    /** Returns this snapshot as the last one that there will be. */
+    /** Returns a copy whose diagnosis is marked as interrupted, for when no further snapshots will follow. */
     InsightSnapshot interrupted() {
         return new InsightSnapshot(
                 atNanos,
@@ -86,18 +86,21 @@ public record InsightSnapshot(
                 diagnosis.interrupted());
     }
 
-    /** Returns the findings together with the alarms that none of them explains. Whatever shows findings takes them from here. */
+    /**
+     * Returns the findings together with the alarms that no finding explains. All code that shows findings should use
+     * this method.
+     */
     public Diagnosis diagnosisWith(AlarmsSnapshot alarms) {
         return ThresholdFindings.add(diagnosis, alarms, activity);
     }
 
     /**
-     * What was given up for lack of room.
+     * Counts what was dropped because of size limits.
      *
-     * @param figures subjects whose figures were, of the grouping that is looked at
-     * @param waits that were not followed
-     * @param holds that were not followed to their end
-     * @param keys that the server had at this moment of its past and did not keep
+     * @param figures the subjects of the query's grouping whose statistics were evicted
+     * @param waits the waits that were not tracked
+     * @param holds the holds that were not tracked to their end
+     * @param keys the keys that the server had at this point in time but did not keep in its history
      */
     public record LeftOut(long figures, long waits, long holds, int keys) {}
 }

@@ -2,11 +2,11 @@ package io.ticketing.app.insight;
 
 import java.util.function.UnaryOperator;
 
-/** What views see of it. Safe for any thread; returns at once. */
+/** Gives views access to the latest statistics and findings. The methods are thread-safe and return at once. */
 public interface Insights {
-    /** The newest snapshot; the same object until there is a newer one. */
+    /** Returns the latest snapshot. The same instance is returned until there is a newer one. */
     InsightSnapshot newest();
 
-    /** Changes what snapshots answer from now on. */
+    /** Changes the query for future snapshots. */
     void query(UnaryOperator<InsightQuery> change);
 }

@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Everything that is counted of one server, fed by one tracker. One thread at a time. */
+/** Holds all statistics of one server, and the tracker that feeds them. This class is not thread-safe. */
 final class Statistics {
     private static final long SECOND = 1_000_000_000L;
 
@@ -71,7 +71,10 @@ final class Statistics {
                 tracker, holdings, blockages, contention, heat(TimeWindow.FIVE_MINUTES), patterns, activity));
     }
 
-    /** The graph and the time line are of this instant. The rest is counted again once a second, or when the query changes. */
+    /**
+     * Returns a snapshot. The wait graph and the timeline are always current. The other parts are recomputed once a
+     * second, or when the query changes.
+     */
     InsightSnapshot snapshot(InsightQuery query, long nowNanos) {
         timeLine.focusOn(query.focus());
         Counted slow = counted != null && query.equals(counted.query()) && nowNanos - counted.atNanos() < SECOND

@@ -1,4 +1,7 @@
-/** Works out of the events and keys of a server which keys are contended, who waits for whom, and what was when. Knows no screen. */
+/**
+ * Analyses the events and keys of a server: which keys are contended, which clients wait for which, and what happened
+ * when. This package does not depend on the user interface.
+ */
 @NullMarked
 package io.ticketing.app.insight;
 

@@ -4,14 +4,14 @@ import io.ticketing.app.insight.series.Series;
 import java.util.List;
 
 /**
- * The last 60 minutes of the whole server, in slots of five seconds. Immutable.
+ * The activity of the whole server in the last 60 minutes, in slots of five seconds. Instances are immutable.
  *
- * @param waiting requests in queues
- * @param held keys with a holder
- * @param grants a second
- * @param refusals answers T and B a second
+ * @param waiting the number of queued requests
+ * @param held the number of keys that have a holder
+ * @param grants the grants per second
+ * @param refusals the T (timeout) and B (busy) replies per second
  * @param waitSeconds the longest time that a request had waited, in seconds
- * @param markers the oldest first; of very many the newest
+ * @param markers notable events, oldest first; if there are very many, only the newest are kept
  */
 public record Activity(
         Series waiting, Series held, Series grants, Series refusals, Series waitSeconds, List<Marker> markers) {

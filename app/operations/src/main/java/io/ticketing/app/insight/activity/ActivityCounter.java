@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 
 /**
- * Counts the {@link Activity}. A hold or wait is counted into its slots when it ends, and those that go on are added at each reading:
- * so it does not matter when an event arrives, or whether a beginning was seen.
+ * Computes the {@link Activity}. A hold or wait is added to its slots when it ends, and those still in progress are
+ * added on each read. The result therefore does not depend on when an event arrives or on whether the start was seen.
  */
 public final class ActivityCounter implements LockListener {
     private static final long SECOND = 1_000_000_000L;
@@ -112,7 +112,7 @@ public final class ActivityCounter implements LockListener {
                 (sums, nanos) -> sums.heldNanos += keys * nanos);
     }
 
-    /** The server's own count over a span. */
+    /** Records the number of held keys that the server itself reported for a time span. */
     public void reportedHeld(long keys, long fromNanos, long toNanos) {
         window.spread(fromNanos, toNanos, (sums, nanos) -> {
             sums.reportedHeldNanos += keys * nanos;
@@ -120,12 +120,18 @@ public final class ActivityCounter implements LockListener {
         });
     }
 
-    /** Keys are left out now, and with them holds that began at any time before: up to here only the server's count is right. */
+    /**
+     * Records that the state currently omits keys. The omitted holds may have begun at any earlier time, so only the
+     * server's own count is used up to this time.
+     */
     public void partialAt(long nowNanos) {
         partialUntilNanos = nowNanos;
     }
 
-    /** Clients that pass tokens between hosts would push the rarer markers out, so releases give way first. */
+    /**
+     * Adds a marker. When the list is full, forced releases are evicted first, because clients that pass tokens between
+     * hosts would otherwise push out the rarer markers.
+     */
     private void mark(Marker marker) {
         markers.addLast(marker);
         if (markers.size() > MAX_MARKERS) {
@@ -159,7 +165,10 @@ public final class ActivityCounter implements LockListener {
                         .toList());
     }
 
-    /** The series of waiters says which slots were observed. */
+    /**
+     * Returns the longest wait in each slot. A slot that is NaN in {@code waiters} was not observed and is NaN here
+     * too.
+     */
     private Series longestWaits(Series waiters, long oldestOpenNanos, long nowNanos) {
         List<Sums> slots = window.upTo(nowNanos);
         List<Double> seconds = new ArrayList<>();
@@ -183,7 +192,10 @@ public final class ActivityCounter implements LockListener {
         return new Series(held.fromNanos(), SLOT_NANOS, List.copyOf(values));
     }
 
-    /** One series in the making. What goes on is noted only in the slot where it began, since there may be 100,000 of them. */
+    /**
+     * Builds one series. A hold or wait in progress is recorded only in the slot where it began, and is carried forward
+     * later, because there may be 100,000 of them.
+     */
     private final class Reading {
         private final long[] begun = new long[SLOTS];
         private final long[] sums = new long[SLOTS];
@@ -214,7 +226,7 @@ public final class ActivityCounter implements LockListener {
                 long passed = Math.clamp(coverage.toNanos(nowNanos) - beginNanos - slot * SLOT_NANOS, 0, SLOT_NANOS);
                 sums[slot] += level * passed + ended.applyAsLong(slots.get(slot));
             }
-            // A rate over a part of a second would jump.
+            // Omit the last slot while it is shorter than a second, because its rate would fluctuate.
             boolean isLastTooShort = Math.floorMod(nowNanos, SLOT_NANOS) < SECOND;
             return coverage.averages(
                     beginNanos,

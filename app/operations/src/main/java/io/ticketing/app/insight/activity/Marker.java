@@ -2,24 +2,24 @@ package io.ticketing.app.insight.activity;
 
 import io.ticketing.protocol.Key;
 
-/** Something that happened at an instant and may explain a turn in a chart. Immutable. */
+/** An event that is marked in charts because it may explain a change in them. Instances are immutable. */
 public sealed interface Marker {
-    /** Local monotonic instant. */
+    /** Returns when the event happened, from the local monotonic clock. */
     long atNanos();
 
-    /** This node leads from then on. */
+    /** A node became the leader. */
     record NewLeader(long atNanos, String node) implements Marker {}
 
-    /** A single server runs as a new process from then on. */
+    /** A single server restarted as a new process. */
     record Restart(long atNanos, boolean keptLocks) implements Marker {}
 
     /**
-     * A key was released by this console's force release, or from another host than its holder's.
+     * A key was force-released by this console, or was released from a different host than its holder's.
      *
-     * @param key of a set, the first
-     * @param fencingToken unsigned
-     * @param address {@code host:port} that the release came from
-     * @param isCertain true only for this console's own force release; on the wire a forced release looks like any other
+     * @param key the key, or the first key of a set
+     * @param fencingToken the released token, unsigned
+     * @param address the {@code host:port} that the release came from
+     * @param isCertain true only if this console forced the release; on the wire, a forced release looks like any other
      */
     record ForcedRelease(long atNanos, Key key, long fencingToken, String address, boolean isCertain)
             implements Marker {}

@@ -1,4 +1,4 @@
-/** The last hour of the whole server, for the charts of the overview. */
+/** Computes the activity of the whole server in the last hour, for the charts of the overview. */
 @NullMarked
 package io.ticketing.app.insight.activity;
 

@@ -20,12 +20,14 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What clients go through who want one key and do not get it at once. An <em>episode</em> lasts while the key is wanted without a pause of
- * more than five seconds, and outlives changes of holder, waiter and leader. The part that falls to the present holder is kept apart.
- * Instants are of the local monotonic clock. One thread at a time.
+ * Tracks the clients that want one key and do not get it at once. An <em>episode</em> lasts as long as the key is
+ * wanted without a pause of more than five seconds, and continues across changes of holder, waiters and leader. The
+ * waiting that the current holder has caused is tracked separately.
+ *
+ * <p>Times are from the local monotonic clock. This class is not thread-safe.
  */
 public final class Blockage {
-    /** A client that asks again pauses for less than this. */
+    /** The longest pause within an episode. A client that retries does so sooner than this. */
     public static final long PAUSE_NANOS = 5_000_000_000L;
 
     private static final long SECOND = 1_000_000_000L;
@@ -49,19 +51,22 @@ public final class Blockage {
     private @Nullable Rate refusals;
 
     /**
-     * Running totals of what happened to the key.
+     * Running totals for the key.
      *
-     * @param handOvers grants that went to a waiter
-     * @param freeNanos how long nobody held it
+     * @param handOvers the grants that went to a waiter
+     * @param freeNanos the total time for which the key had no holder
      */
     public record Turnover(long grants, long handOvers, long freeNanos) {
-        /** Returns what has been added since the earlier totals. */
+        /** Returns the difference between these totals and earlier ones. */
         public Turnover minus(Turnover earlier) {
             return new Turnover(grants - earlier.grants, handOvers - earlier.handOvers, freeNanos - earlier.freeNanos);
         }
     }
 
-    /** The waits that were given up under one grant. Clients that time out and ask again would make a long blockage look young. */
+    /**
+     * Tracks the waits that ended without success during one grant. Without them, a long blockage would look recent
+     * when its clients time out and retry.
+     */
     private static final class UnderGrant {
         final long grantedNanos;
         long firstWantedNanos = Long.MAX_VALUE;
@@ -80,7 +85,11 @@ public final class Blockage {
         this.coverage = coverage;
     }
 
-    /** {@code wasQueueEmpty} says that no other request has been waiting until now. */
+    /**
+     * Records that the key was wanted during a time span.
+     *
+     * @param wasQueueEmpty whether no other request was waiting before this one
+     */
     void wanted(long fromNanos, long toNanos, boolean wasQueueEmpty) {
         if (wasQueueEmpty && isPause(lastWantedNanos, fromNanos)) {
             episodeSinceNanos = fromNanos;
@@ -97,7 +106,12 @@ public final class Blockage {
         return fromNanos == Long.MIN_VALUE || coverage.observedNanos(fromNanos, toNanos) > PAUSE_NANOS;
     }
 
-    /** A wait for a set counts once for each grant in its way; {@code counts} is false for the other keys of that grant. */
+    /**
+     * Records a wait that has ended.
+     *
+     * @param counts whether to add the waiting time. A wait for a key set counts once for each grant that blocks it, so
+     *     this is false for the further keys of the same grant
+     */
     void waitEnded(Bar wait, boolean counts) {
         wanted(wait.fromNanos(), wait.toNanos(), false);
         episodeWaitedNanos += counts ? wait.toNanos() - wait.fromNanos() : 0;
@@ -119,7 +133,7 @@ public final class Blockage {
             refusals = new Rate();
         }
         refusals.count(atNanos);
-        // A script that runs a command for each try is a new client each time, and is known only by its host.
+        // A script that runs a new command for each attempt is a new client each time, so identify it by its host.
         Object who = client.acquires() > 1 ? client : client.host();
         FailedTries before = failed.get(who);
         long triedNanos = atNanos - TimeUnit.MILLISECONDS.toNanos(answer.waitedMillis());
@@ -149,24 +163,23 @@ public final class Blockage {
         if (hold.end() != null) {
             episodeTurns++;
             episodeTurnsNanos += hold.lastedNanos();
-            // A single server takes an expired key away late, but it was free from the end of the lease.
+            // A single server removes an expired grant with a delay, but the key was free from the end of the lease.
             freeSinceNanos = hold.leaseNanos() > 0
                     ? Math.min(bar.toNanos(), bar.fromNanos() + hold.leaseNanos())
                     : bar.toNanos();
         }
     }
 
-    /** Returns the key. */
     public Key key() {
         return key;
     }
 
-    /** Returns when the present episode began. */
+    /** Returns when the current episode began. */
     public long episodeSinceNanos() {
         return episodeSinceNanos;
     }
 
-    /** Returns the sum of the waits that have ended in this episode. */
+    /** Returns the total duration of the waits that have ended in this episode. */
     public long episodeWaitedNanos() {
         return episodeWaitedNanos;
     }
@@ -176,7 +189,7 @@ public final class Blockage {
         return episodeTurns;
     }
 
-    /** Returns the mean length of those holds, or 0 without any. */
+    /** Returns the mean duration of the holds that have ended in this episode, or 0 if there are none. */
     public long meanTurnNanos() {
         return episodeTurnsNanos / Math.max(1, episodeTurns);
     }
@@ -186,29 +199,37 @@ public final class Blockage {
         return lastWantedNanos;
     }
 
-    /** Returns when the key was first wanted under the present grant, or {@link Long#MAX_VALUE}. */
+    /** Returns when the key was first wanted during the current grant, or {@link Long#MAX_VALUE} if it was not. */
     public long firstWantedNanos() {
         return underGrant.firstWantedNanos;
     }
 
-    /** Returns when a request was last answered B, or {@link Long#MIN_VALUE}. */
+    /** Returns when a request last got a B (busy) reply, or {@link Long#MIN_VALUE} if none did. */
     public long lastBusyNanos() {
         return lastBusyNanos;
     }
 
-    /** Returns since when the present grant has been waited for without a pause, given a wait that began at this instant. */
+    /**
+     * Returns since when clients have waited for the current grant without a pause, given a wait that began at
+     * {@code waitSinceNanos}.
+     */
     public long waitedForSinceNanos(long waitSinceNanos) {
         return isPause(underGrant.lastNanos, waitSinceNanos)
                 ? waitSinceNanos
                 : Math.min(underGrant.unbrokenSinceNanos, waitSinceNanos);
     }
 
-    /** Returns when the last wait for the present grant was given up, or {@link Long#MIN_VALUE}. */
+    /**
+     * Returns when a wait during the current grant last ended without success, or {@link Long#MIN_VALUE} if none did.
+     */
     long lastGivenUpNanos() {
         return underGrant.lastNanos;
     }
 
-    /** Returns what was waited in vain for the present grant after this instant. Within the waits, they are taken to be spread evenly. */
+    /**
+     * Returns how long clients waited without success during the current grant, counting only the time after
+     * {@code fromNanos}. The waiting is assumed to be spread evenly from the first such wait to the last.
+     */
     public long givenUpNanos(long fromNanos) {
         if (underGrant.lastNanos <= fromNanos) {
             return 0;
@@ -220,22 +241,24 @@ public final class Blockage {
         return Math.round(underGrant.waitedNanos * share);
     }
 
-    /** Returns the running totals. */
     public Turnover turnover() {
         return turnover;
     }
 
-    /** Returns how many different clients got the key, counted up to {@value #MAX_WINNERS}. */
+    /** Returns how many different clients have been granted the key, counted up to {@value #MAX_WINNERS}. */
     public int winners() {
         return winners.size();
     }
 
-    /** Returns the clients whose last try failed, {@value #MAX_CLIENTS} at most. */
+    /**
+     * Returns the failed attempts of each client whose latest attempt failed, for at most {@value #MAX_CLIENTS}
+     * clients.
+     */
     public Collection<FailedTries> failedTries() {
         return Collections.unmodifiableCollection(failed.values());
     }
 
-    /** Returns the answers T and B a second over the last five minutes. */
+    /** Returns the T (timeout) and B (busy) replies per second over the last five minutes. */
     public Series refusals(long nowNanos) {
         return (refusals == null ? new Rate() : refusals).series(coverage, nowNanos);
     }

@@ -18,7 +18,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The {@link Blockage} of each key that is wanted. Where there are too many, the one that was wanted least recently gives way. */
+/**
+ * Keeps a {@link Blockage} for each key that clients wait for or are refused. When there are too many, the key that was
+ * wanted least recently is evicted.
+ */
 public final class Blockages implements LockListener {
     private static final long FORGOTTEN_AFTER_NANOS = 20_000_000_000L;
 
@@ -27,10 +30,10 @@ public final class Blockages implements LockListener {
 
     private final Map<Client, Run> byHolder;
 
-    /** A time in which waits for some key of one holder were given up without a pause. */
+    /** A period without a pause in which waits for any key of one holder ended without success. */
     private record Run(long sinceNanos, long lastNanos) {}
 
-    /** Follows at most {@code limit} keys of this tracker. */
+    /** Creates a collection that tracks at most {@code limit} keys. */
     public Blockages(LockTracker tracker, int limit) {
         this.tracker = tracker;
         this.byHolder = new BoundedMap<>(limit, true);
@@ -84,7 +87,10 @@ public final class Blockages implements LockListener {
         hold.bar().keys().forEach(key -> of(key).ifPresent(blockage -> blockage.holdEnded(hold)));
     }
 
-    /** Returns since when any keys of this holder have been waited for without a pause, given a wait that began at this instant. */
+    /**
+     * Returns since when clients have waited for any key of this holder without a pause, given a wait that began at
+     * {@code waitSinceNanos}.
+     */
     long waitedForSinceNanos(Client holder, long waitSinceNanos) {
         Run run = byHolder.get(holder);
         return run == null || tracker.coverage().observedNanos(run.lastNanos(), waitSinceNanos) > Blockage.PAUSE_NANOS
@@ -103,7 +109,7 @@ public final class Blockages implements LockListener {
         return blockage;
     }
 
-    /** Returns the blockage of a key, if it was wanted lately. */
+    /** Returns the blockage of a key if the key was wanted recently. */
     public Optional<Blockage> of(Key key) {
         return Optional.ofNullable(byKey.get(key));
     }
@@ -113,7 +119,10 @@ public final class Blockages implements LockListener {
         return Collections.unmodifiableCollection(byKey.values());
     }
 
-    /** Forgets the keys that are no longer wanted. What was waited for a grant is kept as long as that grant stands. */
+    /**
+     * Removes the keys that are no longer wanted. A key is kept as long as a grant that clients have waited for is
+     * still held.
+     */
     public void tidy(long nowNanos) {
         byKey.values().removeIf(blockage -> {
             if (tracker.coverage().observedNanos(blockage.lastWantedNanos(), nowNanos) < FORGOTTEN_AFTER_NANOS) {

@@ -8,20 +8,23 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An episode of waiting: a client that others wait for, whatever keys it holds, or a key whose holders take turns while its queue stays.
- * Instants are local monotonic. Immutable.
+ * A cause of waiting. It is either a client that other clients wait for, with all its keys, or a convoy: a key whose
+ * holders take turns while its queue never empties. Times are from the local monotonic clock. Instances are immutable.
  *
- * @param party the client; in a convoy the holder of the moment, whose {@link Party#subject} is the key
- * @param holder its grant of the first of {@code keys}, which tells whether its connection lives
- * @param keys that it holds and others wait for, the worst first: the roots of the tree of its victims; at least one, and of very many the worst
- * @param direct requests that wait for its keys
- * @param indirect requests that wait behind those, for keys that its victims hold or have reserved
- * @param clients that all these requests are of; a request whose event was not seen counts as a client
- * @param causedNanos the sum of what they have waited in this episode, with the waits that were given up
+ * @param party the blocking client; for a convoy, the current holder, with the key as its {@link Party#subject}
+ * @param holder the client's grant of the first of {@code keys}, which shows whether its connection is still open
+ * @param keys the client's keys that others wait for, worst first. They are the roots of the tree of blocked clients.
+ *     There is at least one; if there are very many, only the worst are listed
+ * @param direct the number of requests that wait for these keys
+ * @param indirect the number of requests that wait for keys that the blocked clients hold or have reserved
+ * @param clients the number of clients that all these requests belong to; each request whose event was not seen counts
+ *     as one client
+ * @param causedNanos the total time that these requests have waited in this episode, including waits that ended without
+ *     success
  * @param sinceNanos when the episode began
- * @param isGrowing whether more wait now than at any time between 30 and 10 seconds ago
- * @param heldKeys how many keys the client holds, also those that nobody waits for; 1 in a convoy
- * @param convoy present if the holders take turns, so that none of them is to blame
+ * @param isGrowing whether more requests wait now than at any time between 30 and 10 seconds ago
+ * @param heldKeys the number of keys that the client holds, including those without waiters; 1 for a convoy
+ * @param convoy present if the holders take turns, so that no single holder is to blame
  */
 public record Blocker(
         Party party,
@@ -36,31 +39,33 @@ public record Blocker(
         int heldKeys,
         Optional<Convoy> convoy) {
     /**
-     * The turns that holders have taken in an episode.
+     * The holds that have ended during the episode of a convoy.
      *
-     * @param meanTurnNanos the mean length of a hold
+     * @param meanTurnNanos the mean duration of a hold
      */
     public record Convoy(long turns, long meanTurnNanos) {}
 
-    /** How many requests wait because of it. */
+    /** Returns how many requests wait because of this blocker, directly or indirectly. */
     public int waiting() {
         return direct + indirect;
     }
 
     /**
-     * A key in the tree.
+     * A key in the tree of blocked clients.
      *
-     * @param waiting requests for it that stand nowhere higher in the tree
-     * @param causedNanos what was waited for this key because of the blocker
-     * @param victims in the order of the queue; a tree has a bounded number
+     * @param waiting the number of requests for the key that are not already counted higher in the tree
+     * @param causedNanos the total time that requests have waited for the key because of the blocker
+     * @param victims the waiting clients in queue order; the number of them in one tree is limited
      */
     public record BlockedKey(ObservedKey state, int waiting, long causedNanos, long sinceNanos, List<Victim> victims) {
-        /** Which it is. */
         public Key key() {
             return state.key();
         }
 
-        /** Requests that {@code victims} leaves out: their events were not seen, or the tree is full. */
+        /**
+         * Returns how many requests are missing from {@code victims} because their events were not seen or the tree is
+         * full.
+         */
         public int unlisted() {
             return waiting - victims.stream().mapToInt(Victim::requests).sum();
         }
@@ -69,9 +74,9 @@ public record Blocker(
     /**
      * A client that waits for a key.
      *
-     * @param sinceNanos since when it has waited because of the blocker
-     * @param waitedNanos what they have waited because of the blocker
-     * @param keys through which others wait for this client in turn
+     * @param sinceNanos since when the client has waited because of the blocker
+     * @param waitedNanos the total time that its requests have waited because of the blocker
+     * @param keys the keys for which other clients in turn wait for this client
      */
     public record Victim(Party party, int requests, long sinceNanos, long waitedNanos, List<BlockedKey> keys) {}
 }

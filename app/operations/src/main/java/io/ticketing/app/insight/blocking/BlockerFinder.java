@@ -32,23 +32,35 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Works out the {@link Blockers} of one instant: holders by the state of the keys, their victims by the events. */
+/**
+ * Computes the {@link Blockers} at one instant. Holders are taken from the state of the keys, and waiters from the
+ * events.
+ */
 public final class BlockerFinder {
-    /** So many are followed for what they cause directly, and up to twice as many that those wait for. */
+    /**
+     * The number of blockers that are examined, chosen by the waiting that they cause directly. The clients that they
+     * wait for are added, up to twice this number in total.
+     */
     private static final int MAX_FOLLOWED = 100;
 
-    /** In all trees together. Where everybody waits for everybody each tree has all requests, and a few trees say it all. */
+    /**
+     * The limit on the requests counted in all trees together. If every client waits for every other, each tree
+     * contains all requests, and a few trees are enough.
+     */
     private static final int MAX_COUNTED = 50_000;
 
-    /** Keys in one tree, and as many victims; the figures count all. */
+    /**
+     * The limit on the keys listed in one tree, and also on its listed waiters. The totals include those that are not
+     * listed.
+     */
     private static final int MAX_LISTED = 250;
 
     private static final long SECOND = 1_000_000_000L;
 
-    /** A holder is to blame once it has held the key for this many usual turns. */
+    /** A holder in a convoy becomes the blocker once it has held the key this many times as long as the mean hold. */
     private static final int LONG_TURN = 5;
 
-    /** A queue is compared with its length at so many earlier instants. */
+    /** The number of earlier samples with which the current queue length is compared. */
     private static final int EARLIER_INSTANTS = 10;
 
     private final OpenWaits open;
@@ -66,10 +78,10 @@ public final class BlockerFinder {
     private final Map<Party, Client> holders = new HashMap<>();
     private final Map<Party, Blocker.Convoy> convoys = new HashMap<>();
 
-    /** Keys that nobody waits for at this instant, but for whose present grant somebody has waited, by holder. */
+    /** Keys that have no waiters now but had some during their current grant, grouped by holder. */
     private final Map<Client, List<Blockage>> waitedForEarlier = new HashMap<>();
 
-    /** Prepares one search. */
+    /** Prepares a single search at the given time. */
     public BlockerFinder(
             LockTracker tracker, Holdings holdings, Blockages blockages, HeatCounter lastMinute, long nowNanos) {
         this.open = tracker.openWaits();
@@ -80,11 +92,11 @@ public final class BlockerFinder {
         this.nowNanos = nowNanos;
     }
 
-    /** Returns the episodes, the one with the most waiting first. */
+    /** Returns the blockers, starting with the one that has caused the most waiting. */
     public Blockers find() {
         List<ObservedKey> contended = open.keys().contended().values().stream()
                 .filter(state -> state.holder() != null)
-                // A party is named after its oldest grant, so that it keeps its name.
+                // Describe each client by its oldest grant, so that its name stays stable.
                 .sorted(Comparator.comparingLong(state -> holder(state).fencingToken()))
                 .toList();
         contended.forEach(state ->
@@ -156,7 +168,10 @@ public final class BlockerFinder {
         causedByKey.put(state.key(), caused);
     }
 
-    /** Returns the key's blockage if its holders take turns and the present turn is like the others. */
+    /**
+     * Returns the key's blockage if the key is a convoy: its holders take turns, and the current hold is not unusually
+     * long.
+     */
     private Optional<Blockage> convoyAt(ObservedKey state) {
         return blockages
                 .of(state.key())
@@ -199,7 +214,10 @@ public final class BlockerFinder {
         }
     }
 
-    /** Each of the worst, and after it those that it waits for: the head of a chain may have one waiter, and cause everything. */
+    /**
+     * Returns the worst blockers, each followed by the clients that it waits for. Those are included because the head
+     * of a chain may have only one waiter and still cause all the waiting.
+     */
     private Set<Party> followed() {
         Set<Party> followed = new LinkedHashSet<>();
         held.entrySet().stream()
@@ -224,14 +242,17 @@ public final class BlockerFinder {
     }
 
     /**
-     * A key whose queue is still to be counted.
+     * A key whose queue has not been counted yet.
      *
-     * @param fromNanos since when waiting for it is the blocker's doing
-     * @param siblings where it is listed
+     * @param fromNanos the time from which waiting for the key is attributed to the blocker
+     * @param siblings the list to which the key is added
      */
     private record Branch(ObservedKey state, long fromNanos, boolean isDirect, List<Blocker.BlockedKey> siblings) {}
 
-    /** The victims of one blocker, breadth first, so that each request is counted once and as near to the blocker as it is. */
+    /**
+     * Builds the tree of the clients that one blocker holds up. The search is breadth-first, so each request is counted
+     * once, at its shortest distance from the blocker.
+     */
     private final class Tree {
         private final Party root;
         private final ArrayDeque<Branch> next = new ArrayDeque<>();
@@ -279,7 +300,10 @@ public final class BlockerFinder {
                     Optional.ofNullable(convoys.get(root)));
         }
 
-        /** The victims of a client with many keys move from key to key, and it is still one episode. */
+        /**
+         * Adds the earlier waits for the client's other keys. If a client holds many keys, the blocked clients move
+         * from key to key, and that is still one episode.
+         */
         private void addEarlierWaits(Client client, List<ObservedKey> own) {
             List<Blockage> earlier = waitedForEarlier.getOrDefault(client, List.of());
             long oldestGrantNanos = Stream.concat(
@@ -296,7 +320,10 @@ public final class BlockerFinder {
             }
         }
 
-        /** Clients that time out and ask again make a queue come and go, so it grows only if it exceeds its earlier peak. */
+        /**
+         * Returns whether the number of waiters exceeds its recent peak. The peak is used because a queue fluctuates
+         * when clients time out and retry.
+         */
         private boolean isGrowing() {
             long fromNanos = Math.max(
                     Math.max(nowNanos - Growth.OVER_NANOS, sinceNanos),
@@ -376,7 +403,7 @@ public final class BlockerFinder {
         private List<Blocker.Victim> victims(Branch branch) {
             List<Blocker.Victim> victims = new ArrayList<>();
             queues.getOrDefault(branch.state().key(), Map.of()).forEach((party, all) -> {
-                // Around a cycle the blocker is not its own victim.
+                // In a cycle, do not count the blocker as being blocked by itself.
                 if (branch.isDirect() || !party.equals(root)) {
                     List<Wait> waits = all.stream().filter(counted::add).toList();
                     if (!waits.isEmpty()) {
@@ -401,7 +428,10 @@ public final class BlockerFinder {
             return new Blocker.Victim(party, waits.size(), from, waited, Collections.unmodifiableList(behind));
         }
 
-        /** The free keys of its set at which it heads the queue, so that nobody behind it gets them. */
+        /**
+         * Returns the free keys that a wait for a key set reserves. The wait is first in their queues, so no later
+         * request can get them.
+         */
         private List<ObservedKey> reservedBy(Wait wait) {
             return wait.queued().keys().size() == 1
                     ? List.of()

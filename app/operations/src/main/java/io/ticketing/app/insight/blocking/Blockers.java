@@ -3,10 +3,10 @@ package io.ticketing.app.insight.blocking;
 import java.util.List;
 
 /**
- * Who is waited for. Immutable.
+ * The clients and convoys that cause waiting. Instances are immutable.
  *
- * @param worst by the waiting that they caused, the most first; a bounded number
- * @param leftOut how many more there are
+ * @param worst a limited number of blockers, starting with the one that has caused the most waiting
+ * @param leftOut the number of blockers that are not listed
  */
 public record Blockers(List<Blocker> worst, int leftOut) {
     public static final Blockers NONE = new Blockers(List.of(), 0);

@@ -11,8 +11,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds a shortest cycle through each party that is on one and not on a cycle found before. That a party waits for itself
- * counts only for one and the same owner: the workers behind one connection often wait for each other.
+ * Finds cycles in the wait graph. For each client that is on a cycle, but not on one that was already found, it finds a
+ * shortest cycle. A client that waits for itself counts only if the same owner both holds and waits, because workers
+ * that share a connection often wait for each other.
  */
 final class CycleFinder {
     private static final int MAX_CYCLES = 50;
@@ -58,7 +59,10 @@ final class CycleFinder {
         return cycles;
     }
 
-    /** Leaves only those that both wait and are waited for, until no more fall away: most traffic has no cycle at all. */
+    /**
+     * Returns the clients that may be on a cycle, by repeatedly removing those that do not both wait and have waiters.
+     * This is a quick filter, because most traffic has no cycle at all.
+     */
     private Set<Integer> onCycles() {
         Set<Integer> left = new HashSet<>(byWaiter.keySet());
         boolean shrinks = true;
@@ -78,7 +82,10 @@ final class CycleFinder {
         return left;
     }
 
-    /** Breadth first, so that the way is a shortest one; empty if there is none. */
+    /**
+     * Returns a shortest path from {@code start} back to itself, found by breadth-first search, or an empty list if
+     * there is none.
+     */
     private List<WaitLink> wayBackTo(int start, Set<Integer> within) {
         Map<Integer, WaitLink> reachedBy = new HashMap<>();
         ArrayDeque<Integer> next = new ArrayDeque<>(List.of(start));
@@ -106,7 +113,7 @@ final class CycleFinder {
         return way;
     }
 
-    /** The owner that holds in a party is the one that waits. */
+    /** Returns whether, within each client on the cycle, the owner that holds a key is also the owner that waits. */
     private static boolean isCertain(List<WaitLink> way) {
         for (int i = 0; i < way.size(); i++) {
             WaitLink next = way.get((i + 1) % way.size());

@@ -3,10 +3,11 @@ package io.ticketing.app.insight.blocking;
 import io.ticketing.app.insight.client.Client;
 
 /**
- * The acquires of one client for one key that were answered T or B since it last got the key. Instants are of the local monotonic clock.
+ * The acquires of one client for one key that got a T (timeout) or B (busy) reply since the client last got the key.
+ * Times are from the local monotonic clock.
  *
- * @param queued how many of the tries had waited in the queue
- * @param atFirst what had happened to the key by the first try
+ * @param queued how many of the attempts waited in the queue
+ * @param atFirst the key's running totals at the first attempt
  */
 public record FailedTries(
         Client client, long count, long queued, long firstNanos, long lastNanos, Blockage.Turnover atFirst) {

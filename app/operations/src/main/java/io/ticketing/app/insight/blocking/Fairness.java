@@ -12,8 +12,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds each grant against the queue: on the release path the head is next, on the expiry path anybody may be. Source:
- * {@code docs/matrix.md}. Only waits that were seen from their beginning without a gap can accuse.
+ * Checks that each grant respects the order of the queue. After a release, the first waiter must get the key; after an
+ * expiry, any request may get it. See {@code docs/matrix.md}. A violation is reported only if the overtaken wait was
+ * observed from its start without a gap.
  */
 public final class Fairness implements LockListener {
     private static final int KEPT = 100;
@@ -25,12 +26,14 @@ public final class Fairness implements LockListener {
     private long unchecked;
     private long overtakenByExpiry;
 
-    /** Checks the grants of these queues. */
     public Fairness(Queues queues) {
         this.queues = queues;
     }
 
-    /** The events of a new term can come a moment before the figures that announce it. Waiters of the old term were not overtaken. */
+    /**
+     * Withdraws the violations that involve waiters of the previous term. The events of a new term can arrive shortly
+     * before the statistics that announce the term, and the old waiters then only seem to be overtaken.
+     */
     @Override
     public void newLeader(String node, long sinceNanos, boolean isFirst) {
         int before = newest.size();
@@ -84,7 +87,7 @@ public final class Fairness implements LockListener {
                 grant.wallMillis());
     }
 
-    /** Returns what was found so far. */
+    /** Returns the results so far. */
     public FairnessReport report() {
         return new FairnessReport(List.copyOf(newest), errors, checked, unchecked, overtakenByExpiry);
     }

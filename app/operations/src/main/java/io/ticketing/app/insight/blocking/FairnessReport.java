@@ -3,13 +3,14 @@ package io.ticketing.app.insight.blocking;
 import java.util.List;
 
 /**
- * Whether the queues were served in their order. Immutable.
+ * The result of checking that queues were served in order. Instances are immutable.
  *
- * @param errors the newest violations on the release path, newest first
- * @param errorsInAll how many there were
- * @param checked grants that were held against the queue
- * @param unchecked grants whose queue was not known, since events were missed
- * @param overtakenByExpiry waiters overtaken where a lease ended, which the specification allows
+ * @param errors the most recent violations after a release, newest first
+ * @param errorsInAll the total number of violations
+ * @param checked the number of grants that were checked against the queue
+ * @param unchecked the number of grants whose queue was unknown because events were missed
+ * @param overtakenByExpiry the number of waiters that were overtaken after a lease expired, which the specification
+ *     allows
  */
 public record FairnessReport(
         List<Overtaking> errors, long errorsInAll, long checked, long unchecked, long overtakenByExpiry) {

@@ -5,18 +5,20 @@ import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 
 /**
- * A waiter was overtaken on the release path, which the specification rules out. Immutable.
+ * A violation of the specification: after a release, the key went to another request than the first waiter. Instances
+ * are immutable.
  *
- * @param key over which they waited
- * @param overtaken who was first in the queue
- * @param overtakerSequence the number of the event that told of the grant
- * @param overtakerOwner who was granted, unsigned
- * @param overtakerAddress of the client, {@code host:port}
- * @param overtakerToken granted
- * @param overtakerQueued the number of the event that queued it, 0 if it was granted at once
- * @param row that granted it
- * @param atNanos local monotonic instant of the grant
- * @param wallMillis by the server's wall clock
+ * @param key the key that was waited for
+ * @param overtaken the wait that was first in the queue
+ * @param overtakerSequence the sequence number of the grant's event
+ * @param overtakerOwner the owner that got the key, unsigned
+ * @param overtakerAddress the {@code host:port} of the client that got the key
+ * @param overtakerToken the fencing token of the grant
+ * @param overtakerQueued the sequence number of the event that queued the overtaking request, or 0 if it was granted at
+ *     once
+ * @param row the row of the specification that caused the grant
+ * @param atNanos the time of the grant, from the local monotonic clock
+ * @param wallMillis the time of the grant, from the server's wall clock
  */
 public record Overtaking(
         Key key,

@@ -4,15 +4,16 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Each waits for the next, and the last for the first. Immutable.
+ * A cycle in the wait graph: each client waits for the next, and the last waits for the first. Instances are immutable.
  *
- * @param links in order
- * @param certain whether in each party the owner that holds is the one that waits; otherwise it is known only that they
- *     share a connection
- * @param foundNanos local monotonic instant since which these very grants and waits are known to form it
+ * @param links the edges of the cycle, in order
+ * @param certain whether, within each client, the owner that holds is also the owner that waits; otherwise the two are
+ *     only known to share a connection
+ * @param foundNanos since when exactly these grants and waits are known to form the cycle, from the local monotonic
+ *     clock
  */
 public record WaitCycle(List<WaitLink> links, boolean certain, long foundNanos) {
-    /** The grant whose lease ends the cycle soonest, if nobody releases before. */
+    /** Returns the link whose lease expires first. That expiry breaks the cycle unless a key is released earlier. */
     public WaitLink endsSoonest() {
         return links.stream()
                 .min(Comparator.comparingLong(
@@ -20,7 +21,7 @@ public record WaitCycle(List<WaitLink> links, boolean certain, long foundNanos) 
                 .orElseThrow();
     }
 
-    /** Which grants and waits it is made of, wherever one begins. */
+    /** Returns a value that identifies the cycle by its grants and waits, regardless of which link comes first. */
     public List<Long> identity() {
         return links.stream()
                 .sorted(Comparator.comparingLong(WaitLink::fencingToken))

@@ -3,13 +3,13 @@ package io.ticketing.app.insight.blocking;
 import java.util.List;
 
 /**
- * Who waits for whom. Immutable.
+ * The graph of which client waits for which. Instances are immutable.
  *
- * @param links by the length of their wait, the longest first, a bounded number
- * @param leftOut how many links are beyond that number
- * @param cycles possible deadlocks
- * @param waits how many requests wait, as far as their events were seen
- * @param unseen how many more wait by the state of the keys, whose events were not seen
+ * @param links a limited number of edges, longest wait first
+ * @param leftOut the number of edges beyond that limit
+ * @param cycles the possible deadlocks
+ * @param waits the number of waiting requests whose events were seen
+ * @param unseen the number of further waiters that appear only in the state of the keys
  */
 public record WaitGraph(List<WaitLink> links, int leftOut, List<WaitCycle> cycles, int waits, int unseen) {
     public static final WaitGraph NONE = new WaitGraph(List.of(), 0, List.of(), 0, 0);

@@ -23,19 +23,25 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
- * Puts the waits of events and the holders of the state together, several times a second, and remembers since when each
- * cycle stands: one that was there a moment before is a possible deadlock, one that comes and goes is traffic.
+ * Builds the wait graph several times a second, from the waits in the events and the holders in the state of the keys.
+ * It remembers when each cycle first appeared: a cycle that persists is a possible deadlock, while one that disappears
+ * at once is ordinary traffic.
  */
 public final class WaitGraphBuilder {
     private static final int MAX_LINKS = 400;
     private static final long STANDS_AFTER_NANOS = 200_000_000L;
 
-    /** Longer than events and state are apart. */
+    /**
+     * The age from which a cycle is accepted on first sight. It is longer than the usual lag between events and state.
+     */
     private static final long OLD_NANOS = 2_000_000_000L;
 
     private Map<List<Long>, Long> foundNanos = new HashMap<>();
 
-    /** Returns the graph of this instant. It has no cycles while events lag behind the state, since they could be of different times. */
+    /**
+     * Returns the current graph. It contains no cycles while the events lag behind the state, because the waits and
+     * holders could then be from different times.
+     */
     public WaitGraph build(LockTracker tracker, long nowNanos) {
         Queues queues = tracker.queues();
         KeyMirror keys = tracker.keys();
@@ -44,7 +50,7 @@ public final class WaitGraphBuilder {
                 standing(tracker.isCurrent(nowNanos) ? CycleFinder.find(links) : List.of(), keys, nowNanos);
         List<WaitLink> shown = links.stream().limit(MAX_LINKS).toList();
         Collection<Wait> waits = queues.all();
-        // A wait for a set stands in the queue of each of its keys.
+        // A wait for a key set is in the queue of each of its keys.
         int seen = waits.stream().mapToInt(wait -> wait.queued().keys().size()).sum();
         int places = keys.contended().values().stream()
                 .mapToInt(ObservedKey::waiters)
@@ -53,9 +59,9 @@ public final class WaitGraphBuilder {
     }
 
     /**
-     * Returns the cycles of this instant among the waits for these keys, however young they are.
+     * Returns the current cycles among the waits for these keys, no matter how recently they formed.
      *
-     * @param together maps clients that may be one program to one of them
+     * @param together maps all clients that may be the same program to one representative
      */
     public static List<WaitCycle> cyclesAmong(
             Set<Key> keys, UnaryOperator<Client> together, LockTracker tracker, long nowNanos) {
@@ -88,7 +94,7 @@ public final class WaitGraphBuilder {
         return sorted;
     }
 
-    /** A party before a key. */
+    /** Identifies the waits of one client for one key. */
     private record Place(int party, Key key) {}
 
     private record Blocked(Wait request, Client waiting, Key key, ObservedHolder holder, Client holding) {}
@@ -110,7 +116,10 @@ public final class WaitGraphBuilder {
                 of.leaseEndsNanos());
     }
 
-    /** Of several waits the first stays, unless another is of the very owner that holds. */
+    /**
+     * Merges two links of one client for one key. The first wait is kept, unless the other wait is from the owner that
+     * holds the key.
+     */
     private static WaitLink both(WaitLink one, WaitLink other) {
         boolean own = other.isForOwnKey();
         WaitLink kept = own ? other : one;
@@ -139,7 +148,10 @@ public final class WaitGraphBuilder {
         return standing.stream().filter(stands).toList();
     }
 
-    /** One of old waits and grants needs no second look, which a moment of the past would never get. */
+    /**
+     * Returns the time from which a newly seen cycle counts. A cycle of old waits and grants is accepted without being
+     * seen twice, because a single instant from the history is examined only once.
+     */
     private static long firstFound(WaitCycle cycle, KeyMirror keys, long nowNanos) {
         long closedNanos = cycle.links().stream()
                 .mapToLong(link -> Math.max(

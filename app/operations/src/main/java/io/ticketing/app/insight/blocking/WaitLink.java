@@ -5,16 +5,16 @@ import io.ticketing.app.insight.locks.Wait;
 import io.ticketing.protocol.Key;
 
 /**
- * Somebody waits for somebody through a key. Immutable.
+ * An edge of the wait graph: one client waits for a key that a client holds. Instances are immutable.
  *
- * @param waiter who waits: a party of {@link WaitGraph}
- * @param holder who holds the key: a party likewise
- * @param request the longest of the party's waits for this key
- * @param waits how many the party has for it
- * @param fencingToken that holds the key
- * @param holderOwner unsigned
- * @param holderConnection 0 when it is closed or unknown
- * @param leaseEndsNanos local monotonic instant
+ * @param waiter the waiting client
+ * @param holder the client that holds the key
+ * @param request the waiting client's longest wait for this key
+ * @param waits how many waits the client has for this key
+ * @param fencingToken the token of the grant that holds the key
+ * @param holderOwner the owner of that grant, unsigned
+ * @param holderConnection the connection of that grant, or 0 if it is closed or unknown
+ * @param leaseEndsNanos when the lease of that grant ends, from the local monotonic clock
  */
 public record WaitLink(
         Party waiter,
@@ -26,7 +26,10 @@ public record WaitLink(
         long holderOwner,
         long holderConnection,
         long leaseEndsNanos) {
-    /** Returns whether the very owner that holds the key waits for it. Over another connection, that is a retry or a forked twin. */
+    /**
+     * Returns whether the owner that holds the key waits for it on the same connection. On another connection, such a
+     * wait is a retry or comes from a forked process.
+     */
     public boolean isForOwnKey() {
         return request.owner() == holderOwner && request.queued().connection() == holderConnection;
     }

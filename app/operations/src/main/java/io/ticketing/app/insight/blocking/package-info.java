@@ -1,4 +1,7 @@
-/** Who waits for whom: blockers, the wait graph and its cycles, and the order of queues. */
+/**
+ * Analyses which clients wait for which: blockers, the wait graph and its cycles, and whether queues are served in
+ * order.
+ */
 @NullMarked
 package io.ticketing.app.insight.blocking;
 

@@ -3,8 +3,8 @@ package io.ticketing.app.insight.client;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A program that asks for keys, with all its connections, and what its requests have shown about it. Two clients are the same if they are
- * the same object. Instants are of the local monotonic clock. One thread at a time.
+ * A program that requests keys, with all its connections and what its requests have revealed about it. Clients are
+ * compared by identity. Times are from the local monotonic clock. This class is not thread-safe.
  */
 public final class Client {
     private static final long NEVER = Long.MIN_VALUE;
@@ -31,7 +31,7 @@ public final class Client {
         this.owner = owner;
     }
 
-    /** Returns this client, or the one that it has since turned out to be a part of. */
+    /** Returns the client that this one was merged into, or this client if it was never merged. */
     public Client current() {
         Client client = this;
         while (client.mergedInto != null) {
@@ -54,12 +54,12 @@ public final class Client {
         return number;
     }
 
-    /** Returns its host, or an empty text if the server has never named an address. */
+    /** Returns the client's host, or an empty string if the server has never reported an address for it. */
     public String host() {
         return host;
     }
 
-    /** Returns the {@code host:port} of its newest connection, or an empty text. */
+    /** Returns the {@code host:port} of the client's newest connection, or an empty string if none is known. */
     public String address() {
         return address;
     }
@@ -69,12 +69,12 @@ public final class Client {
         owner = newOwner;
     }
 
-    /** Returns an immutable description of it, for other threads. */
+    /** Returns an immutable description of this client that other threads may use. */
     public Party party() {
         return new Party(number, address, 0, owner, 1, subject(owner, 0, address));
     }
 
-    /** Chooses the subject whose time line shows most of this client, and nothing of another. */
+    /** Returns the subject whose timeline shows as much as possible of this client and nothing of other clients. */
     Subject subject(long ownerOfRequest, long connection, String addressOfRequest) {
         Subject.OfOwner series = new Subject.OfOwner(ownerOfRequest);
         if (sharesOwnersWithOtherHosts) {
@@ -87,38 +87,45 @@ public final class Client {
         sharesOwnersWithOtherHosts = true;
     }
 
-    /** Returns whether another host uses owners of its series, as forked workers do. */
+    /** Returns whether another host uses owners from this client's owner series, as forked workers do. */
     public boolean sharesOwnersWithOtherHosts() {
         return sharesOwnersWithOtherHosts;
     }
 
-    /** Notes an acquire. A client that sends one is alive, and has several threads if it is also waiting. */
+    /**
+     * Records an acquire. The acquire shows that the client is alive, and that it has several threads if it is also
+     * waiting.
+     */
     public void noteAcquire(long atNanos) {
         acquires++;
         lastAcquireNanos = Math.max(lastAcquireNanos, atNanos);
         isConcurrent |= openWaits > 0;
     }
 
-    /** Notes a release by the client itself. */
+    /** Records a release that the client sent itself. */
     public void noteRelease() {
         isConcurrent |= openWaits > 0;
     }
 
-    /** Notes a grant; {@code afterItself} says that it was handed the key by its own release. */
+    /**
+     * Records a grant.
+     *
+     * @param afterItself whether the key was handed over by a release from this same client
+     */
     public void noteGrant(boolean afterItself) {
         grants++;
         queuesBehindItself |= afterItself;
     }
 
-    /** Notes that a wait began (+1) or ended (-1). */
+    /** Records that a wait began (+1) or ended (-1). */
     public void noteWaits(int change) {
         openWaits += change;
     }
 
     /**
-     * Notes that a connection through which it holds a key has closed.
+     * Records that a connection on which the client holds a key has closed.
      *
-     * @param wasSeen false if the connection was closed already when observing began
+     * @param wasSeen false if the connection was already closed when observation began
      */
     public void noteDisconnect(long atNanos, boolean wasSeen) {
         if (!isDisconnected()) {
@@ -127,42 +134,48 @@ public final class Client {
         }
     }
 
-    /** Returns how many of its acquires were seen. */
+    /** Returns how many acquires of this client were seen. */
     public long acquires() {
         return acquires;
     }
 
-    /** Returns how many of its grants were seen. */
+    /** Returns how many grants to this client were seen. */
     public long grants() {
         return grants;
     }
 
-    /** Returns how many of its requests are in a queue. */
+    /** Returns how many requests of this client are queued. */
     public int openWaits() {
         return openWaits;
     }
 
-    /** Returns whether it has sent a request while another one waited, which a single thread cannot do. */
+    /**
+     * Returns whether the client has sent a request while another of its requests was waiting. A single thread cannot
+     * do that.
+     */
     public boolean isConcurrent() {
         return isConcurrent;
     }
 
-    /** Returns whether one of its threads has ever got a key from another. */
+    /** Returns whether a key was ever handed over from one thread of this client to another. */
     public boolean queuesBehindItself() {
         return queuesBehindItself;
     }
 
-    /** Returns whether a connection of it has closed, and it has not asked for a key since. */
+    /** Returns whether one of the client's connections has closed and the client has sent no acquire since. */
     public boolean isDisconnected() {
         return disconnectedNanos != NEVER && lastAcquireNanos <= disconnectedNanos;
     }
 
-    /** Returns when it was found disconnected. The value means something only while {@link #isDisconnected}. */
+    /**
+     * Returns when the client was found to be disconnected. The value is valid only while {@link #isDisconnected} is
+     * true.
+     */
     public long disconnectedNanos() {
         return disconnectedNanos;
     }
 
-    /** Returns whether {@link #disconnectedNanos} is the time of the disconnect, and not only an upper bound. */
+    /** Returns whether {@link #disconnectedNanos} is the actual time of the disconnect rather than an upper bound. */
     public boolean wasDisconnectSeen() {
         return wasDisconnectSeen;
     }

@@ -6,11 +6,15 @@ import io.ticketing.protocol.WireVersion;
 import java.util.Map;
 
 /**
- * Finds the client behind a request. Requests belong to one client if they come over one connection, or from one host with owners of one
- * series. The published clients open two connections and take a new owner for each acquire: a random number, of which a counter changes
- * the lower half ({@code docs/wire.md}). Forked workers share that number, so a series never joins different hosts.
+ * Identifies the client that sent a request. Requests belong to the same client if they use the same connection, or if
+ * they come from the same host with owners of the same <em>series</em>.
  *
- * <p>It remembers the {@value #MAX_REMEMBERED} connections and series that were used last. One thread at a time.
+ * <p>A series is the set of owners that share their upper 32 bits. The published clients open two connections and use a
+ * new owner for each acquire: a random number whose lower half is changed by a counter (see {@code docs/wire.md}).
+ * Forked workers share the random number, so requests from different hosts are never joined by their series.
+ *
+ * <p>The {@value #MAX_REMEMBERED} most recently used connections and series are remembered. This class is not
+ * thread-safe.
  */
 public final class Clients {
     private static final int MAX_REMEMBERED = 30_000;
@@ -21,21 +25,24 @@ public final class Clients {
     private final Map<Subject.OfOwner, Client> withoutAddress = new BoundedMap<>(MAX_REMEMBERED, true);
     private int lastNumber;
 
-    /** The server's number tells a new connection from an earlier one that had the same port. */
+    /**
+     * A client's connection. The server's connection number distinguishes it from an earlier connection that used the
+     * same port.
+     */
     private record Connection(long number, Client client) {}
 
     private record SeriesOnHost(String host, Subject.OfOwner series) {}
 
-    /** Returns the client that sent this acquire, or that this outcome of an acquire is for. */
+    /** Returns the client that an acquire event, or an event for its outcome, belongs to. */
     public Client of(ObservedEvent acquire) {
         return of(acquire.address(), acquire.connection(), acquire.owner());
     }
 
     /**
-     * Returns the client with these traits, which is a new one if none is known.
+     * Returns the client with this address, connection and owner, and creates it if it is not known yet.
      *
-     * @param address {@code host:port}, or empty if the server does not know it
-     * @param connection 0 if it is closed
+     * @param address the {@code host:port}, or an empty string if the server does not know it
+     * @param connection the server's connection number, or 0 if the connection is closed
      */
     public Client of(String address, long connection, long owner) {
         Subject.OfOwner series = new Subject.OfOwner(owner);
@@ -71,8 +78,9 @@ public final class Clients {
     }
 
     /**
-     * Notes that a holder's key was released from the holder's host. Wire 0.4 has no owners, so only this shows that two connections belong
-     * to one program. A connection that has never been granted anything may be an operator's, and joins nobody.
+     * Records that a key was released from its holder's host. Wire 0.4 has no owners, so such a release is the only
+     * evidence that two connections belong to one program, and the two clients are merged. A connection that has never
+     * had a grant may be an operator's and is not merged.
      */
     public void noteRelease(ObservedEvent release, Client holder) {
         Connection known = byAddress.get(release.address());

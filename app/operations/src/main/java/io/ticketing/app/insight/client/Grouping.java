@@ -1,6 +1,6 @@
 package io.ticketing.app.insight.client;
 
-/** Of what figures are kept. */
+/** The kind of subject by which statistics are grouped. */
 public enum Grouping {
     KEY,
     OWNER,

@@ -5,21 +5,24 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Describes the clients of one snapshot. Each is named after the first request by which it was asked for. */
+/**
+ * Creates the immutable descriptions of the clients in one snapshot. Each client is described by the first request that
+ * is passed to {@link #of} for it.
+ */
 public final class Parties {
     private final Map<Client, Set<Long>> owners = new HashMap<>();
     private final Map<Client, Party> named = new HashMap<>();
 
-    /** Counts an owner of this client. All owners are counted before the first call of {@link #of}. */
+    /** Counts an owner of this client. Count all owners before the first call of {@link #of}. */
     public void count(Client client, long owner) {
         owners.computeIfAbsent(client, _ -> new HashSet<>()).add(owner);
     }
 
-    /** Returns the same description for every request of this client. */
+    /** Returns the client's description, which is the same for all its requests. */
     public Party of(Client client, long owner, long connection, String address) {
         return named.computeIfAbsent(client, _ -> {
-            // A new leader knows no address of a holder that it inherited, or guesses that of a forked twin on another
-            // host.
+            // A new leader has no address for an inherited holder, or may guess the address of a forked process on
+            // another host.
             String own = Subject.hostOf(address).host().equals(client.host()) ? address : client.address();
             return new Party(
                     client.number(),

@@ -5,22 +5,25 @@ import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A key, or somebody who asks for keys. */
+/** Something that statistics and timelines are kept for: a key, an owner, a connection or a host. */
 public sealed interface Subject {
-    /** A key. */
     record OfKey(Key key) implements Subject {}
 
     /**
-     * An owner, unsigned, as the protocol gives it. Published clients take a new one for each acquire, of which a counter
-     * changes the lower half; all of one client are one here, with a lower half of 0. Source: {@code docs/wire.md}.
+     * An unsigned owner from the protocol. The published clients use a new owner for each acquire, changing only its
+     * lower 32 bits. All owners of such a series are represented by one subject whose lower 32 bits are 0. See
+     * {@code docs/wire.md}.
      */
     record OfOwner(long owner) implements Subject {
-        /** The one that this owner belongs to. */
+        /** Normalizes the owner to the series that it belongs to. */
         public OfOwner {
             owner = seriesOf(owner);
         }
 
-        /** Whether the upper half tells a client; otherwise somebody chose a small number by hand. */
+        /**
+         * Returns whether the upper 32 bits identify a client. If they are 0, the owner is a small number that was
+         * chosen by hand.
+         */
         public boolean isSeries() {
             return owner >>> Integer.SIZE != 0;
         }
@@ -34,20 +37,20 @@ public sealed interface Subject {
     /**
      * A client's connection.
      *
-     * @param number the server's
+     * @param number the number that the server gave the connection
      */
     record OfConnection(long number, String address) implements Subject {}
 
-    /** A client's machine, by the host of its address. */
+    /** A client's machine, identified by the host part of its address. */
     record OfAddress(String host) implements Subject {}
 
-    /** The host of {@code host:port}. */
+    /** Returns the subject for the host part of {@code host:port}. */
     static OfAddress hostOf(String address) {
         int colon = address.lastIndexOf(':');
         return new OfAddress(colon < 0 ? address : address.substring(0, colon));
     }
 
-    /** Which kind it is. */
+    /** Returns the grouping that this kind of subject belongs to. */
     default Grouping grouping() {
         return switch (this) {
             case OfKey _ -> Grouping.KEY;
@@ -57,7 +60,10 @@ public sealed interface Subject {
         };
     }
 
-    /** All that a request counts for: its keys, its owner and, where they are known, its connection and machine. */
+    /**
+     * Returns all subjects that a request is counted for: its keys, its owner and, if they are known, its connection
+     * and host.
+     */
     static List<Subject> allOf(ObservedEvent request) {
         List<Subject> all = new ArrayList<>();
         request.keys().forEach(key -> all.add(new OfKey(key)));

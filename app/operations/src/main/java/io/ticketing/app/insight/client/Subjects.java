@@ -9,18 +9,18 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** How keys and those who ask for them are named. */
+/** Formats and parses the display names of subjects. */
 public final class Subjects {
     private static final Pattern SERIES = Pattern.compile("#([0-9a-f]{8})…?");
 
     private Subjects() {}
 
-    /** As it may be shown. */
+    /** Returns the subject's name in a form that is safe to display. */
     public static String name(Subject subject) {
         return name(subject, NameTable.EMPTY);
     }
 
-    /** The same, with who is behind it. */
+    /** Returns the subject's display name, including the service or host name that {@code names} has for it. */
     public static String name(Subject subject, Names names) {
         return switch (subject) {
             case Subject.OfKey(Key key) -> names.key(key);
@@ -31,18 +31,18 @@ public final class Subjects {
         };
     }
 
-    /** What all owners of a client begin with, in hex. */
+    /** Formats the upper 32 bits that all owners of a series share, in hexadecimal. */
     private static String series(Subject.OfOwner owner) {
         return "#" + HexFormat.of().toHexDigits((int) (owner.owner() >>> Integer.SIZE)) + "…";
     }
 
-    /** All of an owner, and beside it the name of the client whose figures it is counted in. */
+    /** Formats the full owner, followed by the name of the series under which its statistics are counted. */
     public static String exactOwner(long owner) {
         Subject.OfOwner client = new Subject.OfOwner(owner);
         return Formats.unsigned(owner) + (client.isSeries() ? "  " + series(client) : "");
     }
 
-    /** The owner of this name, or of this unsigned number; empty when it is neither. */
+    /** Parses the name of an owner series or an unsigned owner number. Returns empty if the text is neither. */
     public static Optional<Subject> owner(String text) {
         Matcher series = SERIES.matcher(text);
         try {

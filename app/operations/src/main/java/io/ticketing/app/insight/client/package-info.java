@@ -1,4 +1,4 @@
-/** Who asks for keys: clients, their owners and connections, and their names. */
+/** Identifies and names the clients that request keys, with their owners and connections. */
 @NullMarked
 package io.ticketing.app.insight.client;
 

@@ -29,8 +29,8 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
- * The figures of the subjects that were contended lately, over each {@link TimeWindow}. Bounded: a new subject takes the place of the
- * one that has been quiet for longest. What an event counts for is in {@link EventCounts}.
+ * Keeps the statistics of recently contended subjects for each {@link TimeWindow}. The number of subjects is limited: a
+ * new subject evicts the one that has been idle longest. {@link EventCounts} defines how each event is counted.
  */
 public final class Contention implements LockListener {
     private static final long SECOND = 1_000_000_000L;
@@ -49,7 +49,7 @@ public final class Contention implements LockListener {
         this.keys = open.keys();
     }
 
-    /** The windows of each subject. */
+    /** Returns the sliding windows of each subject in a grouping. */
     private BoundedMap<Subject, Map<TimeWindow, SlidingWindow<EventCounts>>> group(Grouping grouping) {
         int limit = grouping == Grouping.KEY ? limits.keys() : limits.others();
         return groups.computeIfAbsent(grouping, _ -> new BoundedMap<>(limit, true));
@@ -75,7 +75,10 @@ public final class Contention implements LockListener {
         }
     }
 
-    /** Adds up the slots of a key's window that end after this instant. The counts are empty if the key was not contended. */
+    /**
+     * Sums the slots of a key's window that end after {@code fromNanos}. The counts are empty if the key was not
+     * contended.
+     */
     public EventCounts of(Key key, TimeWindow window, long fromNanos, long nowNanos) {
         EventCounts sum = new EventCounts();
         var windows = group(Grouping.KEY).get(new Subject.OfKey(key));
@@ -89,7 +92,10 @@ public final class Contention implements LockListener {
         return sum;
     }
 
-    /** Counts an outcome for the subjects of this request. A release alone is no contention, and gives nobody figures. */
+    /**
+     * Counts an outcome for each subject of the request. A release alone is not contention, so it is counted only for
+     * subjects that already have statistics.
+     */
     private void count(ObservedEvent outcome, ObservedEvent request, long lastedNanos) {
         boolean isContention = outcome.kind() != ObservedEvent.Kind.RELEASED;
         long micros = TimeUnit.NANOSECONDS.toMicros(lastedNanos);
@@ -106,7 +112,10 @@ public final class Contention implements LockListener {
         }
     }
 
-    /** Notes a wait that ended in the slots that it lasted into, so that a trend does not fall to nothing between two events. */
+    /**
+     * Records an ended wait in every slot that it extended into, so that the trend does not drop to zero between two
+     * events.
+     */
     private void waited(List<Subject> subjects, long fromNanos, long toNanos) {
         for (Subject subject : subjects) {
             group(subject.grouping())
@@ -137,12 +146,15 @@ public final class Contention implements LockListener {
         return windows;
     }
 
-    /** How many subjects made room for others. */
+    /** Returns how many subjects of this grouping were evicted. */
     public long leftOut(Grouping grouping) {
         return group(grouping).dropped();
     }
 
-    /** Of all contended subjects, also of keys that are waited for and of which no event was seen. */
+    /**
+     * Returns the statistics of all contended subjects, including keys that have waiters but for which no event was
+     * seen.
+     */
     public List<Figures> figures(Grouping grouping, TimeWindow window, long firstNanos, long nowNanos) {
         var group = group(grouping);
         List<Figures> rows = new ArrayList<>();
@@ -158,7 +170,10 @@ public final class Contention implements LockListener {
         return List.copyOf(rows);
     }
 
-    /** Rates and trend reach back no further than the first event; the last slot is still being filled. */
+    /**
+     * Sums one subject's window. Rates and the trend go back no further than the first event, and the last slot is
+     * incomplete.
+     */
     private Figures sum(
             Subject subject,
             Map<TimeWindow, SlidingWindow<EventCounts>> windows,

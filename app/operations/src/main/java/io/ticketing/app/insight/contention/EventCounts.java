@@ -6,7 +6,10 @@ import io.ticketing.observer.ObservedEvent;
 import io.ticketing.protocol.MatrixRow;
 import java.util.List;
 
-/** Which event counts for which figure: of a slot of a window, or of a whole recording. One thread at a time. */
+/**
+ * Counts events and their durations, either for one slot of a window or for a whole recording. This class is not
+ * thread-safe.
+ */
 public final class EventCounts {
     private static final long NANOS_PER_MICRO = 1_000L;
 
@@ -21,9 +24,10 @@ public final class EventCounts {
     private int waitingAtStart;
 
     /**
-     * Counts an event. Who was answered at once did not wait.
+     * Counts an event. A request that was answered at once is not counted as a wait.
      *
-     * @param duration of the wait or hold that it ends: milliseconds for {@link #totals}, microseconds for a window's figures
+     * @param duration the duration of the wait or hold that the event ends: in milliseconds for {@link #totals}, and in
+     *     microseconds for the statistics of a window
      */
     public void add(ObservedEvent event, long duration) {
         boolean wasQueued = event.row() == MatrixRow.A4;
@@ -69,17 +73,21 @@ public final class EventCounts {
         mostWaiting = Math.max(mostWaiting, waiting);
     }
 
-    /** A wait that has ended went on when this slot began. */
+    /** Records that a wait, which has since ended, was in progress when this slot began. */
     void noteWaitingAtStart() {
         waitingAtStart++;
     }
 
-    /** @param openAtStart how many of the waits that still go on were there when this slot began */
+    /**
+     * Returns the peak number of waiters in this slot.
+     *
+     * @param openAtStart how many of the waits that are still in progress had begun before this slot
+     */
     int mostWaiting(int openAtStart) {
         return Math.max(mostWaiting, waitingAtStart + openAtStart);
     }
 
-    /** Returns how many grants came from the queue. */
+    /** Returns how many grants went to a waiter. */
     public long handOvers() {
         return handOvers;
     }
@@ -94,7 +102,7 @@ public final class EventCounts {
         return holds;
     }
 
-    /** Returns the totals of a recording. */
+    /** Returns the counts as the totals of a recording. */
     public Totals totals() {
         return new Totals(
                 grants,

@@ -4,24 +4,25 @@ import io.ticketing.app.insight.client.Subject;
 import java.util.List;
 
 /**
- * How contended a subject is, over one window. Durations are nanoseconds; percentiles are within a sixteenth of the true
- * value. Immutable.
+ * The contention statistics of one subject over one window. Durations are in nanoseconds, and percentiles are within a
+ * sixteenth of the true value. Instances are immutable.
  *
- * @param waiting who waits now: of a key as its state tells, of others as their events tell
- * @param longestSinceNanos local monotonic instant at which the longest of them began to wait; meaningless without any
- * @param waits how many waits ended, whether in a grant, a time-out or a lost connection
- * @param waitP50 of those waits; 0 without any, as with the next three
- * @param waitP99 likewise
- * @param holds how many holds ended
- * @param holdP50 of those holds
- * @param holdP99 likewise
- * @param timeOuts answers T
- * @param busy answers B
- * @param expiries holds that ended without a release
- * @param handOvers grants from the queue
- * @param seconds the time over which the counts were made
- * @param trend the most that waited at a time in each slot of the window, oldest first; slots before the first event that
- *     was seen are left out
+ * @param waiting the current number of waiters; taken from the state for a key, and from the events for other subjects
+ * @param longestSinceNanos when the oldest waiter began to wait, from the local monotonic clock; meaningless if there
+ *     are no waiters
+ * @param waits the number of waits that ended, whether by a grant, a timeout or a lost connection
+ * @param waitP50 the median of those waits; this and the other percentiles are 0 if there are no samples
+ * @param waitP99 the 99th percentile of those waits
+ * @param holds the number of holds that ended
+ * @param holdP50 the median of those holds
+ * @param holdP99 the 99th percentile of those holds
+ * @param timeOuts the number of T (timeout) replies
+ * @param busy the number of B (busy) replies
+ * @param expiries the number of holds that ended without a release
+ * @param handOvers the number of grants that went to a waiter
+ * @param seconds the length of the period that was counted
+ * @param trend the peak number of waiters in each slot of the window, oldest first; slots before the first observed
+ *     event are omitted
  */
 public record Figures(
         Subject subject,
@@ -39,12 +40,12 @@ public record Figures(
         long handOvers,
         double seconds,
         List<Integer> trend) {
-    /** Whether there is anything to show. */
+    /** Returns whether the subject has waiters or had any wait, refusal, expiry or handover in the window. */
     public boolean isContended() {
         return waiting + waits + timeOuts + busy + expiries + handOvers > 0;
     }
 
-    /** This count as a rate. */
+    /** Converts a count for this window to a rate per second. */
     public double perSecond(long count) {
         return count / seconds;
     }

@@ -21,14 +21,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Counts the {@link HeatMap} of one window. Bounded without losing any waiting: when there are too many keys the calmer half goes into the
- * rows of their prefixes, and prefixes likewise into the row of all others.
+ * Computes the {@link HeatMap} of one window. Memory is bounded, but no waiting time is lost: when there are too many
+ * keys, the less contended half is merged into rows for their prefixes. Too many prefixes are likewise merged into one
+ * row for all other keys.
  */
 public final class HeatCounter implements LockListener {
     private static final String ALL_OTHERS = "";
     private static final String SEPARATORS = ":/.-_|#";
 
-    /** Among many keys, one keeps its row if it has this share of all waiting. */
+    /**
+     * When there are too many keys for a row each, a key keeps its own row if it has at least this share of all waiting
+     * time.
+     */
     private static final double HOT_SHARE = 0.02;
 
     private final Map<Key, HeatRow> byKey = new HashMap<>();
@@ -37,14 +41,21 @@ public final class HeatCounter implements LockListener {
     private final int limit;
     private final Coverage coverage;
 
-    /** @param limit of keys, and of prefixes */
+    /**
+     * Creates a counter.
+     *
+     * @param limit the maximum number of keys, and also of prefixes
+     */
     public HeatCounter(TimeWindow window, int limit, Coverage coverage) {
         this.window = window;
         this.limit = limit;
         this.coverage = coverage;
     }
 
-    /** Up to the last separator before the first digit: {@code shop:order:} of {@code shop:order:17:lines}; without one, up to that digit. */
+    /**
+     * Returns the key up to the last separator before its first digit, for example {@code shop:order:} for
+     * {@code shop:order:17:lines}. If no separator precedes the digit, the prefix ends just before the digit.
+     */
     public static String prefixOf(Key key) {
         String text = key.text();
         int end = 0;
@@ -78,13 +89,13 @@ public final class HeatCounter implements LockListener {
         }
     }
 
-    /** How many of the waits for this key that have ended went on at this instant. */
+    /** Returns how many of the key's ended waits were in progress at this time, averaged over its slot. */
     public double endedWaitersAt(Key key, long nanos) {
         HeatRow row = byKey.get(key);
         return row == null ? 0 : row.waitersAt(nanos);
     }
 
-    /** The length of one key's queue. */
+    /** Returns the length of one key's queue over time. */
     public Series queue(Key key, OpenWaits open, long nowNanos) {
         HeatRow row = new HeatRow(window);
         row.add(byKey.getOrDefault(key, new HeatRow(window)), nowNanos);

@@ -6,22 +6,23 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How many waited for which keys over the time of a {@link TimeWindow}. Every wait is in exactly one row for each of its keys. Immutable.
+ * The number of waiters for each key over a {@link TimeWindow}. Every wait is counted in exactly one row for each of
+ * its keys. Instances are immutable.
  *
- * @param rows by name, {@value #MAX_ROWS} at most
+ * @param rows at most {@value #MAX_ROWS} rows, sorted by name
  */
 public record HeatMap(List<Row> rows) {
-    /** Where more keys were waited for, all but the hottest are put together by prefix. */
+    /** The maximum number of rows. If more keys had waiters, all but the most contended keys are grouped by prefix. */
     public static final int MAX_ROWS = 24;
 
     public static final HeatMap NONE = new HeatMap(List.of());
 
     /**
-     * A key, or the keys of a prefix that have no row of their own.
+     * A row for one key, or for all keys of a prefix that have no row of their own.
      *
-     * @param name the key or the prefix, unescaped; the empty prefix stands for all other keys
+     * @param name the key or the prefix, unescaped; the empty prefix means all other keys
      * @param waiters the average number of waiters in each slot
-     * @param hottest for each slot the key that was waited for most; empty where nobody waited
+     * @param hottest the key with the most waiting time in each slot; empty for slots without waiters
      */
     public record Row(String name, boolean isPrefix, Series waiters, List<Optional<Key>> hottest) {}
 }

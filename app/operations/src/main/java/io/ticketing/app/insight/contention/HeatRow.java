@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The time that was waited for some keys, slot by slot, and for which of them most. */
+/**
+ * Accumulates the waiting time for one row of the heat map, slot by slot, and remembers the key with the most waiting
+ * in each slot.
+ */
 final class HeatRow {
     static final int SLOTS = 60;
 
@@ -43,7 +46,7 @@ final class HeatRow {
         this.slots = new SlidingWindow<>(window.nanos(), SLOTS, Slot::new);
     }
 
-    /** Counts what they waited until this instant, as far as that time was observed. */
+    /** Adds the time that these waiters have waited until {@code toNanos}, excluding time before observation began. */
     void add(Waiters waiters, long toNanos, Coverage coverage) {
         slots.spread(
                 Math.max(waiters.sinceNanos(), coverage.fromNanos(toNanos)),
@@ -61,7 +64,7 @@ final class HeatRow {
         return total[0];
     }
 
-    /** The average number of waiters in the slot of this instant. */
+    /** Returns the average number of waiters in the slot that contains this time. */
     double waitersAt(long nanos) {
         return slots.at(nanos).nanos / (double) slotNanos;
     }
@@ -75,7 +78,7 @@ final class HeatRow {
         return begun(nowNanos).map(slot -> Optional.ofNullable(slot.hottest)).toList();
     }
 
-    /** Without a last slot of which no time has passed. */
+    /** Returns the slots of the window, omitting the last one if no time has passed in it yet. */
     private Stream<Slot> begun(long nowNanos) {
         return slots.upTo(nowNanos).stream().limit(Math.ceilDiv(nowNanos - slots.beginNanos(nowNanos), slotNanos));
     }

@@ -1,15 +1,16 @@
 package io.ticketing.app.insight.contention;
 
 /**
- * What happened to a key, or to all, over a whole recording. Durations are milliseconds; percentiles are within a sixteenth of
- * the true value, and 0 where nothing was counted. Immutable. Its components are the JSON fields of {@code replay --compare}.
+ * The totals of a whole recording, for one key or for all keys. Durations are in milliseconds. Percentiles are within a
+ * sixteenth of the true value, and 0 if there are no samples. The components are the JSON fields of {@code replay
+ * --compare}. Instances are immutable.
  *
- * @param grants locks that were granted
- * @param timeOuts answers T
- * @param busy answers B
- * @param expiries holds that ended without a release
- * @param waits waits in a queue that ended, however they did
- * @param holds holds that ended, however they did
+ * @param grants the number of grants
+ * @param timeOuts the number of T (timeout) replies
+ * @param busy the number of B (busy) replies
+ * @param expiries the number of holds that ended without a release
+ * @param waits the number of waits in a queue that ended, for any reason
+ * @param holds the number of holds that ended, for any reason
  */
 public record Totals(
         long grants,
@@ -22,6 +23,6 @@ public record Totals(
         long holds,
         long holdP50Millis,
         long holdP99Millis) {
-    /** Nothing happened. */
+    /** The totals when there were no events. */
     public static final Totals NONE = new Totals(0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
 }

@@ -1,4 +1,4 @@
-/** Statistics of contended keys and clients, and the heat map. */
+/** Computes the statistics of contended keys and clients, and the heat map. */
 @NullMarked
 package io.ticketing.app.insight.contention;
 

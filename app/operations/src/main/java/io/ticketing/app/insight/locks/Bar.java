@@ -9,15 +9,17 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * A hold or a wait, from its beginning to its end. Instants are local monotonic. Immutable.
+ * A hold or a wait from its start to its end, shown as one bar in a timeline. Times are from the local monotonic clock.
+ * Instances are immutable.
  *
- * @param sequence tells it from others of its kind
- * @param owner unsigned
- * @param fencingToken of a hold; of a wait, that with which it ended, 0 if it ended without; unsigned
- * @param previousToken of a hold that was handed over, the one before; else 0
- * @param beginSeen whether its beginning was seen, or worked out from its end
- * @param toNanos its end, or while it lasts the instant of the snapshot
- * @param lateReleaseNanos when the holder of an expired hold sent its release, if that was seen
+ * @param sequence distinguishes it from others of the same kind
+ * @param owner the owner of the request, unsigned
+ * @param fencingToken the unsigned token of a hold; for a wait, the token that it was granted, or 0 if it was not
+ *     granted
+ * @param previousToken the previous holder's token if the hold began with a handover, and otherwise 0
+ * @param beginSeen true if the start was observed, false if it was inferred
+ * @param toNanos the end, or the time of the snapshot if it is still in progress
+ * @param lateReleaseNanos when the holder of an expired hold sent its release, if that release was seen
  */
 public record Bar(
         Kind kind,
@@ -33,34 +35,36 @@ public record Bar(
         long toNanos,
         Ending outcome,
         OptionalLong lateReleaseNanos) {
-    /** What it is. */
     public enum Kind {
         HOLD,
         WAIT
     }
 
-    /** How it ended. */
+    /** The way in which a hold or wait ended. */
     public enum Ending {
         LASTS,
         RELEASED,
-        /** This console released it by force. */
+        /** This console force-released the key. */
         FORCED,
-        /** It was released from another host than its holder's. That may be an operator, or a client that was given the token. */
+        /**
+         * The key was released from a different host than its holder's, either by an operator or by a client that was
+         * given the token.
+         */
         RELEASED_ELSEWHERE,
         EXPIRED,
         RETURNED,
         GRANTED,
         TIMED_OUT,
         DROPPED,
-        /** It is over, and its end was not seen. */
+        /** The hold or wait is over, but the event that ended it was not seen. */
         NOT_SEEN
     }
 
     /**
-     * Of a hold or wait.
+     * Creates a hold or wait from the event that began it.
      *
-     * @param begin the event that granted or queued it
-     * @param fencingToken with which a wait ended, or 0
+     * @param begin the event that granted or queued the request
+     * @param fencingToken the token that a wait was granted, or 0
      */
     public static Bar from(ObservedEvent begin, long toNanos, Ending outcome, long fencingToken) {
         boolean isHold = begin.kind() == ObservedEvent.Kind.GRANTED;
@@ -80,7 +84,10 @@ public record Bar(
                 OptionalLong.empty());
     }
 
-    /** Its beginning was not seen; how long it lasted came with its end. */
+    /**
+     * Creates a hold or wait whose start was not seen, from the event that ended it and the duration that the event
+     * reports.
+     */
     static Bar until(ObservedEvent end, Kind kind, long lastedNanos, Ending outcome) {
         return new Bar(
                 kind,
@@ -98,7 +105,7 @@ public record Bar(
                 OptionalLong.empty());
     }
 
-    /** Of a hold that goes on and that only the state tells of. */
+    /** Creates a hold that is still in progress and is known only from the state of its key. */
     public static Bar of(ObservedKey state, ObservedHolder holder, long nowNanos) {
         return new Bar(
                 Kind.HOLD,
@@ -116,7 +123,7 @@ public record Bar(
                 OptionalLong.empty());
     }
 
-    /** Returns this expired hold with the instant at which its holder sent the release. */
+    /** Returns a copy of this expired hold with the time at which its holder sent the release. */
     public Bar releasedLateAt(long nanos) {
         return new Bar(
                 kind,
@@ -134,7 +141,7 @@ public record Bar(
                 OptionalLong.of(nanos));
     }
 
-    /** Returns whether it concerns this key or client. */
+    /** Returns whether this hold or wait belongs to the subject. */
     public boolean isOf(Subject subject) {
         return switch (subject) {
             case Subject.OfKey(Key key) -> keys.contains(key);

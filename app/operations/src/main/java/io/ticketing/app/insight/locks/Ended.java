@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A wait or a hold that has ended.
  *
- * @param request the event that began it or, if that was not seen, the one that ended it
- * @param end the event that ended it; null if that was not seen
- * @param lastedNanos how long it lasted by the server's clock; 0 without {@code end}
- * @param leaseNanos the lease of a hold; 0 for a wait, and where it is not known
+ * @param request the event that began it or, if that event was not seen, the event that ended it
+ * @param end the event that ended it, or null if that event was not seen
+ * @param lastedNanos its duration by the server's clock; 0 if {@code end} is null
+ * @param leaseNanos the lease of a hold; 0 for a wait or if the lease is unknown
  */
 public record Ended(
         Bar bar,

@@ -1,13 +1,14 @@
 package io.ticketing.app.insight.locks;
 
 /**
- * Whether events may be on their way still that the state of the keys is ahead of. After a lost connection all that
- * happened meanwhile comes late, and until then nothing may be concluded from both together. Instants are local monotonic.
+ * Tracks whether the events may be lagging behind the state of the keys. After a lost connection, the events of the gap
+ * arrive late. Until they have arrived, no conclusions may be drawn from combining events and state. Times are from the
+ * local monotonic clock.
  */
 final class EventLag {
     private static final long SECOND = 1_000_000_000L;
     private static final long LATE_NANOS = 2 * SECOND;
-    /** Whatever is late comes in one go, with pauses no longer than this. */
+    /** Late events arrive in one burst, with pauses no longer than this. */
     private static final long PAUSE_NANOS = 5 * SECOND;
 
     private boolean isHeard = true;
@@ -17,7 +18,7 @@ final class EventLag {
     private final Grace unsure = new Grace();
     private final Grace awake = new Grace();
 
-    /** A time that began at some instant, if it ever did. */
+    /** A timer that runs for a given duration once it has been started. */
     private static final class Grace {
         private boolean lasts;
         private long endNanos;
@@ -37,7 +38,7 @@ final class EventLag {
         }
     }
 
-    /** The newest event that has come, and when it came. */
+    /** Records the time of the newest event and the time at which it arrived. */
     void came(long eventNanos, long nowNanos) {
         if (nowNanos - eventNanos > LATE_NANOS) {
             late.begin(nowNanos, PAUSE_NANOS);
@@ -46,12 +47,12 @@ final class EventLag {
         }
     }
 
-    /** The state was read anew; what happened before may follow. */
+    /** Records that the whole state was read again. Events from before that state may still follow. */
     void stateRead(long nowNanos) {
         unsure.begin(nowNanos, LATE_NANOS);
     }
 
-    /** Whether the server is heard at all. */
+    /** Records whether the server is currently responding. */
     void link(boolean isHeardNow, long nowNanos) {
         if (isHeardNow && !isHeard) {
             reconnected.begin(nowNanos, LATE_NANOS);
@@ -59,14 +60,14 @@ final class EventLag {
         isHeard = isHeardNow;
     }
 
-    /** Whether holders are known that the events have not come to yet. */
+    /** Returns whether the state may contain holders whose events have not arrived yet. */
     boolean isApart(long nowNanos) {
         return !isHeard || late.lasts(nowNanos) || reconnected.lasts(nowNanos);
     }
 
     /**
-     * Whether an end that was not seen may be seen yet. Asked every second at most, unless this program stood still, as with
-     * a machine that slept.
+     * Returns whether the missing end event of a hold or wait may still arrive. This method is called regularly, so a
+     * long pause between calls means that this process was suspended, for example because the machine slept.
      */
     boolean isUnsure(long nowNanos) {
         if (hasChecked && !awake.lasts(nowNanos)) {

@@ -9,7 +9,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.Optional;
 
-/** Remembers the newest {@value #MAX_REMEMBERED} holds that expired, to recognise a release that comes too late. */
+/** Remembers the {@value #MAX_REMEMBERED} most recently expired holds in order to recognise late releases. */
 final class ExpiredHolds {
     private static final int MAX_REMEMBERED = 50_000;
 
@@ -52,7 +52,10 @@ final class ExpiredHolds {
         }
     }
 
-    /** A release from another host is an operator's, and says nothing about how long the holder worked. */
+    /**
+     * Returns the late release that a refused release represents, if any. A release from another host is taken to be an
+     * operator's and is ignored, because it does not show how long the holder worked.
+     */
     Optional<LateRelease> refused(ObservedEvent release) {
         Expired expired = byToken.get(release.fencingToken());
         if (expired == null

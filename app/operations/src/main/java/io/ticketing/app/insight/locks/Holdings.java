@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Which keys each client holds. Finding out takes a pass over all keys, so the result is reused, for longer in a larger table: one second
- * up to 20,000 keys, and 15 seconds at most. One thread at a time.
+ * An index of the keys that each client holds. Building it requires a scan of all keys, so it is cached: for one second
+ * with up to 20,000 keys, and longer for a larger table, up to 15 seconds. This class is not thread-safe.
  */
 public final class Holdings {
-    /** A client's keys beyond this number are only counted. */
+    /** The maximum number of keys listed for one client. Further keys are only counted. */
     public static final int MAX_LISTED = 10_000;
 
     private static final long SECOND = 1_000_000_000L;
@@ -28,8 +28,8 @@ public final class Holdings {
     /**
      * The keys of one client.
      *
-     * @param keys as they stand now, {@value #MAX_LISTED} at most
-     * @param count how many there are in all
+     * @param keys the current state of at most {@value #MAX_LISTED} keys
+     * @param count the total number of keys
      */
     public record Held(List<ObservedKey> keys, int count) {}
 
@@ -38,12 +38,11 @@ public final class Holdings {
         int count;
     }
 
-    /** Reads the keys of this tracker. */
     public Holdings(LockTracker tracker) {
         this.tracker = tracker;
     }
 
-    /** Returns the keys that this client held at the last pass, and still holds. */
+    /** Returns the keys that this client held at the last scan and still holds. */
     public Held of(Client client, long nowNanos) {
         if (nowNanos
                 >= countedNanos + Math.clamp(tracker.keys().all().size() * REUSE_NANOS_PER_KEY, SECOND, 15 * SECOND)) {
@@ -61,7 +60,7 @@ public final class Holdings {
         return new Held(still, counted.count - counted.keys.size() + still.size());
     }
 
-    /** Returns when the last pass was made. Keys that were granted later are missing. */
+    /** Returns the time of the last scan. Keys that were granted after it are missing from the index. */
     public long countedNanos() {
         return countedNanos;
     }

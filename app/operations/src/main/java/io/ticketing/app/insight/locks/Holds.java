@@ -8,7 +8,7 @@ import java.util.Collection;
 import java.util.Collections;
 import org.jspecify.annotations.Nullable;
 
-/** The grants that stand, by fencing token, as far as events have told. The oldest give way when there are too many. */
+/** The current grants that are known from events, by fencing token. When there are too many, the oldest are evicted. */
 public final class Holds {
     private final BoundedMap<Long, Hold> byToken;
     private final Clients clients;
@@ -23,7 +23,10 @@ public final class Holds {
         return byToken.get(fencingToken);
     }
 
-    /** Returns the client that holds a key. The grant is better evidence than the state, because a new leader knows no addresses. */
+    /**
+     * Returns the client that a holder belongs to. The grant's event is preferred to the state, because a new leader
+     * does not know the addresses of inherited holders.
+     */
     public Client clientOf(ObservedHolder holder) {
         Hold hold = byToken.get(holder.fencingToken());
         return hold != null && hold.grant().owner() == holder.owner()
@@ -31,17 +34,17 @@ public final class Holds {
                 : clients.of(holder.address(), holder.connection(), holder.owner());
     }
 
-    /** Returns a view of all holds, the oldest first. */
+    /** Returns a view of all holds, oldest first. */
     public Collection<Hold> all() {
         return Collections.unmodifiableCollection(byToken.values());
     }
 
-    /** Returns how many holds were given up for lack of room. */
+    /** Returns how many holds were evicted because of the size limit. */
     public long leftOut() {
         return byToken.dropped();
     }
 
-    /** Returns the hold that had the same token before, if there was one. */
+    /** Adds a hold and returns the previous hold with the same token, or null if there was none. */
     @Nullable
     Hold put(Hold hold) {
         return byToken.put(hold.grant().fencingToken(), hold);

@@ -4,11 +4,12 @@ import io.ticketing.app.insight.client.Client;
 import io.ticketing.protocol.Key;
 
 /**
- * A holder released its key after its lease had ended, so it had worked without the lock. Instants are of the local monotonic clock.
+ * A release that arrived after the lease had ended, which means that the holder worked without the lock. Times are from
+ * the local monotonic clock.
  *
- * @param key of a set, the first
- * @param endedNanos when the server took the key away; {@code releasedNanos} if it had not done so yet
- * @param wasTakenOver whether the key was granted again before the release came
+ * @param key the key, or the first key of a set
+ * @param endedNanos when the server expired the grant; equal to {@code releasedNanos} if it had not done so yet
+ * @param wasTakenOver whether the key was granted again before the release arrived
  */
 public record LateRelease(
         Key key,
@@ -25,7 +26,10 @@ public record LateRelease(
         return releasedNanos - grantedNanos;
     }
 
-    /** Returns whether the server answered N, and not R, as a single server does until it has swept the key. */
+    /**
+     * Returns whether the server replied N (not the current token) rather than R (released). A single server still
+     * replies R until it has swept the expired key.
+     */
     public boolean wasRefused() {
         return endedNanos != releasedNanos;
     }

@@ -1,16 +1,16 @@
 package io.ticketing.app.insight.locks;
 
 /**
- * How much is kept.
+ * The size limits of the statistics.
  *
- * @param keys that have figures
- * @param others owners that have figures, and as many connections and addresses
- * @param waits that are followed at a time
- * @param holds that are followed at a time
- * @param bars of ended holds and waits
- * @param focusBars of those, of the subject that is looked at
+ * @param keys the maximum number of keys with statistics
+ * @param others the maximum number of owners with statistics, and likewise of connections and of addresses
+ * @param waits the maximum number of waits that are tracked at once
+ * @param holds the maximum number of holds that are tracked at once
+ * @param bars the maximum number of ended holds and waits that are kept for timelines
+ * @param focusBars the maximum number of ended holds and waits that are kept for the subject whose timeline is shown
  */
 public record Limits(int keys, int others, int waits, int holds, int bars, int focusBars) {
-    /** Some 200 MB when all of it is in use, a tenth of that under a usual load. */
+    /** The default limits. They use about 200 MB when all are reached, and a tenth of that under a typical load. */
     public static final Limits USUAL = new Limits(1_000, 300, 20_000, 150_000, 150_000, 10_000);
 }

@@ -7,60 +7,63 @@ import io.ticketing.protocol.Key;
 import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
-/** Hears what a {@link LockTracker} makes of events and keys, on the tracker's thread. Instants are of the local monotonic clock. */
+/**
+ * Receives what a {@link LockTracker} derives from events and keys. The methods are called on the tracker's thread.
+ * Times are from the local monotonic clock.
+ */
 public interface LockListener {
-    /** Any event has come. This is called before the method for its kind. */
+    /** Called for every event, before the method for the event's kind. */
     default void happened(ObservedEvent event) {}
 
-    /** A request joined a queue. */
+    /** Called when a request has joined a queue. */
     default void queued(ObservedEvent event, Client client) {}
 
-    /** An acquire was answered T or B without a wait. */
+    /** Called when an acquire got a T (timeout) or B (busy) reply without waiting. */
     default void refused(ObservedEvent event, Client client) {}
 
     /**
-     * A key is about to be granted; the queues are still as they were.
+     * Called just before a grant is applied, while the queues are still unchanged.
      *
-     * @param own the wait that the grant ends; null for a grant without a wait, or if the wait was not seen
+     * @param own the wait that the grant ends; null if the request did not wait or its wait was not seen
      */
     default void granting(ObservedEvent grant, @Nullable Wait own) {}
 
-    /** A key was granted, and the wait for it has ended. */
+    /** Called when a key has been granted, after the wait for it has ended. */
     default void granted(Hold hold) {}
 
-    /** A wait has ended, in whatever way. */
+    /** Called when a wait has ended, for any reason. */
     default void waitEnded(Ended wait) {}
 
-    /** Waits that only the state of the keys told of have ended with a leader's term. */
+    /** Called when the end of a leader's term ends waits that were known only from the state of the keys. */
     default void unseenWaitsEnded(Waiters waiters, long atNanos) {}
 
-    /** A hold has ended, in whatever way. */
+    /** Called when a hold has ended, for any reason. */
     default void holdEnded(Ended hold) {}
 
-    /** A holder has released after the end of its lease. */
+    /** Called when a holder has released after the end of its lease. */
     default void releasedLate(LateRelease release) {}
 
-    /** A key got a holder (+1) or lost it (-1), by the state of the keys. */
+    /** Called when the state shows that a key gained a holder (+1) or lost its holder (-1). */
     default void heldChanged(Key key, int change) {}
 
-    /** A connection through which this client holds a key has closed. */
+    /** Called when a connection on which this client holds a key has closed. */
     default void disconnected(Client client) {}
 
-    /** All keys were read anew. */
+    /** Called when a new snapshot has replaced all keys. */
     default void keysReplaced() {}
 
     /**
-     * A node leads in a new term, and the queues of earlier terms are gone.
+     * Called when a node becomes the leader of a new term. The queues of earlier terms no longer exist.
      *
      * @param sinceNanos when the term began
-     * @param isFirst whether no leader was seen before
+     * @param isFirst whether this is the first leader that was seen
      */
     default void newLeader(String node, long sinceNanos, boolean isFirst) {}
 
     /**
-     * A single server runs as a new process.
+     * Called when a single server has restarted as a new process.
      *
-     * @param forgotten the keys as they were last seen; none if the server keeps its locks
+     * @param forgotten the keys as they were last seen; empty if the server persists its locks
      */
     default void restarted(Collection<ObservedKey> forgotten, boolean keepsLocks, long atNanos) {}
 }

@@ -22,14 +22,15 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows every request and grant through the server's events, beside the state of its keys, and tells listeners what began and ended.
- * Events and state come by streams of their own, so either may be a little ahead. It has no clock and no thread; all instants are of the
- * local monotonic clock. One thread at a time.
+ * Tracks every request and grant from the server's events and the state of its keys, and notifies listeners when waits
+ * and holds begin and end. Events and state arrive in separate streams, so either may be slightly ahead.
+ *
+ * <p>This class has no clock or thread of its own and is not thread-safe. Times are from the local monotonic clock.
  */
 public final class LockTracker {
     private static final long SECOND = 1_000_000_000L;
     private static final long NANOS_PER_MILLI = 1_000_000L;
-    /** State and events have met after this time. */
+    /** The time after which the state and the events are assumed to agree. */
     private static final long SETTLED_NANOS = 2 * SECOND;
 
     private static final int MAX_FORMER_HOLDERS = 20_000;
@@ -40,7 +41,10 @@ public final class LockTracker {
     private final EventLag lag = new EventLag();
     private final Clients clients = new Clients();
     private final ExpiredHolds expired = new ExpiredHolds();
-    /** Holders whose grant was not seen, by token: the state may lose one before the event of its end comes. */
+    /**
+     * Former holders whose grant was not seen, by token. The state may drop a holder before the event that ends its
+     * hold arrives.
+     */
     private final Map<Long, ObservedHolder> formerHolders = new BoundedMap<>(MAX_FORMER_HOLDERS, false);
 
     private final Queues queues;
@@ -58,7 +62,6 @@ public final class LockTracker {
     private long missed;
     private int keysLeftOut;
 
-    /** Creates a tracker that has seen nothing. */
     public LockTracker(Limits limits) {
         queues = new Queues(limits.waits());
         holds = new Holds(limits.holds(), clients);
@@ -71,7 +74,7 @@ public final class LockTracker {
         return listener;
     }
 
-    /** Takes the keys and events of one step. */
+    /** Applies the keys and events of one store step. */
     public void accept(Changes changes, long nowNanos) {
         acceptKeys(changes, nowNanos);
         if (changes.missedEvents() > 0) {
@@ -115,7 +118,10 @@ public final class LockTracker {
         noteHolder(isSameGrant ? before : null, after, true, nowNanos);
     }
 
-    /** When the connection of an inherited holder closes, the server forgets its address too, so only the change shows the disconnect. */
+    /**
+     * Detects that a holder has disconnected. When the connection of an inherited holder closes, the server also
+     * forgets its address, so that disconnect shows only in a comparison with the previous state.
+     */
     private void noteHolder(
             @Nullable ObservedHolder before, @Nullable ObservedHolder after, boolean isChange, long nowNanos) {
         if (after == null || after.connection() != 0) {
@@ -147,27 +153,34 @@ public final class LockTracker {
         queues.all().forEach(Wait::doubt);
     }
 
-    /** Says whether the server is heard. While it is not, nobody knows what ended. */
+    /**
+     * Sets whether the server is currently responding. While it is not, the tracker cannot know which holds and waits
+     * have ended.
+     */
     public void link(boolean isHeard, long nowNanos) {
         lag.link(isHeard, nowNanos);
         coverage.link(isHeard, nowNanos);
     }
 
-    /** Says how many keys the state leaves out, as the history of a large table does. */
+    /** Sets how many of the server's keys are missing from the state. The history of a large lock table omits keys. */
     public void leaveOutKeys(int count) {
         keysLeftOut = count;
     }
 
-    /** Names the tokens that this console has released by force. On the wire a forced release looks like any other. */
+    /**
+     * Sets the test for tokens that this console has force-released. On the wire, a forced release looks like any
+     * other.
+     */
     public void knowForcedReleases(LongPredicate isOwn) {
         isOwnForcedRelease = isOwn;
     }
 
     /**
-     * Notes a new term. Queues belong to the leader and end with its term, even if the same node leads again. Holds go on.
+     * Records a new term. Queues exist only on the leader and end with its term, even if the same node leads again.
+     * Holds continue.
      *
      * @param sinceNanos when the term began
-     * @param isOtherNode whether events come from another node from now on
+     * @param isOtherNode whether events come from a different node from now on
      */
     public void newLeader(String node, long sinceNanos, boolean isOtherNode, long nowNanos) {
         boolean isFirst = !hasLeader && events == 0;
@@ -179,24 +192,31 @@ public final class LockTracker {
                             listener.unseenWaitsEnded(waiters, Math.max(sinceNanos, waiters.sinceNanos()))));
             coverage.add(new Gap(Math.min(coverage.heardNanos(nowNanos), sinceNanos), nowNanos, 0));
         }
-        // The clients have been in the new queues since the term began, even if the observer learns of it later.
+        // End the old waits at the start of the term: their clients have been in the new queues since then, even if the
+        // observer learns of the term later.
         endWaitsBefore(isOtherNode ? Long.MAX_VALUE : sinceNanos, sinceNanos);
         listeners.forEach(listener -> listener.newLeader(node, sinceNanos, isFirst));
     }
 
-    /** Notes that a single server runs as a new process. The keys are still those of the old one. */
+    /**
+     * Records that a single server has restarted as a new process. Call this method while the keys are still those of
+     * the old process.
+     */
     public void restarted(boolean keepsLocks, long nowNanos) {
         Collection<ObservedKey> forgotten = keepsLocks ? List.of() : keys.all().values();
         listeners.forEach(listener -> listener.restarted(forgotten, keepsLocks, nowNanos));
         skipUnheardTime(keepsLocks, nowNanos);
         if (!keepsLocks) {
-            // Servers of earlier releases count their tokens from 1 again.
+            // Older server versions restart their tokens at 1.
             expired.clear();
             formerHolders.clear();
         }
     }
 
-    /** Notes that nothing will ever be told of the time since the server was last heard. Whatever was open ended with that time. */
+    /**
+     * Records that no events will ever arrive for the time since the server last responded. All waits end at the start
+     * of that gap, and so do all holds unless {@code holdsGoOn} is set.
+     */
     public void skipUnheardTime(boolean holdsGoOn, long nowNanos) {
         long heardNanos = coverage.heardNanos(nowNanos);
         if (heardNanos < nowNanos) {
@@ -255,7 +275,7 @@ public final class LockTracker {
 
     private void queued(ObservedEvent event) {
         Wait wait = new Wait(event, acquiring(event));
-        // A node also tells the events of its earlier terms, in which queues may have vanished without a word.
+        // A node also sends the events of its earlier terms, whose queues may have been discarded without an event.
         if (event.atNanos() < termSinceNanos) {
             wait.doubt();
             hasWaitsOfEarlierTerms = true;
@@ -318,7 +338,10 @@ public final class LockTracker {
         }
     }
 
-    /** A release that an outage held up says nothing about how long the holder worked, and a new leader extends leases. */
+    /**
+     * Reports a late release unless the hold overlapped an outage. A release that an outage delayed does not show how
+     * long the holder worked, and a new leader extends leases.
+     */
     private void releasedLate(LateRelease release) {
         if (!coverage.hasOutage(release.grantedNanos(), release.releasedNanos())) {
             listeners.forEach(listener -> listener.releasedLate(release));
@@ -355,15 +378,21 @@ public final class LockTracker {
         return ended;
     }
 
-    /** The server says whole milliseconds. What was seen here tells which part of that millisecond, and no more. */
+    /**
+     * Refines a duration that the server reports in whole milliseconds. The locally measured duration is used only
+     * within that millisecond.
+     */
     private static long exact(long millis, long seenNanos) {
         long least = millis * NANOS_PER_MILLI;
         return Math.clamp(seenNanos, least, least + NANOS_PER_MILLI - 1);
     }
 
-    /** Ends the waits and holds that the state shows to be over, and whose end was missed and is not merely late. */
+    /**
+     * Ends the waits and holds that are over according to the state, if their end events were missed rather than merely
+     * delayed.
+     */
     public void tidy(long nowNanos) {
-        // Tidying goes over all holds, and in a replay an hour may pass in a second.
+        // Limit how often this runs: it visits all holds, and a replay may cover an hour in one second.
         if (nowNanos < tidiedNanos + Math.max(SECOND, holds.all().size() * NANOS_PER_MILLI / 4)
                 || lag.isUnsure(nowNanos)) {
             return;
@@ -387,14 +416,17 @@ public final class LockTracker {
 
     private boolean isOver(ObservedEvent grant, long nowNanos) {
         Key key = grant.keys().getFirst();
-        // A key that a history does not keep is still held, unless its end may be among missed events.
+        // A key that the history omits is still held, unless the end of its hold may be among the missed events.
         boolean isLeftOut = keysLeftOut > 0
                 && !keys.all().containsKey(key)
                 && grant.atNanos() >= coverage.unbrokenSinceNanos(nowNanos);
         return isSettled(grant.atNanos(), nowNanos) && !isLeftOut && keys.token(key) != grant.fencingToken();
     }
 
-    /** In a history the state may be seconds behind the events, and says nothing of what began after it. */
+    /**
+     * Returns whether the state is recent enough to judge a wait or hold that began at this time. In a history, the
+     * state may lag the events by seconds.
+     */
     private boolean isSettled(long beganNanos, long nowNanos) {
         return keys.isRead() && stateNanos >= beganNanos && nowNanos - beganNanos > SETTLED_NANOS;
     }
@@ -417,7 +449,7 @@ public final class LockTracker {
         listeners.forEach(listener -> listener.holdEnded(ended));
     }
 
-    /** Returns whether state and events are both of now, so that conclusions may be drawn from the two together. */
+    /** Returns whether both the state and the events are up to date, so that they may be combined. */
     public boolean isCurrent(long nowNanos) {
         return !lag.isApart(nowNanos);
     }
@@ -427,27 +459,27 @@ public final class LockTracker {
         return keys;
     }
 
-    /** Returns the waits that events have told of. */
+    /** Returns the waits that are known from events. */
     public Queues queues() {
         return queues;
     }
 
-    /** Returns the waits that go on, with those that only the state shows. */
+    /** Returns the waits in progress, including those that are known only from the state. */
     public OpenWaits openWaits() {
         return open;
     }
 
-    /** Returns the holds that events have told of. */
+    /** Returns the holds that are known from events. */
     public Holds holds() {
         return holds;
     }
 
-    /** Returns which time was observed. */
+    /** Returns which periods were observed. */
     public Coverage coverage() {
         return coverage;
     }
 
-    /** Returns when the present leader's term began; {@link Long#MIN_VALUE} on a single server. */
+    /** Returns when the current leader's term began, or {@link Long#MIN_VALUE} for a single server. */
     public long termSinceNanos() {
         return termSinceNanos;
     }
@@ -457,12 +489,12 @@ public final class LockTracker {
         return events;
     }
 
-    /** Returns how many events were missed after the first one. */
+    /** Returns how many events were missed since the first event that was seen. */
     public long missedEvents() {
         return missed;
     }
 
-    /** Returns how many of the server's keys the state leaves out. */
+    /** Returns how many of the server's keys are missing from the state. */
     public int keysLeftOut() {
         return keysLeftOut;
     }

@@ -9,12 +9,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/** The waits that go on: those that events told of, and those that only the state of the keys shows. */
+/** A view of the waits in progress: those known from events, and those known only from the state of the keys. */
 public record OpenWaits(Queues queues, KeyMirror keys, Coverage coverage) {
-    /** State and events tell the same instant a little differently. */
+    /** How much the state and the events may differ about the time of the same occurrence. */
     private static final long TOLERANCE_NANOS = 100_000_000L;
 
-    /** A wait for a set is there for each of its keys. */
+    /** Returns all waits in progress. A wait for a key set appears once for each of its keys. */
     public List<Waiters> byKey(long nowNanos) {
         List<Waiters> all = new ArrayList<>(unseen(nowNanos));
         for (Wait wait : queues.all()) {
@@ -40,7 +40,10 @@ public record OpenWaits(Queues queues, KeyMirror keys, Coverage coverage) {
                 .toList();
     }
 
-    /** The state tells when the first of them came; the others were there when events began to be seen. Known of keys only. */
+    /**
+     * Returns the waiters of a key that appear only in its state; the list is empty for other subjects. The state gives
+     * the start of the oldest wait. The other waiters are assumed to have waited since events began to be seen.
+     */
     public List<Waiters> unseen(Subject subject, long nowNanos) {
         ObservedKey state =
                 subject instanceof Subject.OfKey(Key key) ? keys.contended().get(key) : null;
@@ -51,7 +54,7 @@ public record OpenWaits(Queues queues, KeyMirror keys, Coverage coverage) {
         int count = state.waiters() - seen.size();
         long oldest = state.oldestWaiterSinceNanos();
         if (!seen.isEmpty() && seen.iterator().next().sinceNanos() - oldest < TOLERANCE_NANOS) {
-            // The first was seen, so the others came later: mostly the state is just ahead of the events.
+            // The oldest waiter was seen, so the unseen ones came later. Usually the state is just ahead of the events.
             return List.of(new Waiters(state.key(), count, Math.max(oldest, state.changedNanos())));
         }
         Waiters first = new Waiters(state.key(), 1, oldest);

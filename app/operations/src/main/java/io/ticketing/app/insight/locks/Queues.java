@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Who waits, in the order of arrival, as far as events have told. A bounded number; what is beyond is counted. */
+/** The waits that are known from events, in order of arrival. Waits beyond the size limit are only counted. */
 public final class Queues {
     private final int limit;
     private final Set<Wait> all = new LinkedHashSet<>();
@@ -19,7 +19,7 @@ public final class Queues {
     private final Map<Request, Set<Wait>> byRequest = new HashMap<>();
     private long leftOut;
 
-    /** What a wait has in common with its outcome. */
+    /** The fields by which an outcome event is matched to its wait. */
     private record Request(long owner, long connection, List<Key> keys) {
         Request(ObservedEvent event) {
             this(event.owner(), event.connection(), event.keys());
@@ -46,7 +46,7 @@ public final class Queues {
         }
     }
 
-    /** Which wait this outcome ends, or null when its beginning was not seen. */
+    /** Returns the wait that this outcome ends, or null if the start of the wait was not seen. */
     @Nullable
     Wait find(ObservedEvent outcome) {
         return byRequest.getOrDefault(new Request(outcome), Set.of()).stream()
@@ -54,7 +54,7 @@ public final class Queues {
                 .orElse(null);
     }
 
-    /** In their order. */
+    /** Returns the subject's waits in order of arrival. */
     public Collection<Wait> of(Subject subject) {
         return bySubject.getOrDefault(subject, Set.of());
     }
@@ -74,7 +74,7 @@ public final class Queues {
         return all;
     }
 
-    /** How many waits were not kept, since there were too many. */
+    /** Returns how many waits were dropped because of the size limit. */
     public long leftOut() {
         return leftOut;
     }

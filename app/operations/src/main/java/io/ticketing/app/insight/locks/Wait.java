@@ -6,7 +6,7 @@ import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedWaiter;
 import java.util.List;
 
-/** A request in the queue, as its event told. Told apart by identity: one owner may wait twice. */
+/** A queued request, as reported by its event. Waits are compared by identity, because one owner may wait twice. */
 public final class Wait {
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
     private static final long MILLIS_PER_SECOND = 1_000L;
@@ -20,7 +20,7 @@ public final class Wait {
         this.client = client;
     }
 
-    /** Returns the client that waits. Only the thread of the tracker may use it. */
+    /** Returns the waiting client. Use it only on the tracker's thread. */
     public Client client() {
         return client.current();
     }
@@ -29,7 +29,7 @@ public final class Wait {
         return queued;
     }
 
-    /** Its place in a queue, as a server would show it. */
+    /** Returns this wait in the form in which a server reports a waiter. */
     public ObservedWaiter asObserved() {
         return new ObservedWaiter(
                 owner(),
@@ -42,42 +42,45 @@ public final class Wait {
                 queued.wire());
     }
 
-    /** The number of the event that told of it. */
+    /** Returns the sequence number of the event that queued the request. */
     public long sequence() {
         return queued.sequence();
     }
 
-    /** Unsigned. */
+    /** Returns the owner, which is unsigned. */
     public long owner() {
         return queued.owner();
     }
 
-    /** Of the client, {@code host:port}. */
+    /** Returns the client's {@code host:port}. */
     public String address() {
         return queued.address();
     }
 
-    /** Local monotonic instant at which it was queued. */
+    /** Returns when the request was queued, from the local monotonic clock. */
     public long sinceNanos() {
         return queued.atNanos();
     }
 
-    /** Local monotonic instant at which the server gives up. */
+    /** Returns when the request times out on the server, from the local monotonic clock. */
     public long endsNanos() {
         return queued.atNanos() + queued.waitSeconds() * NANOS_PER_SECOND;
     }
 
-    /** Whether every event since was seen, so that it waits still. */
+    /** Returns whether no event was missed since the request was queued, so that it is certainly still waiting. */
     public boolean isCertain() {
         return certain;
     }
 
-    /** Events were missed: it may have ended since. */
+    /** Marks the wait as uncertain: events were missed, so it may have ended. */
     void doubt() {
         certain = false;
     }
 
-    /** A state that tells of this wait's own grant is newer than the event of it: then it waits no more. */
+    /**
+     * Returns whether this holder is the grant of this wait. In that case the state is ahead of the events, and the
+     * request is no longer waiting.
+     */
     public boolean becameGrantOf(ObservedHolder holder) {
         return holder.owner() == owner()
                 && holder.connection() == queued.connection()

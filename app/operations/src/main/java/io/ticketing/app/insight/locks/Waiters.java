@@ -3,12 +3,12 @@ package io.ticketing.app.insight.locks;
 import io.ticketing.protocol.Key;
 
 /**
- * So many requests wait for a key, and have since an instant at least.
+ * A number of requests that have all been waiting for a key since at least a given time.
  *
- * @param sinceNanos local monotonic instant
+ * @param sinceNanos that time, from the local monotonic clock
  */
 public record Waiters(Key key, int count, long sinceNanos) {
-    /** What they have waited together within a span, in nanoseconds. */
+    /** Returns the total time that these requests have waited within a time span. */
     public long waitedNanos(long fromNanos, long toNanos) {
         return count * Math.max(0, toNanos - Math.max(fromNanos, sinceNanos));
     }

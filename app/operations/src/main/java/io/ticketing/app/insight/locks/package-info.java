@@ -1,4 +1,7 @@
-/** Follows each wait and each hold from its beginning to its end. All statistics and the diagnosis are fed from here. */
+/**
+ * Tracks each wait and each hold from its start to its end. All statistics and the diagnosis get their input from this
+ * package.
+ */
 @NullMarked
 package io.ticketing.app.insight.locks;
 

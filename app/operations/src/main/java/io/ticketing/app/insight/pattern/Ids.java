@@ -2,9 +2,11 @@ package io.ticketing.app.insight.pattern;
 
 import java.util.HexFormat;
 
-/** Recognises the words of a key that are ids by their spelling alone: numbers, UUIDs, hashes, dates and e-mail addresses. */
+/**
+ * Recognises the words in a key that are ids by their form alone: numbers, UUIDs, hashes, dates and e-mail addresses.
+ */
 final class Ids {
-    /** These end a word, but may also stand inside an id, as in a UUID or a date. */
+    /** Characters that end a word but may also occur inside an id, as in a UUID or a date. */
     private static final String JOINERS = "-_.@+~";
 
     private static final int SHORTEST_HASH = 8;
@@ -54,13 +56,16 @@ final class Ids {
         if (!hasDigit(text, from, end)) {
             return (end - from >= SHORTEST_HASH && isHex(text, from, end)) || text.indexOf('*', from, end) >= 0;
         }
-        // Names such as s3, k8s and v2 have digits, too.
+        // Short names such as s3, k8s and v2 contain digits but are not ids.
         boolean isShortName =
                 end - from <= LONGEST_ABBREVIATION && end < text.length() && Character.isLetter(text.charAt(from));
         return !(isShortName && (from == 0 || text.charAt(from) == 'v'));
     }
 
-    /** Returns the letters before a number, such as "order" of "order17", or an empty text if the id has no such form. */
+    /**
+     * Returns the letters before a number, such as "order" for "order17", or an empty string if the id does not have
+     * that form.
+     */
     static String stem(String text, int from) {
         int end = wordEnd(text, from);
         int digits = from;

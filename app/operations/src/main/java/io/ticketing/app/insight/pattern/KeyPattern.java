@@ -4,20 +4,24 @@ import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
 
 /**
- * What keys share when their ids are taken out, such as {@code user:*:profile}. A key without an id is its own pattern. Immutable.
+ * The text that keys have in common when their ids are replaced by stars, such as {@code user:*:profile}. A key without
+ * an id is its own pattern. Instances are immutable.
  *
- * @param text users' text, with a star for each id; it must be escaped before it is shown
+ * @param text user text with a star for each id; escape it before displaying it
  */
 public record KeyPattern(String text) {
-    /** An id never reaches across one of these characters. */
+    /** The characters that separate the segments of a key. An id never contains one of them. */
     static final String SEPARATORS = ":/|#=,;";
 
-    /** Returns whether it has an id, and so can stand for several keys. */
+    /** Returns whether the pattern contains an id and can therefore match several keys. */
     public boolean hasId() {
         return text.indexOf('*') >= 0;
     }
 
-    /** Returns whether the key has this form. A star stands for any text without a separator such as ":" or "/". */
+    /**
+     * Returns whether the key matches this pattern. A star matches any text that contains no separator such as ":" or
+     * "/".
+     */
     public boolean matches(Key key) {
         String candidate = key.text();
         int at = 0;
@@ -41,7 +45,7 @@ public record KeyPattern(String text) {
         return text.substring(at).chars().allMatch(rest -> rest == '*');
     }
 
-    /** Returns its text with control characters escaped, as keys are shown. */
+    /** Returns the text for display, with control characters escaped as they are in keys. */
     public String shown() {
         return KeyText.escaped(text);
     }

@@ -7,14 +7,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Finds the pattern of a key without configuration. A word is an id if it is spelt like one ({@link Ids}), or once more than
- * {@value #MAX_NAMES} different words were seen in its place, as in {@code user:alice:profile}. Such a discovery merges patterns, and
- * raises the {@link #version}. The patterns form a tree of at most {@value #MAX_NODES} words. One thread at a time.
+ * Detects the pattern of a key without configuration. A word is an id if it looks like one (see {@link Ids}), or once
+ * more than {@value #MAX_NAMES} different words have been seen at its position, as in {@code user:alice:profile}. Such
+ * a discovery merges patterns and increments the {@link #version}. The patterns are stored in a tree of at most
+ * {@value #MAX_NODES} words. This class is not thread-safe.
  */
 final class KeyPatterns {
     private static final int MAX_NAMES = 24;
 
-    /** Words that have ids after them are more likely the names of subsystems, and so are the first words of keys. */
+    /**
+     * The higher threshold for the first word of a key and for words that are followed by ids. Such words are more
+     * likely to name subsystems than to be ids.
+     */
     private static final int MAX_SUBSYSTEMS = 200;
 
     private static final int MAX_NODES = 20_000;
@@ -35,12 +39,15 @@ final class KeyPatterns {
         }
     }
 
-    /** Returns a number that changes whenever keys that were asked for before may have another pattern now. */
+    /** Returns a number that changes whenever the pattern of a previously seen key may have changed. */
     int version() {
         return version;
     }
 
-    /** Takes the prefixes of the table of names. In a key that has no other id, what follows such a prefix is one. */
+    /**
+     * Sets the key prefixes from the name table. In a key without any other id, the word after such a prefix is treated
+     * as an id.
+     */
     void usePrefixes(List<String> named) {
         List<String> longestFirst = named.stream()
                 .sorted(Comparator.comparingInt(String::length).reversed())
@@ -112,7 +119,10 @@ final class KeyPatterns {
         return end < text.length() ? word + text.charAt(end) : word;
     }
 
-    /** An id that is no number may contain joiners, so it ends at a separator, or at the joiner that stands before it. */
+    /**
+     * Returns the end of an id that was detected by its position rather than its form. Such an id may contain joiners,
+     * so it ends at a separator or at the next occurrence of the joiner that precedes it.
+     */
     private static int learnedIdEnd(String text, int from) {
         int end = from;
         while (end < text.length()
@@ -123,7 +133,10 @@ final class KeyPatterns {
         return end;
     }
 
-    /** Decides, when a new word comes, whether this place holds ids. The first words of keys are never merged afterwards. */
+    /**
+     * Decides whether a new word at this position is an id, and merges the existing words at the position if so. The
+     * first words of keys are never merged retroactively.
+     */
     private boolean takesIds(Node node) {
         if (node.takesIds || node.children.size() < MAX_NAMES) {
             return node.takesIds;

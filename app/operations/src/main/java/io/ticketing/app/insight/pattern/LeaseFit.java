@@ -1,17 +1,20 @@
 package io.ticketing.app.insight.pattern;
 
-/** How the lease that clients ask for compares with the time for which they hold their keys. */
+/** How well the lease that clients request matches the time for which they hold their keys. */
 public enum LeaseFit {
-    /** Too few holds have ended to tell. */
+    /** Too few holds have ended for a judgement. */
     UNKNOWN,
     /** A holder released after its lease had ended. */
     TOO_SHORT,
     /** The longest holds use at least 80 % of their lease. */
     TIGHT,
-    /** The lease leaves room, and is not needlessly long. */
+    /** The lease has enough margin and is not needlessly long. */
     FITS,
-    /** The lease is over 30 s and 20 times the longest hold, so a crashed holder blocks its key for longer than it must. */
+    /**
+     * The lease is longer than both 30 s and 20 times the longest hold, so a crashed holder blocks its key for longer
+     * than necessary.
+     */
     NEEDLESSLY_LONG,
-    /** Most holds end by expiry and are never released, so their work cannot be measured. */
+    /** Most holds expire and are never released, so the duration of the work cannot be measured. */
     LEFT_TO_EXPIRE
 }

@@ -4,9 +4,9 @@ import io.ticketing.app.insight.locks.LateRelease;
 import io.ticketing.app.insight.series.Samples;
 import java.util.Optional;
 
-/** What happened to the keys of one pattern in one slot of a window, or in several slots together. */
+/** The counters of one pattern for one slot of a window, or the sum of several slots. */
 final class PatternCounts {
-    /** A hold that uses this share of its lease comes too close to its end. */
+    /** A hold that uses at least this share of its lease is too close to expiring. */
     static final double TIGHT_SHARE = 0.8;
 
     private static final long SECOND = 1_000_000_000L;
@@ -56,7 +56,7 @@ final class PatternCounts {
         leased(leaseNanos);
     }
 
-    /** A late release that was answered R has been counted as a release already. */
+    /** Counts a late release. If the server accepted the release, it has already been counted by {@link #released}. */
     void releasedLate(LateRelease release) {
         if (release.wasRefused()) {
             refusedReleases++;
@@ -82,7 +82,10 @@ final class PatternCounts {
         longestLeaseNanos = Math.max(longestLeaseNanos, other.longestLeaseNanos);
     }
 
-    /** Where most keys are left to expire, their lease is their usual hold. One or two expiries may be crashes. */
+    /**
+     * Returns the typical hold time. If most keys are left to expire, that is their lease. One or two expiries are not
+     * enough for this conclusion, because they may be crashes.
+     */
     Optional<UsualHold> usualHold() {
         return isLeftToExpire() && expiries >= ENOUGH_RELEASES
                 ? Optional.of(new UsualHold(longestLeaseNanos, longestLeaseNanos))
@@ -134,7 +137,10 @@ final class PatternCounts {
         return isLong && holdMicros.count() >= ENOUGH_TO_SHORTEN ? LeaseFit.NEEDLESSLY_LONG : LeaseFit.FITS;
     }
 
-    /** A longer lease leaves half as much again. A shorter one leaves room for a pause or a failover that was not seen yet. */
+    /**
+     * Suggests a lease, or returns 0 if no change is needed. A lease that must grow gets a margin of 50 % over the
+     * longest hold. A lease that may shrink keeps enough margin for a pause or failover that has not been seen yet.
+     */
     private int suggestedLeaseSeconds(LeaseFit fit) {
         double longestSeconds = longestHoldNanos / (double) SECOND;
         long seconds =

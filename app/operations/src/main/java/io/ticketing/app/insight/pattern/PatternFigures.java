@@ -1,20 +1,20 @@
 package io.ticketing.app.insight.pattern;
 
 /**
- * The statistics of one pattern over a {@link TimeWindow}. Durations are nanoseconds and 0 where nothing was counted. Percentiles are within
- * a sixteenth of the true value. Immutable.
+ * The statistics of one pattern over a {@link TimeWindow}. Durations are in nanoseconds, and 0 if there are no samples.
+ * Percentiles are within a sixteenth of the true value. Instances are immutable.
  *
- * @param held how many of its keys have a holder now
- * @param clients how many clients asked for its keys, counted up to 1,000
- * @param waitP50 of all acquires that were granted or had waited; a grant at once counts as a wait of 0
- * @param releases how many holders released, in time or too late
- * @param holdP50 from the grant to the holder's release, also if that came after the end of the lease
- * @param shortestLease of the leases that were asked for
- * @param expiries leases that ended before a release came
- * @param lateReleases releases that came after the end of their lease
- * @param longestOverrun how long after the end of its lease the latest of them came
- * @param overlaps late releases before which the key had been granted again
- * @param suggestedLeaseSeconds a better lease if {@code fit} is too short, tight or needlessly long; otherwise 0
+ * @param held the number of its keys that have a holder now
+ * @param clients the number of clients that requested its keys, counted up to 1,000
+ * @param waitP50 the median wait of all acquires that were granted or queued; an immediate grant counts as a wait of 0
+ * @param releases the number of releases by holders, whether in time or late
+ * @param holdP50 the median time from the grant to the holder's release, including releases after the end of the lease
+ * @param shortestLease the shortest lease that was requested
+ * @param expiries the number of leases that ended before a release arrived
+ * @param lateReleases the number of releases that arrived after the end of their lease
+ * @param longestOverrun the longest time between the end of a lease and its late release
+ * @param overlaps the number of late releases whose key had already been granted again
+ * @param suggestedLeaseSeconds a better lease if {@code fit} is too short, tight or needlessly long, and otherwise 0
  */
 public record PatternFigures(
         KeyPattern pattern,

@@ -15,9 +15,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** What happened to the keys of one pattern in the last hour. Instants are of the local monotonic clock. One thread at a time. */
+/**
+ * Records what happened to the keys of one pattern in the last hour. Times are from the local monotonic clock. This
+ * class is not thread-safe.
+ */
 public final class PatternHistory {
-    /** The length of a slot of {@link #held(long)} and {@link #longestHolds}. */
+    /** The slot length of the series from {@link #held(long)} and {@link #longestHolds}. */
     public static final long SLOT_NANOS = 5_000_000_000L;
 
     private static final long SECOND = 1_000_000_000L;
@@ -37,9 +40,9 @@ public final class PatternHistory {
     private long lastTightNanos = Long.MIN_VALUE;
 
     private static final class Slot {
-        /** Grants minus ends, by the events. */
+        /** The number of grants minus the number of ended holds, according to the events. */
         long growth;
-        /** By the state; -1 if it was not looked at. */
+        /** The number of held keys according to the state, or -1 if the state was not sampled in this slot. */
         int held = -1;
 
         long longestHoldNanos;
@@ -64,7 +67,11 @@ public final class PatternHistory {
         windows.values().forEach(window -> count.accept(window.at(atNanos)));
     }
 
-    /** {@code change} is +1 for a grant, -1 for the end of a hold and 0 for any other request. */
+    /**
+     * Records a client's use of a key.
+     *
+     * @param change +1 for a grant, -1 for the end of a hold, and 0 for any other request
+     */
     void used(Key key, Client client, int change, long atNanos) {
         hasOtherKeys = hasOtherKeys || !key.equals(example);
         lastUsedNanos = Math.max(lastUsedNanos, atNanos);
@@ -92,7 +99,10 @@ public final class PatternHistory {
         recent.at(nowNanos).held = held;
     }
 
-    /** Takes in a pattern that has turned out to be a part of this one. Its samples of held keys lack the other parts, and are dropped. */
+    /**
+     * Merges in a pattern that has turned out to be part of this one. The samples of held keys are discarded, because
+     * each covers only a part of the merged pattern.
+     */
     void absorb(PatternHistory other, long nowNanos) {
         windows.forEach((length, window) -> Objects.requireNonNull(other.windows.get(length))
                 .forEach(nowNanos, (counts, atNanos) -> window.at(atNanos).add(counts)));
@@ -120,29 +130,28 @@ public final class PatternHistory {
         return lastUsedNanos;
     }
 
-    /** Returns the pattern. */
     public KeyPattern pattern() {
         return pattern;
     }
 
-    /** Returns its key if only one was ever asked for. */
+    /** Returns the pattern's key if only one key of the pattern was ever requested. */
     public Optional<Key> onlyKey() {
         return hasOtherKeys ? Optional.empty() : Optional.of(example);
     }
 
-    /** Returns how many of its keys have a holder, by the state. */
+    /** Returns how many keys of the pattern have a holder according to the state. */
     public int held() {
         return held;
     }
 
-    /** Returns when a hold that used most of its lease last ended, or {@link Long#MIN_VALUE}. */
+    /** Returns when a hold that used most of its lease last ended, or {@link Long#MIN_VALUE} if there was none. */
     public long lastTightNanos() {
         return lastTightNanos;
     }
 
     /**
-     * Returns how many keys were held at the end of each slot of the last six minutes. Where the state was not looked at, the number is worked
-     * out backwards from the events. It is NaN before observing began.
+     * Returns how many keys were held at the end of each slot of the last six minutes. For slots in which the state was
+     * not sampled, the number is computed backwards from the events. Slots before the start of observation are NaN.
      */
     public Series held(long nowNanos) {
         List<Slot> slots = recent.upTo(nowNanos);
@@ -169,7 +178,10 @@ public final class PatternHistory {
                         .toList());
     }
 
-    /** Returns the clients that were granted more keys than they gave back, the one with the most first. */
+    /**
+     * Returns the clients that were granted more keys than they gave back, starting with the client that has kept the
+     * most.
+     */
     public List<Client> keepers() {
         long most =
                 uses.values().stream().mapToLong(use -> use.unreleased).max().orElse(0);
@@ -180,18 +192,21 @@ public final class PatternHistory {
                 .toList();
     }
 
-    /** Returns the usual hold of the last hour. A key that has hung for longer keeps the one that was last asked for. */
+    /**
+     * Returns the typical hold time of the last hour. If the last hour has no samples, as when a holder has hung for
+     * that long, the previous result is returned.
+     */
     public Optional<UsualHold> usualHold(long nowNanos) {
         usualHold = sum(TimeWindow.HOUR, nowNanos).usualHold().or(() -> usualHold);
         return usualHold;
     }
 
-    /** Returns since when the statistics of a window are counted. */
+    /** Returns the start of the period that the statistics of this window cover. */
     public long beginNanos(TimeWindow window, long nowNanos) {
         return Math.max(Objects.requireNonNull(windows.get(window)).beginNanos(nowNanos), coverage.fromNanos(nowNanos));
     }
 
-    /** Returns the statistics of a window. Rates reach back no further than observing does. */
+    /** Returns the statistics of a window. Rates are computed over the observed time only. */
     public PatternFigures figures(TimeWindow window, long nowNanos) {
         long beginNanos = beginNanos(window, nowNanos);
         int clients = (int) uses.values().stream()

@@ -20,11 +20,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Keeps a {@link PatternHistory} for each pattern, whatever the number of keys. Beyond {@value #MAX_PATTERNS} patterns, new ones are counted
- * together as {@link #OTHERS} until quiet ones have been forgotten. One thread at a time.
+ * Keeps a {@link PatternHistory} for each pattern, regardless of the number of keys. Beyond {@value #MAX_PATTERNS}
+ * patterns, new patterns are counted together as {@link #OTHERS} until idle patterns have been evicted. This class is
+ * not thread-safe.
  */
 public final class PatternStatistics implements LockListener {
-    /** Stands for the keys of all patterns for which there is no room. */
+    /** The overflow pattern, which collects the keys of all patterns beyond the limit. */
     public static final KeyPattern OTHERS = new KeyPattern("*…");
 
     private static final int MAX_PATTERNS = 500;
@@ -37,22 +38,20 @@ public final class PatternStatistics implements LockListener {
     private int groupedVersion;
     private long groupedNanos = Long.MIN_VALUE;
 
-    /** Counts the keys of this tracker. */
     public PatternStatistics(LockTracker tracker) {
         this.tracker = tracker;
     }
 
-    /** Takes the prefixes of the table of names. */
+    /** Sets the key prefixes from the name table. */
     public void usePrefixes(List<String> prefixes) {
         patterns.usePrefixes(prefixes);
     }
 
-    /** Returns the pattern of a key. */
     public KeyPattern patternOf(Key key) {
         return patterns.of(key);
     }
 
-    /** Returns the history of a key's pattern. */
+    /** Returns the counters of a key's pattern, and creates them if necessary. */
     public PatternHistory of(Key key) {
         KeyPattern pattern = patterns.of(key);
         PatternHistory known = histories.get(pattern);
@@ -63,7 +62,7 @@ public final class PatternStatistics implements LockListener {
                         own -> new PatternHistory(own, key, tracker.coverage()));
     }
 
-    /** Returns a view of all histories, in no order. */
+    /** Returns a view of the counters of all patterns, in no particular order. */
     public Collection<PatternHistory> all() {
         return Collections.unmodifiableCollection(histories.values());
     }
@@ -101,7 +100,10 @@ public final class PatternStatistics implements LockListener {
         }
     }
 
-    /** Only the holder's own release tells how long its work takes. */
+    /**
+     * Counts an ended hold. Its duration is sampled only if the holder itself released, because only that shows how
+     * long the work took.
+     */
     @Override
     public void holdEnded(Ended hold) {
         long atNanos = hold.bar().toNanos();
@@ -140,7 +142,10 @@ public final class PatternStatistics implements LockListener {
         }
     }
 
-    /** Merges patterns that have turned out to be one, and notes how many keys are held. It is called about once a second. */
+    /**
+     * Merges patterns that have turned out to be the same, and samples the number of held keys. This method is called
+     * about once a second.
+     */
     public void update(long nowNanos) {
         boolean isFull = histories.size() >= MAX_PATTERNS && nowNanos > groupedNanos + QUIET_NANOS;
         if (patterns.version() != groupedVersion || isFull) {
@@ -172,7 +177,10 @@ public final class PatternStatistics implements LockListener {
         keysReplaced();
     }
 
-    /** Returns the statistics of the patterns that have held keys or were used in this window, in no order. */
+    /**
+     * Returns the statistics of the patterns that have held keys or were used within this window, in no particular
+     * order.
+     */
     public List<PatternFigures> figures(TimeWindow window, long nowNanos) {
         return histories.values().stream()
                 .filter(history -> history.held() > 0 || history.lastUsedNanos() >= nowNanos - window.nanos())

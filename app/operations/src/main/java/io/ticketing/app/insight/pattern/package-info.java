@@ -1,4 +1,4 @@
-/** Groups keys by what they share when their ids are taken out, and keeps statistics of each group. */
+/** Groups keys into patterns by replacing their ids, and keeps statistics for each pattern. */
 @NullMarked
 package io.ticketing.app.insight.pattern;
 

@@ -4,7 +4,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Which time was observed: from the first state or event on, but for gaps and a silence that goes on. Instants are local monotonic. */
+/**
+ * Tracks which periods were observed: everything since the first state or event, except for gaps and for the time since
+ * the server stopped responding. Times are from the local monotonic clock.
+ */
 public final class Coverage {
     private static final int MAX_GAPS = 1_000;
 
@@ -13,7 +16,7 @@ public final class Coverage {
     private long heardNanos = Long.MIN_VALUE;
     private boolean isHeard = true;
 
-    /** The server told of this instant. */
+    /** Extends the observed period to include a time that the server has reported on. */
     public void include(long nanos) {
         fromNanos = Math.min(fromNanos, nanos);
         heardNanos = Math.max(heardNanos, nanos);
@@ -35,36 +38,40 @@ public final class Coverage {
         return List.copyOf(gaps);
     }
 
-    /** When observing began; now, if it has not. */
+    /** Returns when observation began, or the current time if it has not begun. */
     public long fromNanos(long nowNanos) {
         return Math.min(fromNanos, nowNanos);
     }
 
-    /** When the server was last heard; now, if it never was. */
+    /** Returns when the server last responded, or the current time if it never has. */
     public long heardNanos(long nowNanos) {
         return Math.clamp(heardNanos, fromNanos(nowNanos), nowNanos);
     }
 
-    /** Up to when is known what happened. */
+    /** Returns the end of the observed period. */
     public long toNanos(long nowNanos) {
         return isHeard ? nowNanos : heardNanos(nowNanos);
     }
 
-    /** Since when no event was missed. */
+    /** Returns the time since which no event has been missed. */
     public long unbrokenSinceNanos(long nowNanos) {
         return gaps.isEmpty() ? fromNanos(nowNanos) : gaps.getLast().toNanos();
     }
 
-    /** When what began then and ended without a word was over at the latest: in the last gap since, or by now. */
+    /**
+     * Returns the latest possible end of a wait or hold that began at {@code sinceNanos} and whose end was not seen.
+     * That is the end of the last gap after its start, or the current time if there is no such gap.
+     */
     public long latestEnd(long sinceNanos, long nowNanos) {
         Gap last = gaps.peekLast();
         return last == null || last.toNanos() - sinceNanos <= 0 ? nowNanos : last.toNanos();
     }
 
     /**
-     * Divides the sum of each slot by the nanoseconds of it that were covered. A slot that is mostly gap is unknown.
+     * Divides the sum of each slot by the observed nanoseconds of that slot. A slot that is mostly a gap becomes NaN.
      *
-     * @param leastNanos the smallest divisor, so that a burst at the very beginning is no enormous rate
+     * @param leastNanos the smallest divisor, so that a burst at the very start of observation does not produce a huge
+     *     rate
      */
     public Series averages(long beginNanos, long slotNanos, long[] sums, long leastNanos, long nowNanos) {
         List<Double> values = new ArrayList<>(sums.length);
@@ -77,12 +84,15 @@ public final class Coverage {
         return new Series(beginNanos, slotNanos, List.copyOf(values));
     }
 
-    /** Returns how much of this span was observed. A pause in what clients do counts only as far as it was. */
+    /**
+     * Returns how much of this time span was observed. Use it to measure pauses in client activity, so that a gap does
+     * not count as a pause.
+     */
     public long observedNanos(long from, long to) {
         return Math.max(0, to - from - missedNanos(from, to));
     }
 
-    /** Returns whether a change of leader, a restart or a hole in the history lies in this span. */
+    /** Returns whether this time span contains a change of leader, a restart or a gap in the history. */
     public boolean hasOutage(long from, long to) {
         return gaps.reversed().stream()
                 .takeWhile(gap -> gap.toNanos() > from)

@@ -1,8 +1,9 @@
 package io.ticketing.app.insight.series;
 
 /**
- * Events that were not seen, between two instants of the local monotonic clock.
+ * A period whose events were not seen. Times are from the local monotonic clock.
  *
- * @param missed how many, 0 where another node took over and what the one before did last is not known, or no history was kept
+ * @param missed the number of missed events; 0 if the number is unknown because another node took over or no history
+ *     was kept
  */
 public record Gap(long fromNanos, long toNanos, long missed) {}

@@ -1,15 +1,18 @@
 package io.ticketing.app.insight.series;
 
-/** Where the length of a queue is going. */
+/** The trend of a queue's length. */
 public enum Growth {
     GROWING,
     STEADY,
     SHRINKING;
 
-    /** How far back a queue is compared. */
+    /** How far back the queue length is compared. */
     public static final long OVER_NANOS = 30_000_000_000L;
 
-    /** From one average number of waiters to a later one. Less than a waiter, or than 2 %, is coming and going. */
+    /**
+     * Returns the trend from an earlier average number of waiters to a later one. A change of less than one waiter, or
+     * of less than 2 %, counts as steady.
+     */
     public static Growth of(double earlier, double later) {
         if (Math.abs(later - earlier) < Math.max(1, earlier / 50)) {
             return STEADY;

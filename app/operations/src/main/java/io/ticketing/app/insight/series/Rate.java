@@ -1,6 +1,6 @@
 package io.ticketing.app.insight.series;
 
-/** Counts how often something happened in the last five minutes, in slots of five seconds. One thread at a time. */
+/** Counts occurrences over the last five minutes, in slots of five seconds. This class is not thread-safe. */
 public final class Rate {
     private static final long SECOND = 1_000_000_000L;
     private static final int SLOTS = 60;
@@ -9,12 +9,12 @@ public final class Rate {
     private final SlidingWindow<long[]> counts =
             new SlidingWindow<>(TimeWindow.FIVE_MINUTES.nanos(), SLOTS, () -> new long[1]);
 
-    /** Counts one occurrence at this monotonic instant. */
+    /** Counts one occurrence at this time of the monotonic clock. */
     public void count(long atNanos) {
         counts.at(atNanos)[0]++;
     }
 
-    /** Returns the occurrences a second over the last 10 to 15 seconds, or since {@code firstNanos} if that is later. */
+    /** Returns the rate per second over the last 10 to 15 seconds, or since {@code firstNanos} if that is later. */
     public double perSecond(long firstNanos, long nowNanos) {
         long fromNanos = (Math.floorDiv(nowNanos, SLOT_NANOS) - 2) * SLOT_NANOS;
         long count = counts.upTo(nowNanos).subList(SLOTS - 3, SLOTS).stream()
@@ -23,7 +23,7 @@ public final class Rate {
         return count * (double) SECOND / Math.max(SECOND, nowNanos - Math.max(fromNanos, firstNanos));
     }
 
-    /** Returns the occurrences a second in each slot. */
+    /** Returns the rate per second in each slot. */
     public Series series(Coverage coverage, long nowNanos) {
         long[] sums = counts.upTo(nowNanos).stream()
                 .mapToLong(slot -> slot[0] * SECOND)

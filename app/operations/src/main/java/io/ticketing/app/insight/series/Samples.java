@@ -3,12 +3,16 @@ package io.ticketing.app.insight.series;
 import org.HdrHistogram.IntCountsHistogram;
 import org.jspecify.annotations.Nullable;
 
-/** Durations in one unit. Most slots see one or none, so a histogram is made for the second only. */
+/**
+ * Collects durations, all in the same unit. Most slots get one sample or none, so the histogram is allocated lazily.
+ */
 public final class Samples {
-    /** Buckets are within a sixteenth of their values. */
+    /**
+     * The histogram's precision in significant digits. With one digit, a bucket is within a sixteenth of its values.
+     */
     private static final int DIGITS = 1;
 
-    /** A week in microseconds; it bounds the histogram. */
+    /** The largest recorded value, which is one week in microseconds. It bounds the size of the histogram. */
     private static final long MAX = 7L * 24 * 3_600 * 1_000_000;
 
     private long only = -1;
@@ -34,7 +38,7 @@ public final class Samples {
         return all != null ? all.getTotalCount() : (only < 0 ? 0 : 1);
     }
 
-    /** 0 without samples. */
+    /** Returns the value at this percentile, or 0 if there are no samples. */
     public long percentile(double percent) {
         return count() == 0 ? 0 : histogram().getValueAtPercentile(percent);
     }

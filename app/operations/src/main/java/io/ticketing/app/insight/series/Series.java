@@ -6,21 +6,21 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * A figure over time, in slots of equal length. Immutable.
+ * A time series in slots of equal length. Instances are immutable.
  *
- * @param fromNanos local monotonic instant at which the first slot begins
- * @param values the average of each slot, the oldest first, the last of a slot that may still be filling; NaN for time that was not observed
+ * @param fromNanos the start of the first slot, from the local monotonic clock
+ * @param values the average of each slot, oldest first. The last slot may be incomplete, and unobserved slots are NaN
  */
 public record Series(long fromNanos, long slotNanos, List<Double> values) {
-    /** Without any slot. */
+    /** A series without slots. */
     public static final Series NONE = new Series(0, 1, List.of());
 
-    /** Local monotonic instant at which this slot begins. */
+    /** Returns the start of this slot, from the local monotonic clock. */
     public long nanosAt(int slot) {
         return fromNanos + slot * slotNanos;
     }
 
-    /** The highest value that is known; 0 without any. */
+    /** Returns the highest value that is not NaN, or 0 if there is none. */
     public double highest() {
         return values.stream().filter(value -> !value.isNaN()).reduce(0.0, Math::max);
     }
@@ -38,7 +38,7 @@ public record Series(long fromNanos, long slotNanos, List<Double> values) {
                         .toList());
     }
 
-    /** For a chart: each average at the end of its slot, the last one no later than now. */
+    /** Converts the series to chart samples. Each value is placed at the end of its slot, but no later than now. */
     public List<LineChart.Sample> samples(Instants now) {
         return IntStream.range(0, values.size())
                 .mapToObj(slot -> new LineChart.Sample(

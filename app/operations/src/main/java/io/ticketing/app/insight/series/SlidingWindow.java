@@ -9,25 +9,36 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What happened lately, in slots of equal length. What is older than the window is overwritten; what comes too late for it is
- * left out. Instants are monotonic nanoseconds. One thread at a time.
+ * A ring buffer of time slots of equal length. Slots older than the window are overwritten, and data that arrives too
+ * late for the window is discarded. Times are monotonic nanoseconds. This class is not thread-safe.
  */
 public final class SlidingWindow<T> {
     private final long slotNanos;
     private final Supplier<T> empty;
     private final List<@Nullable Slot<T>> slots;
 
-    /** @param index how many lengths of a slot lie between the clock's origin and its beginning */
+    /**
+     * One slot of the buffer.
+     *
+     * @param index the start time of the slot divided by the slot length
+     */
     private record Slot<T>(long index, T content) {}
 
-    /** @param empty makes the content of a slot in which nothing has happened */
+    /**
+     * Creates an empty window.
+     *
+     * @param empty creates the content of an empty slot
+     */
     public SlidingWindow(long windowNanos, int slots, Supplier<T> empty) {
         this.slotNanos = Math.max(1, windowNanos / slots);
         this.empty = empty;
         this.slots = new ArrayList<>(Collections.nCopies(slots, null));
     }
 
-    /** The slot of this instant, to count in; one that nobody reads where a newer one has taken its place. */
+    /**
+     * Returns the slot that contains this time, so that the caller can update it. If a newer slot has already
+     * overwritten it, returns a temporary slot that is never read.
+     */
     public T at(long nanos) {
         long index = Math.floorDiv(nanos, slotNanos);
         int place = Math.floorMod(index, slots.size());
@@ -38,7 +49,7 @@ public final class SlidingWindow<T> {
         return content(index);
     }
 
-    /** All slots of the window that ends now, the oldest first. */
+    /** Returns all slots of the window that ends now, oldest first. */
     public List<T> upTo(long nowNanos) {
         long newest = Math.floorDiv(nowNanos, slotNanos);
         return LongStream.rangeClosed(newest - slots.size() + 1, newest)
@@ -46,7 +57,7 @@ public final class SlidingWindow<T> {
                 .toList();
     }
 
-    /** Hands each slot that a span reaches into the nanoseconds of the span that lie in it. */
+    /** Calls {@code count} for each slot that a time span overlaps, with the length of the overlap in nanoseconds. */
     public void spread(long fromNanos, long toNanos, ObjLongConsumer<T> count) {
         long at = Math.max(fromNanos, beginNanos(toNanos));
         while (at < toNanos) {
@@ -56,7 +67,10 @@ public final class SlidingWindow<T> {
         }
     }
 
-    /** Hands over each slot of the window that ends now in which something was counted, with its beginning; in no order. */
+    /**
+     * Calls {@code read} for each used slot of the window that ends now, with the slot's start time. The order is
+     * unspecified.
+     */
     public void forEach(long nowNanos, ObjLongConsumer<T> read) {
         long beginNanos = beginNanos(nowNanos);
         for (Slot<T> slot : slots) {
@@ -66,7 +80,7 @@ public final class SlidingWindow<T> {
         }
     }
 
-    /** Where the oldest slot of the window that ends now begins. */
+    /** Returns the start of the oldest slot of the window that ends now. */
     public long beginNanos(long nowNanos) {
         return (Math.floorDiv(nowNanos, slotNanos) - slots.size() + 1) * slotNanos;
     }

@@ -2,16 +2,13 @@ package io.ticketing.app.insight.series;
 
 import java.util.concurrent.TimeUnit;
 
-/** How far back figures reach. Each is counted in slots, the newest of which is still being filled. */
+/** The period that statistics cover. Each window is divided into slots, the newest of which is incomplete. */
 public enum TimeWindow {
-    /** The last minute. */
     MINUTE(60),
-    /** The last five minutes. */
     FIVE_MINUTES(300),
-    /** The last hour. */
     HOUR(3_600);
 
-    /** So many slots make a window. */
+    /** The number of slots in a window. */
     public static final int SLOTS = 12;
 
     private final int seconds;
@@ -20,12 +17,10 @@ public enum TimeWindow {
         this.seconds = seconds;
     }
 
-    /** Its length in seconds. */
     public int seconds() {
         return seconds;
     }
 
-    /** Returns its length in nanoseconds. */
     public long nanos() {
         return TimeUnit.SECONDS.toNanos(seconds);
     }

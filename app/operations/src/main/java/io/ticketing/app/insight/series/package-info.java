@@ -1,4 +1,7 @@
-/** Figures over time: sliding windows, histograms, and which time was observed. */
+/**
+ * Provides the building blocks of time series: sliding windows, histograms, and the record of which periods were
+ * observed.
+ */
 @NullMarked
 package io.ticketing.app.insight.series;
 

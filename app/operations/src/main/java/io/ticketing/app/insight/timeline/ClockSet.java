@@ -1,10 +1,10 @@
 package io.ticketing.app.insight.timeline;
 
 /**
- * From one event to the next the server's wall clock went by another time than the console's monotonic one: somebody set it, or
- * the console's machine slept. Times from before are off by this much.
+ * A jump of the server's wall clock relative to the console's monotonic clock between two events. Either the server's
+ * clock was set, or the console's machine slept. Times from before the jump are off by its size.
  *
- * @param atNanos local monotonic instant of the first event after it
- * @param byMillis how much more passed by the wall clock; below 0 where it was set back
+ * @param atNanos the time of the first event after the jump, from the local monotonic clock
+ * @param byMillis how much further the wall clock advanced; negative if it was set back
  */
 public record ClockSet(long atNanos, long byMillis) {}

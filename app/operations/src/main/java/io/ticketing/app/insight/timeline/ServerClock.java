@@ -3,9 +3,15 @@ package io.ticketing.app.insight.timeline;
 import io.ticketing.observer.ObservedEvent;
 import java.util.Optional;
 
-/** The wall clock of the server, as its events tell it, against the local monotonic one. One thread at a time. */
+/**
+ * Maps the local monotonic clock to the server's wall clock, using the timestamps of events. This class is not
+ * thread-safe.
+ */
 final class ServerClock {
-    /** What the two clocks have between them is measured over the network, and off by seconds where a machine is short of time. */
+    /**
+     * The smallest difference that counts as a clock jump. The offset between the clocks is measured over the network,
+     * and can be wrong by seconds on an overloaded machine.
+     */
     static final long SET_MILLIS = 60_000;
 
     private static final long NANOS_PER_MILLI = 1_000_000L;
@@ -25,7 +31,10 @@ final class ServerClock {
         wallMillis = event.wallMillis();
     }
 
-    /** As it goes since the last event; 0 before the first. */
+    /**
+     * Returns the server's wall time at this monotonic time, extrapolated from the last event, or 0 before the first
+     * event.
+     */
     long wallAt(long atNanos) {
         return wallMillis == 0 ? 0 : wallMillis + (atNanos - nanos) / NANOS_PER_MILLI;
     }
@@ -34,7 +43,7 @@ final class ServerClock {
         return lastSet;
     }
 
-    /** What follows is told by another machine's clock. */
+    /** Resets jump detection, because later events carry the clock of another machine. */
     void change() {
         isKnown = false;
         lastSet = Optional.empty();

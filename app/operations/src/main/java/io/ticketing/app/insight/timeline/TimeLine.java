@@ -19,7 +19,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The holds and waits that ended, a bounded number of all, and of the one that is looked at a number of its own. */
+/**
+ * Keeps a limited number of ended holds and waits for all subjects, and a separate list for the subject whose timeline
+ * is shown.
+ */
 public final class TimeLine implements LockListener {
     private static final int MAX_LATE_RELEASES = 20_000;
 
@@ -37,10 +40,10 @@ public final class TimeLine implements LockListener {
     private long focusKeptSinceNanos = Long.MIN_VALUE;
 
     /**
-     * An empty one.
+     * Creates an empty timeline.
      *
-     * @param limit how many bars are kept of all subjects
-     * @param focusLimit how many of the one that is looked at, even when they are older than those
+     * @param limit how many ended holds and waits are kept for all subjects together
+     * @param focusLimit how many are kept for the subject that is shown, even after they have left the common list
      */
     public TimeLine(LockTracker tracker, int limit, int focusLimit) {
         this.tracker = tracker;
@@ -91,7 +94,7 @@ public final class TimeLine implements LockListener {
         }
     }
 
-    /** Looks at this subject from now on. */
+    /** Sets the subject whose timeline is shown. */
     public void focusOn(Optional<Subject> wanted) {
         if (!wanted.equals(Optional.ofNullable(focus))) {
             focus = wanted.orElse(null);
@@ -105,7 +108,7 @@ public final class TimeLine implements LockListener {
         ended.stream().filter(bar -> bar.isOf(subject)).forEach(this::addToFocus);
     }
 
-    /** Returns the bars of the subject that is looked at, with those that still last. */
+    /** Returns the holds and waits of the subject that is shown, including those still in progress. */
     public TimeLineSnapshot snapshot(long nowNanos) {
         if (focus == null) {
             return TimeLineSnapshot.NONE;
@@ -136,7 +139,7 @@ public final class TimeLine implements LockListener {
         return Stream.concat(unseenHolds(subject, nowNanos), seen).filter(bar -> bar.isOf(subject));
     }
 
-    /** Returns the holds that began before events were seen. A key set gets one bar. */
+    /** Returns the holds that began before events were observed. A hold of a key set appears once. */
     private Stream<Bar> unseenHolds(Subject subject, long nowNanos) {
         Map<Key, ObservedKey> keys = tracker.keys().all();
         Stream<ObservedKey> states = subject instanceof Subject.OfKey(Key key)

@@ -8,17 +8,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What is known of one subject over time. Immutable.
+ * The timeline of one subject. Instances are immutable.
  *
- * @param subject nothing before one was chosen
- * @param bars by their end, those that last at the end
- * @param unseen who waits for the key and has no bar, since the request was not seen
- * @param gaps in order; they concern every subject
- * @param leftOut how many older bars of all subjects were given up
- * @param fromNanos local monotonic instant since when all bars are known
- * @param toNanos local monotonic instant of the snapshot
- * @param wallMillis the server's wall clock at {@code toNanos}; 0 before the first event
- * @param clockSet the last time that this clock was set
+ * @param subject the subject; empty until one is selected
+ * @param bars the holds and waits in order of their end, followed by those still in progress
+ * @param unseen the waiters of the key that have no bar because their request was not seen
+ * @param gaps the periods whose events were missed, in order; they apply to every subject
+ * @param leftOut how many older holds and waits of all subjects were evicted
+ * @param fromNanos the time since which all holds and waits are known, from the local monotonic clock
+ * @param toNanos the time of the snapshot, from the local monotonic clock
+ * @param wallMillis the server's wall time at {@code toNanos}; 0 before the first event
+ * @param clockSet the latest jump of the server's wall clock
  */
 public record TimeLineSnapshot(
         Optional<Subject> subject,

@@ -1,4 +1,4 @@
-/** The holds and waits of one key or client over time. */
+/** Builds the timeline of the holds and waits of one key or client. */
 @NullMarked
 package io.ticketing.app.insight.timeline;
 
