@@ -18,13 +18,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes into the log how the console's connections fare. A loss is one line, however often connecting fails again for the same
- * reason. Names no key, token or owner. On the state thread.
+ * Logs changes in the console's connections. A lost connection is logged once, however often reconnecting fails for the
+ * same reason. The log lines contain no key, token or owner. The store calls this listener on the state thread.
  */
 final class ConnectionJournal implements Store.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionJournal.class);
 
-    /** The outages that the lines about links and leaders do not show. */
+    /**
+     * The kinds of outage that get their own log line, because the lines about links and leaders do not reveal them.
+     */
     private static final Set<Outage.Kind> NOT_IN_LINKS =
             Set.of(Outage.Kind.RESTART, Outage.Kind.NODE_RESTART, Outage.Kind.NO_LEADER, Outage.Kind.NO_MAJORITY);
 
@@ -53,7 +55,10 @@ final class ConnectionJournal implements Store.Listener {
         }
     }
 
-    /** Most steps change nothing of this. Empty words are of something on its way. */
+    /**
+     * Logs the subject's status if it has changed, which it has not in most steps. An empty description marks a
+     * transitional status, such as connecting, which is not logged.
+     */
     private void follow(Object subject, Object standing, Supplier<String> words) {
         if (standing.equals(known.put(subject, standing))) {
             return;

@@ -60,20 +60,31 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The desktop console. Named parameters: {@code --client=HOST:PORT,...} and {@code --observer=HOST:PORT,...} connect at the
- * start, {@code --profile=NAME} opens a saved server, {@code --link=LINK} a {@link ProfileLink}, {@code --recording=FILE} a
- * recording, {@code --sandbox=load} or {@code --sandbox=quiet} starts the embedded server, on {@code --port=PORT} if that is
- * free and with the load of {@code --story=STORY}, {@code --settings=FILE} names another settings file, {@code --read-only=true} has it only look,
- * {@code --seconds=COUNT} closes the window after that time.
+ * The JavaFX application of the desktop console. It accepts these named parameters:
+ *
+ * <ul>
+ * <li>{@code --client=HOST:PORT,...} and {@code --observer=HOST:PORT,...} connect to a server at startup.
+ * <li>{@code --profile=NAME} opens a saved server.
+ * <li>{@code --link=LINK} opens a {@link ProfileLink}.
+ * <li>{@code --recording=FILE} opens a recording.
+ * <li>{@code --sandbox=load} or {@code --sandbox=quiet} starts the embedded server. It uses {@code --port=PORT} if that
+ * port is free, and {@code --story=STORY} selects its load.
+ * <li>{@code --settings=FILE} selects another settings file.
+ * <li>{@code --read-only=true} makes the console read-only.
+ * <li>{@code --seconds=COUNT} closes the window after that time.
+ * </ul>
  */
 public final class ConsoleApp extends Application {
     private static final Logger LOG = LoggerFactory.getLogger(ConsoleApp.class);
 
     private final LongSupplier nanoTime = System::nanoTime;
     private final ExecutorService worker = new SerialExecutor("console-worker");
-    /** Reads drill results and compares recordings, which may take minutes: tables must not wait for that to be sorted. */
+    /**
+     * Reads drill results and compares recordings. That can take minutes, so it must not share the thread that sorts
+     * tables.
+     */
     private final ExecutorService reader = new SerialExecutor("console-reader");
-    /** For what may wait for people or for a key ring. */
+    /** Runs tasks that may block on user input or on the keyring. */
     private final ExecutorService slowWork = new SerialExecutor("console-slow-work");
 
     private final Store store = new Store(nanoTime);
@@ -207,7 +218,7 @@ public final class ConsoleApp extends Application {
         }
     }
 
-    /** Whoever opens a recording waits neither for others nor for those that are compared. */
+    /** Opens a recording on its own thread, so that it does not wait for other recordings to be opened or compared. */
     private static void openAside(Runnable opening) {
         Thread.ofVirtual().name("console-opening").start(opening);
     }
@@ -221,7 +232,10 @@ public final class ConsoleApp extends Application {
         closeInTime(stage);
     }
 
-    /** The recording's window is all there is, unless it cannot be opened: that is said where others can be. */
+    /**
+     * Opens a recording without showing the main window. If the recording cannot be opened, the main window appears
+     * with the Recordings view, which shows the error.
+     */
     private void openRecording(Path file, RecordingsViewModel recordings, Stage stage) {
         recordings.openingProperty().subscribe(outcome -> {
             if (outcome.isProblem() && !stage.isShowing()) {

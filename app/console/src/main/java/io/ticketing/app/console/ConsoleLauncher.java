@@ -15,17 +15,23 @@ import org.slf4j.LoggerFactory;
 
 /** Starts the desktop console from a program that is not itself a JavaFX application. */
 public final class ConsoleLauncher {
-    /** JavaFX makes the application itself, from a class and texts; what is no text goes past it here. */
+    /**
+     * Passes the secrets to {@link ConsoleApp}. JavaFX instantiates the application itself and can only pass it
+     * strings.
+     */
     private static volatile ConsoleSecrets secrets = ConsoleSecrets.NONE;
 
     private ConsoleLauncher() {}
 
-    /** Whether JavaFX is there, which no other command needs. */
+    /** Returns whether JavaFX is on the class path. No other command needs JavaFX. */
     public static boolean hasToolkit() {
         return ClassLoader.getSystemResource("javafx/application/Application.class") != null;
     }
 
-    /** Whether a window can be opened. On Linux and BSD that is a matter of the environment; elsewhere there is one. */
+    /**
+     * Returns whether a window can be opened. Windows and macOS always have a display; on Linux and BSD an environment
+     * variable must name one.
+     */
     public static boolean hasDisplay() {
         String system = System.getProperty("os.name").toLowerCase(Locale.ROOT);
         if (system.startsWith("windows") || system.startsWith("mac")) {
@@ -40,9 +46,9 @@ public final class ConsoleLauncher {
     }
 
     /**
-     * Opens the console with these parameters of {@link ConsoleApp}; returns when it is closed.
+     * Opens the console with the given {@link ConsoleApp} parameters and blocks until it is closed.
      *
-     * @return false, at once, if the display that the environment names cannot be opened
+     * @return false, without blocking, if the display named by the environment cannot be opened
      */
     public static boolean launch(List<String> arguments, ConsoleSecrets given) {
         secrets = given;
@@ -58,7 +64,10 @@ public final class ConsoleLauncher {
         }
     }
 
-    /** As a property, because JavaFX unpacks its libraries there, too. */
+    /**
+     * Creates a temporary home directory. It is also set as {@code user.home}, because JavaFX unpacks its native
+     * libraries there.
+     */
     private static Path temporaryHome() {
         try {
             Path home = Files.createTempDirectory("ticketing-home").toAbsolutePath();

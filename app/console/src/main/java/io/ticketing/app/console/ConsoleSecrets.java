@@ -5,12 +5,11 @@ import io.ticketing.protocol.IdentityFingerprint;
 import java.util.Optional;
 
 /**
- * What the console is started with and is no text of its command line.
+ * The startup values that are not passed to the console as command-line parameters.
  *
- * @param tokens that count where none are typed
- * @param identity of the cluster that is looked at, if it was told
+ * @param tokens the tokens to use when the user types none
+ * @param identity the fingerprint of the observed cluster, if one was given
  */
 public record ConsoleSecrets(Tokens tokens, Optional<IdentityFingerprint> identity) {
-    /** Nothing was said. */
     static final ConsoleSecrets NONE = new ConsoleSecrets(Tokens.NONE, Optional.empty());
 }

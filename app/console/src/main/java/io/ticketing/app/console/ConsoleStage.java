@@ -15,16 +15,16 @@ import javafx.stage.Stage;
 import javafx.stage.Window;
 import javafx.stage.WindowEvent;
 
-/** A console's window on the screen. On the JavaFX thread. */
+/** Sets up and closes the stage of a console window. Use it only on the JavaFX thread. */
 final class ConsoleStage {
     private static final List<Integer> ICON_SIZES = List.of(16, 32, 48, 64, 128, 256);
 
     private ConsoleStage() {}
 
     /**
-     * Puts the window on the stage, which is not shown yet.
+     * Puts the window on a stage that is not shown yet.
      *
-     * @param shownTime whose instants move its countdowns, for as long as it is open
+     * @param shownTime the clock that drives the window's countdowns while it is open
      */
     static void furnish(Stage stage, String title, ConsoleWindow window, LongSupplier shownTime) {
         Scene scene = new Scene(window, 1280, 800);
@@ -53,7 +53,7 @@ final class ConsoleStage {
         }
     }
 
-    /** Closes the other consoles, which show recordings. */
+    /** Closes all other console windows, which are those that play recordings. */
     static void closeOthers(Stage stage) {
         List.copyOf(Window.getWindows()).stream()
                 .filter(window -> !window.equals(stage)
@@ -62,7 +62,7 @@ final class ConsoleStage {
                 .forEach(Window::hide);
     }
 
-    /** An exit with a pop-up showing crashes the toolkit on Linux. */
+    /** Hides all pop-ups, because JavaFX crashes on Linux if the program exits while one is showing. */
     private static void hidePopups() {
         List.copyOf(Window.getWindows()).stream()
                 .filter(PopupWindow.class::isInstance)

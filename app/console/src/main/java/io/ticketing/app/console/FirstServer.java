@@ -16,12 +16,12 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * What the console connects to at its start, as its parameters ask for it.
+ * Connects to the server that the console's startup parameters name.
  *
  * @param profiles the saved servers
- * @param tokens for a server that is named by its address
- * @param complain told, in a sentence, of what cannot be found
- * @param linked told of a link that is followed, for its key and moment
+ * @param tokens the tokens for a server that is given by its address
+ * @param complain receives the problem if the server cannot be found
+ * @param linked is called when a link is followed, so that it can show the link's key and time
  */
 record FirstServer(
         Profiles profiles,
@@ -30,7 +30,7 @@ record FirstServer(
         Tokens tokens,
         Consumer<Problem> complain,
         BiConsumer<Target, ProfileLink> linked) {
-    /** Connects, if these named parameters of {@link ConsoleApp} name something to connect to. */
+    /** Connects if the given named parameters of {@link ConsoleApp} specify a server. */
     void connect(Map<String, String> asked) {
         if (asked.containsKey("profile")) {
             openProfile(asked.get("profile"));
@@ -43,7 +43,7 @@ record FirstServer(
         }
     }
 
-    /** An observer address that is given counts before the saved one. */
+    /** Connects by address. An observer address given as a parameter overrides the saved one. */
     private void openAddresses(ConnectForm typed) {
         typed.target().ifPresent(named -> {
             Target target = profiles.leadingTo(named);
@@ -59,7 +59,7 @@ record FirstServer(
                         () -> complain.accept(AppProblem.of("first.unsaved", name)));
     }
 
-    /** A link can come from anybody, so a server that it alone knows is told no token. */
+    /** Follows a link. Links are untrusted, so no token is sent to a server that is not already saved. */
     private void openLink(String text) {
         switch (ProfileLink.parse(text)) {
             case ProfileLink.Parsed.Bad bad -> complain.accept(bad.problem());

@@ -22,27 +22,27 @@ import javafx.stage.WindowEvent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows a moment of the server's past on the stage of the present. The present goes on out of sight, so that its alarms are still
- * told and it is up to date when it returns. On the JavaFX thread.
+ * Shows a moment of the server's history in the main window. The live scene keeps running while it is hidden, so its
+ * alarms are still reported and it is up to date when the user returns to it. Use this class only on the JavaFX thread.
  */
 public final class PastDisplay implements PastViewModel.Display {
     private final Stage stage;
     private final ReplayWindow windows;
     private final PastViewModel model = new PastViewModel(this, FxBridge::later);
-    /** The stage holds it weakly: it may outlast this console. */
+    /**
+     * This field keeps the handler alive. The stage holds it only weakly, because the stage may outlive this console.
+     */
     private final EventHandler<WindowEvent> onHiding = _ -> model.returnToNow();
 
     private @Nullable Scene present;
     private Runnable closePast = () -> {};
 
-    /** For the console that this stage will show. */
     public PastDisplay(Stage stage, ReplayWindow windows) {
         this.stage = stage;
         this.windows = windows;
         stage.addEventHandler(WindowEvent.WINDOW_HIDING, new WeakEventHandler<>(onHiding));
     }
 
-    /** What moves it. */
     public PastViewModel model() {
         return model;
     }
@@ -92,7 +92,10 @@ public final class PastDisplay implements PastViewModel.Display {
         return (ConsoleWindow) stage.getScene().getRoot();
     }
 
-    /** A stage whose size was never set would take the one that the scene had last. */
+    /**
+     * Replaces the scene and keeps the window's size. A stage without an explicit size would otherwise take the new
+     * scene's last size.
+     */
     private void put(Scene scene) {
         if (scene.getWidth() != stage.getScene().getWidth()
                 || scene.getHeight() != stage.getScene().getHeight()) {

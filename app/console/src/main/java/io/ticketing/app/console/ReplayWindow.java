@@ -27,11 +27,11 @@ import java.util.function.LongSupplier;
 import javafx.stage.Stage;
 
 /**
- * Opens recordings: each in a window like that of the present, before a store that the recording feeds.
+ * Opens each recording in its own console window, backed by a store that the recording feeds.
  *
- * @param worker sorts and filters what is shown
- * @param reader reads files, one task after the other
- * @param nanoTime the clock of whoever sits before it
+ * @param worker sorts and filters the displayed data
+ * @param reader reads files, one task at a time
+ * @param nanoTime the real clock, as opposed to the recording's clock
  */
 public record ReplayWindow(
         SettingsKeeper settings,
@@ -42,7 +42,9 @@ public record ReplayWindow(
         AuditFile audit,
         Archive archive,
         ConnectViewModel servers) {
-    /** Shows this one until its window is closed. On the JavaFX thread. */
+    /**
+     * Opens a window for the replay, and closes the replay when that window is closed. Call it on the JavaFX thread.
+     */
     public void open(Replay replay) {
         ComparisonViewModel comparison = comparisonOf(replay);
         ConsoleWindow window = window(replay, comparison, Optional.empty());
@@ -80,7 +82,7 @@ public record ReplayWindow(
                 new RecordingsPart.OfPast(new ReplayViewModel(replay, replay.recorded(), comparison), past)));
     }
 
-    /** Only how one looks can be changed; there is nobody to send anything to. */
+    /** Executes only the intents that change the display. A replay has no server to send requests to. */
     private static void carryOut(Intent intent, Replay replay) {
         if (intent instanceof Intent.AcknowledgeDivergences) {
             replay.dispatch(new Action.DivergencesAcknowledged());

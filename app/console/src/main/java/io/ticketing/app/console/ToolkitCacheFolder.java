@@ -6,8 +6,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Finds room for the libraries that JavaFX unpacks at its first start. It goes elsewhere by itself when the home folder cannot be
- * written, but fails when that is full. Packages bring the libraries unpacked.
+ * Chooses another directory for the native libraries that JavaFX unpacks on its first start, if the home directory is
+ * nearly full. JavaFX falls back by itself when the home directory is not writable, but fails when it is full. The
+ * installable packages ship the libraries already unpacked.
  */
 final class ToolkitCacheFolder {
     private static final String PLACE = "javafx.cachedir";
@@ -15,7 +16,7 @@ final class ToolkitCacheFolder {
 
     private ToolkitCacheFolder() {}
 
-    /** Before JavaFX starts. */
+    /** Sets the cache directory if necessary. Call it before JavaFX starts. */
     static void find(Path home) {
         if (System.getProperty(PLACE) == null) {
             elsewhere(usableBytes(home)).ifPresent(place -> System.setProperty(PLACE, place.toString()));
@@ -30,7 +31,10 @@ final class ToolkitCacheFolder {
         }
     }
 
-    /** A folder among the temporary ones, for this user's eyes alone, if that much is too little. */
+    /**
+     * Creates a temporary directory that only this user can read, if {@code usableBytes} is too little for the
+     * libraries.
+     */
     static Optional<Path> elsewhere(long usableBytes) {
         try {
             return usableBytes < NEEDED_BYTES

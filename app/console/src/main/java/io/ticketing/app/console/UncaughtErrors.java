@@ -8,8 +8,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Errors that nobody expected: written to the log and told to the operator, while the program goes on. One that comes with every
- * frame is written once in ten seconds, so that it does not push out of the log what led to it. Thread-safe.
+ * Logs uncaught exceptions and shows them to the operator while the program keeps running. An exception that repeats,
+ * for example in every frame, is logged only once in ten seconds, so that it does not push its cause out of the log.
+ * This class is thread-safe.
  */
 final class UncaughtErrors implements Thread.UncaughtExceptionHandler {
     private static final Logger LOG = LoggerFactory.getLogger(UncaughtErrors.class);
@@ -21,7 +22,11 @@ final class UncaughtErrors implements Thread.UncaughtExceptionHandler {
     private String last = "";
     private long lastNanos;
 
-    /** @param tell takes a line, and the details to copy; called on the thread that failed */
+    /**
+     * Creates the handler.
+     *
+     * @param tell receives a one-line summary and the details for copying; it is called on the thread that failed
+     */
     UncaughtErrors(LongSupplier nanoTime, BiConsumer<String, String> tell) {
         this.nanoTime = nanoTime;
         this.tell = tell;

@@ -1,4 +1,4 @@
-/** Starts the console: puts store, services and window together. */
+/** Starts the console and wires the store, the services and the window together. */
 @NullMarked
 package io.ticketing.app.console;
 

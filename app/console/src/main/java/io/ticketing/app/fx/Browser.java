@@ -4,13 +4,13 @@ import java.net.URI;
 import javafx.application.Application;
 import javafx.stage.Stage;
 
-/** The desktop's web browser. */
+/** Opens pages in the desktop's web browser. */
 public final class Browser {
     private Browser() {}
 
-    /** Opens a page, without waiting for it. */
+    /** Opens a page asynchronously. */
     public static void open(URI page) {
-        // Only an application hands out the host's services, but it need not be the one that runs.
+        // Only an Application provides the host services, but it does not have to be the running one.
         Application any = new Application() {
             @Override
             public void start(Stage stage) {}

@@ -11,15 +11,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What happened since the last frame, coalesced: at most one snapshot, and one entry for each key after it.
+ * All changes since the previous frame, coalesced into at most one snapshot and one later update for each key.
  *
- * @param replaceAll whether {@code snapshot} and {@code keys} are all there is
- * @param newServer whether all that was shown before belongs to another server or another time. A restart is among the {@code outages} instead
- * @param snapshot as it came; empty without {@code replaceAll}
- * @param keys by key, the newest; empty for a key that is gone
- * @param events in order; with {@code missedEvents} lost before the first
- * @param newSource of a cluster: the node that events come from now, if that has changed
- * @param outages in order
+ * @param replaceAll whether {@code snapshot} and {@code keys} replace all keys shown so far
+ * @param newServer whether everything shown so far belongs to another server or another time; a restart is reported in
+ *     {@code outages} instead
+ * @param snapshot the snapshot as received; empty unless {@code replaceAll} is set
+ * @param keys the newest state of each changed key; the value is empty if the key was removed
+ * @param events the events in order; {@code missedEvents} events were lost before the first one
+ * @param newSource the cluster node that now supplies the events, if that node has changed
+ * @param outages the new outages, in order
  */
 public record Frame(
         ConsoleState state,
@@ -32,26 +33,26 @@ public record Frame(
         Optional<NewSource> newSource,
         List<PlacedOutage> outages) {
     /**
-     * Another node of the cluster supplies keys and events.
+     * A switch to another cluster node as the source of keys and events.
      *
-     * @param name of the node
-     * @param eventsBefore how many of the frame's events are still of the one before
+     * @param name the name of the new node
+     * @param eventsBefore the number of events in the frame that came from the previous node
      */
     public record NewSource(String name, int eventsBefore) {}
 
     /**
-     * An outage, and its place among the events.
+     * An outage and its position among the frame's events.
      *
-     * @param eventsBefore how many of the frame's events came before it
+     * @param eventsBefore the number of events in the frame that came before the outage
      */
     public record PlacedOutage(Outage outage, int eventsBefore) {}
 
-    /** Nothing has happened; this state is to be shown again, in other words. */
+    /** Returns a frame without changes, which makes views redraw the given state, for example in another language. */
     public static Frame again(ConsoleState state) {
         return new Frame(state, false, false, Map.of(), List.of(), 0);
     }
 
-    /** The same as one of this target, for its past. */
+    /** Returns a copy whose state has the given target. It is used to show that server's history. */
     public Frame of(Target target) {
         return new Frame(
                 state.withTarget(Optional.of(target)),
@@ -65,7 +66,7 @@ public record Frame(
                 outages);
     }
 
-    /** Of a source that stays, without a snapshot. */
+    /** Creates a frame without a snapshot, a change of source or outages. */
     public Frame(
             ConsoleState state,
             boolean replaceAll,

@@ -14,8 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Gathers steps until the view takes them. Bounded by the number of keys, and by a limit for events: beyond it the
- * oldest are dropped and counted as missed. Safe for any thread.
+ * Accumulates the store's steps until the view takes them as a frame. Its memory is bounded by the number of keys and
+ * by a limit on events. Beyond that limit, the oldest events are dropped and counted as missed. This class is
+ * thread-safe.
  */
 final class FrameCollector {
     private final int mostEvents;
@@ -32,7 +33,7 @@ final class FrameCollector {
     private List<Frame.PlacedOutage> outages = new ArrayList<>();
     private WaitContinuity waits = new WaitContinuity();
 
-    /** @param mostEvents of one frame */
+    /** Creates a collector that keeps at most the given number of events per frame. */
     FrameCollector(int mostEvents) {
         this.mostEvents = mostEvents;
     }
@@ -74,7 +75,10 @@ final class FrameCollector {
         }
     }
 
-    /** A gap inside a frame counts from its beginning, so that nothing is shown as complete that is not. */
+    /**
+     * Adds a step's events. A frame can only report a gap before its first event, so if events were missed, those
+     * collected earlier are dropped and counted as missed too.
+     */
     private void addEvents(Changes changes) {
         if (changes.missedEvents() > 0) {
             missedEvents += changes.missedEvents() + events.size();

@@ -12,9 +12,11 @@ import java.util.function.Consumer;
 import javafx.application.Platform;
 
 /**
- * The way from the state thread to the JavaFX thread, and the only one. However many steps are made, at most one hop is
- * pending; it takes along all that has been gathered by the time it runs. After a calm it runs at once, and then as often as
- * times move on the screen: a server with thousands of events a second would otherwise have its tables drawn for each pulse.
+ * The only path from the state thread to the JavaFX thread. At most one delivery is pending at a time, and it carries
+ * all steps collected until it runs.
+ *
+ * <p>After a quiet period a delivery runs at once. Further deliveries are throttled to the rate of the {@link Ticker},
+ * because a server with thousands of events per second would otherwise cause the tables to be redrawn in every pulse.
  */
 public final class FxBridge implements AutoCloseable {
     private static final int MOST_EVENTS = 20_000;
@@ -25,13 +27,13 @@ public final class FxBridge implements AutoCloseable {
     private final Store.Subscription subscription;
     private volatile long deliveredNanos = System.nanoTime() - Ticker.EVERY_NANOS;
 
-    /** Listens to this store until closed. On the JavaFX thread. */
+    /** Creates a bridge that listens to the store until it is closed. Call it on the JavaFX thread. */
     public FxBridge(Store store) {
         this.subscription = store.listen(this::onStep);
         collector.add(store.state(), Changes.NONE);
     }
 
-    /** Every frame goes to this view too, on the JavaFX thread, where this is called as well. */
+    /** Adds a view that receives every frame on the JavaFX thread. Call it on the JavaFX thread. */
     public void show(Consumer<Frame> view) {
         views.add(view);
     }
@@ -45,7 +47,7 @@ public final class FxBridge implements AutoCloseable {
         }
     }
 
-    /** Runs a task on the JavaFX thread, for what a worker has finished. From any thread. */
+    /** Runs a task on the JavaFX thread, typically to deliver a worker's result. Any thread may call it. */
     public static void later(Runnable task) {
         Platform.runLater(task);
     }
@@ -57,7 +59,7 @@ public final class FxBridge implements AutoCloseable {
         views.forEach(view -> view.accept(frame));
     }
 
-    /** No view gets a frame after this, not even one that is on its way. */
+    /** Stops the deliveries. No view receives a frame afterwards, even if one is already pending. */
     @Override
     public void close() {
         subscription.close();

@@ -7,25 +7,30 @@ import java.util.function.Consumer;
 import javafx.application.Platform;
 
 /**
- * The way to the JavaFX thread for what is replayed: a frame goes only when it is asked for, so that nothing half-way is seen, and
- * the one who asks waits for the view, so that nothing is left out.
+ * Delivers the frames of a replay to the JavaFX thread. A frame is delivered only on request, so the view never shows
+ * an intermediate state. The caller waits for the view, so no event is dropped.
  */
 public final class SteppedBridge {
-    /** More than are ever told between two calls. */
+    /**
+     * This limit is higher than the number of events that a replay ever produces between two calls of {@link #show}.
+     */
     private static final int MOST_EVENTS = 200_000;
 
     private final FrameCollector collector = new FrameCollector(MOST_EVENTS);
     private final Semaphore shown = new Semaphore(0);
     private final Consumer<Frame> view;
 
-    /** Listens to this store from now on. */
+    /** Creates a bridge that starts to listen to the store at once. */
     public SteppedBridge(Store store, Consumer<Frame> view) {
         this.view = view;
         collector.add(store.state(), Changes.NONE);
         var _ = store.listen(collector::add);
     }
 
-    /** Has the view see all that came since the last call; returns when it has. Not on the JavaFX thread. */
+    /**
+     * Delivers all changes since the last call, and blocks until the view has processed them. Do not call it on the
+     * JavaFX thread.
+     */
     public void show() throws InterruptedException {
         Platform.runLater(() -> {
             try {

@@ -4,21 +4,19 @@ import javafx.application.ColorScheme;
 import javafx.application.Platform;
 import javafx.beans.value.ObservableValue;
 
-/** How the system wants programs to look, where it says so. On the JavaFX thread. */
+/** Reads the operating system's appearance preferences, where it provides them. Use it only on the JavaFX thread. */
 public final class SystemLook {
     private SystemLook() {}
 
-    /** Whether it is dark by now. */
     public static boolean isDark() {
         return Platform.getPreferences().getColorScheme() == ColorScheme.DARK;
     }
 
-    /** Changes when the system goes from light to dark or back. */
+    /** Returns the color scheme, which changes when the system switches between light and dark. */
     public static ObservableValue<ColorScheme> colours() {
         return Platform.getPreferences().colorSchemeProperty();
     }
 
-    /** Whether it asks for less motion. */
     public static boolean isMotionReduced() {
         return Platform.getPreferences().isReducedMotion();
     }

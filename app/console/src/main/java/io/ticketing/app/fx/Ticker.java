@@ -7,8 +7,9 @@ import java.util.function.LongSupplier;
 import javafx.animation.AnimationTimer;
 
 /**
- * Lets countdowns move: calls its listeners with the local monotonic instant some twenty times a second, on the JavaFX
- * thread, as part of a pulse. A lease of thirty seconds moves a bar by less than a pixel between two calls.
+ * Drives countdowns by calling its listeners with the local monotonic time about twenty times per second. The calls run
+ * on the JavaFX thread as part of a pulse. That rate is enough, because the bar of a 30-second lease moves by less than
+ * a pixel between two calls.
  */
 public final class Ticker extends AnimationTimer {
     static final long EVERY_NANOS = 50_000_000L;
@@ -17,12 +18,11 @@ public final class Ticker extends AnimationTimer {
     private final List<LongConsumer> listeners = new ArrayList<>();
     private long lastNanos;
 
-    /** With the clock of all instants. */
     public Ticker(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
     }
 
-    /** Calls this listener too. On the JavaFX thread. */
+    /** Adds a listener. Call it on the JavaFX thread. */
     public void onTick(LongConsumer listener) {
         listeners.add(listener);
     }

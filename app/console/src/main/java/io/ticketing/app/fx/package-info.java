@@ -1,4 +1,4 @@
-/** The one bridge from state to the JavaFX thread. */
+/** The only bridge from the console's state to the JavaFX thread. */
 @NullMarked
 package io.ticketing.app.fx;
 

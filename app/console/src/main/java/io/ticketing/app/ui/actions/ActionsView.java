@@ -18,7 +18,7 @@ import javafx.geometry.Pos;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.StackPane;
 
-/** The requests of this console and the audit file, one in front at a time. On the JavaFX thread. */
+/** Shows either this console's requests or the audit file, as the user chooses. Use it only on the JavaFX thread. */
 public final class ActionsView extends BorderPane implements View {
     private final ObjectProperty<Part> part = new SimpleObjectProperty<>(Part.REQUESTS);
     private final RequestsView requests;
@@ -29,7 +29,7 @@ public final class ActionsView extends BorderPane implements View {
         AUDIT
     }
 
-    /** With the requests in front. */
+    /** Creates the view, which starts with the requests. */
     public ActionsView(RequestsView requests, AuditView audit) {
         this.requests = requests;
         this.audit = audit;

@@ -1,4 +1,4 @@
-/** What operators do from this console: requests, and the audit of them. */
+/** The "Our actions" view, which combines the requests that operators send from this console and their audit trail. */
 @NullMarked
 package io.ticketing.app.ui.actions;
 

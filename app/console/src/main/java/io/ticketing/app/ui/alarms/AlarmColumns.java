@@ -9,10 +9,9 @@ import io.ticketing.app.threshold.AlarmWords;
 import io.ticketing.app.threshold.Moment;
 import io.ticketing.protocol.HostPort;
 
-/** The columns of the table of alarms. */
+/** The columns of the alarm table. */
 public final class AlarmColumns extends Columns<Alarm> {
 
-    /** With the names of keys. */
     public AlarmColumns(Names names) {
         AlarmWords words = new AlarmWords();
         shown("ABOUT", 210, (alarm, _) -> words.about(alarm, names)).styled("subject-cell");

@@ -34,9 +34,9 @@ public final class AlarmsView extends VBox implements View {
     private final Label empty = Labels.wrapped("", "muted");
 
     /**
-     * The view.
+     * Creates the view.
      *
-     * @param open leads to what an alarm is about
+     * @param open navigates to the subject of an alarm
      */
     public AlarmsView(
             AlarmsViewModel model, ThresholdsForm form, LongSupplier nanoTime, Consumer<Alarm> open, Names names) {
@@ -57,7 +57,6 @@ public final class AlarmsView extends VBox implements View {
         getChildren().addAll(Panes.row(12, Labels.title(texts.text("title")), leftOut), table);
     }
 
-    /** The alarms as they are shown, to be exported. */
     @Override
     public List<Exportable> exports(Supplier<Instants> now) {
         return List.of(new Exportable.Table("alarms", () -> columns.sheet(Rows.of(LiveRow.values(model.shown())))));
@@ -69,14 +68,14 @@ public final class AlarmsView extends VBox implements View {
         empty.setText(form.target().isPresent() ? texts.text("empty") : "");
     }
 
-    /** Lets alarms come, go and last. */
+    /** Updates the list of alarms and their durations. */
     @Override
     public void tick(long nowNanos) {
         form.follow();
         LiveRow<Alarm> chosen = table.getSelectionModel().getSelectedItem();
         model.tick();
         if (table.getSelectionModel().getSelectedItem() != chosen) {
-            // The selection stays with its alarm.
+            // Keep the same alarm selected, even if its row has moved.
             table.getSelectionModel().clearSelection();
             table.getSelectionModel().select(model.shown().indexOf(chosen));
         }

@@ -11,30 +11,31 @@ import java.util.List;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 
-/** The alarms in their order: those that go on before those that ended, the newest first. On the JavaFX thread. */
+/**
+ * Sorts the alarms for display: active alarms before ended ones, each newest first. Use it only on the JavaFX thread.
+ */
 public final class AlarmsViewModel {
     private final Alarms alarms;
     private final ObservableList<LiveRow<Alarm>> shown = FXCollections.observableArrayList();
 
     private AlarmsSnapshot newest = AlarmsSnapshot.NONE;
 
-    /** Shows none yet. */
     public AlarmsViewModel(Alarms alarms) {
         this.alarms = alarms;
     }
 
-    /** The rows in their order; a row is the same as long as its alarm is known. */
+    /** Returns the rows in display order. An alarm keeps the same row object for as long as the alarm is known. */
     public ObservableList<LiveRow<Alarm>> shown() {
         return shown;
     }
 
-    /** What the rows were taken from. */
+    /** Returns the snapshot that the rows were built from. */
     public AlarmsSnapshot newest() {
         return newest;
     }
 
-    /** Takes what is new. */
-    @SuppressWarnings("ReferenceEquality") // An unchanged value is the same object, and a large one.
+    /** Updates the rows if there is a new snapshot. */
+    @SuppressWarnings("ReferenceEquality") // The snapshot is large, and is the same object while unchanged.
     public void tick() {
         AlarmsSnapshot next = alarms.newest();
         if (next != newest) {

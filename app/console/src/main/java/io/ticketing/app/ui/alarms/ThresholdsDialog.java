@@ -10,13 +10,15 @@ import javafx.stage.Window;
 import javafx.util.Subscription;
 import org.jspecify.annotations.Nullable;
 
-/** The editor of thresholds. Each change counts at once, so the dialog has only a button to close it. On the JavaFX thread. */
+/**
+ * The dialog for editing thresholds. Each change takes effect at once, so its only button is Close. Use it only on the
+ * JavaFX thread.
+ */
 public final class ThresholdsDialog {
     private static final double WIDTH = 520;
 
     private ThresholdsDialog() {}
 
-    /** Opens it for the thresholds of this form. */
     public static void show(@Nullable Window owner, ThresholdsForm form) {
         Texts texts = Texts.beside(ThresholdsDialog.class);
         form.follow();

@@ -64,7 +64,10 @@ final class ThresholdsEditor extends VBox {
         lay();
     }
 
-    /** Follows the form until the subscription ends; {@code resized} runs whenever the editor may need another height. */
+    /**
+     * Keeps the editor in sync with the form until the subscription ends. {@code resized} runs whenever the editor may
+     * need another height.
+     */
     Subscription follow(Runnable resized) {
         return Subscription.combine(
                 form.written().subscribe(() -> {

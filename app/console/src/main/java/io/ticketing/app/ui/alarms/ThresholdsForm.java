@@ -20,8 +20,8 @@ import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 
 /**
- * The thresholds that count for the server that is shown, and what is typed to become another one. Kept in the settings. On
- * the JavaFX thread.
+ * Holds the thresholds that apply to the displayed server, and the text of a new threshold while it is typed. The
+ * thresholds are saved in the settings. Use this class only on the JavaFX thread.
  */
 public final class ThresholdsForm {
     /** More of them than anybody can keep in mind. */
@@ -36,15 +36,15 @@ public final class ThresholdsForm {
     private Optional<Target> target = Optional.empty();
     private AlarmSettings shown = AlarmSettings.FIRST;
 
-    /** For which servers the thresholds are that count. */
+    /** Selects which list of thresholds applies. */
     public enum Scope {
-        /** For every server that has none of its own. */
+        /** The list shared by all servers that have none of their own. */
         EVERYWHERE,
-        /** For the one that is shown. */
+        /** The displayed server's own list. */
         HERE
     }
 
-    /** Has the thresholds of the settings watched. */
+    /** Creates the form and starts to watch the thresholds from the settings. */
     public ThresholdsForm(Alarms alarms, SettingsKeeper settings) {
         this.alarms = alarms;
         this.settings = settings;
@@ -52,42 +52,41 @@ public final class ThresholdsForm {
         refresh();
     }
 
-    /** Those that count, as they are written. */
+    /** Returns the text of each threshold that applies. */
     public ObservableList<String> written() {
         return written;
     }
 
-    /** Those that count and can be read. */
+    /** Returns the thresholds that apply and can be parsed. */
     public List<Threshold> watched() {
         return watched;
     }
 
-    /** What is to become another one. */
+    /** Returns the text being typed for a new threshold. */
     public StringProperty typedProperty() {
         return typed;
     }
 
-    /** For whom those are that count; only for every server while none is shown. */
+    /** Returns the scope of the thresholds that apply. It is {@link Scope#EVERYWHERE} while no server is shown. */
     public ObjectProperty<Scope> scopeProperty() {
         return scope;
     }
 
-    /** The server that is shown. */
+    /** Returns the displayed server. */
     public Optional<Target> target() {
         return target;
     }
 
-    /** Whether there is room for another one. */
     public boolean isFull() {
         return written.size() >= MAX;
     }
 
-    /** What is typed, as it is read; empty while nothing is. */
+    /** Parses the typed text. Returns empty if the text is blank. */
     public Optional<Reading> reading() {
         return Optional.of(typed.get()).filter(text -> !text.isBlank()).map(ThresholdReader::read);
     }
 
-    /** Watches what is typed, if it can be read. */
+    /** Adds the typed threshold if it is valid and the list is not full. */
     public void add() {
         follow();
         if (!isFull() && reading().orElse(null) instanceof Reading.Valid(Threshold threshold)) {
@@ -96,24 +95,24 @@ public final class ThresholdsForm {
         }
     }
 
-    /** Watches this one no more; it can be typed anew from where it was. */
+    /** Removes a threshold and puts its text into the input field, so that the user can edit it and add it again. */
     public void takeBack(String text) {
         follow();
         save(written.stream().filter(each -> !each.equals(text)).toList());
         typed.set(text);
     }
 
-    /** Whether nobody wants to be told of alarms. */
+    /** Returns whether notifications about alarms are turned off. */
     public boolean isQuiet() {
         return settings.now().alarms().quiet();
     }
 
-    /** Has alarms told, or not. */
+    /** Turns notifications about alarms off (true) or on (false). */
     public void keepQuiet(boolean quiet) {
         change(settings.now().alarms().withQuiet(quiet));
     }
 
-    /** Turns to the thresholds of the server that is shown. */
+    /** Switches to the thresholds of the server that the frame shows. */
     public void accept(Frame frame) {
         if (!frame.state().target().equals(target)) {
             target = frame.state().target();
@@ -122,7 +121,10 @@ public final class ThresholdsForm {
         follow();
     }
 
-    /** Takes over what was chosen since, since the window of a recording has the same settings. */
+    /**
+     * Reloads the alarm settings if they have changed. A recording's window shares the settings and may have changed
+     * them.
+     */
     void follow() {
         if (!settings.now().alarms().equals(shown)) {
             refresh();
@@ -148,7 +150,9 @@ public final class ThresholdsForm {
                 .orElseGet(() -> settings.now().alarms().everywhere());
     }
 
-    /** A server's own begin as those for every server, and are kept while they do not count. */
+    /**
+     * Switches the scope. A server's own list starts as a copy of the shared list, and is kept while it is not in use.
+     */
     private void choose(Scope next) {
         AlarmSettings now = settings.now().alarms();
         target.map(Target::clientText).ifPresent(client -> {

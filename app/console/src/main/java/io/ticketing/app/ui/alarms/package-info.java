@@ -1,4 +1,6 @@
-/** Which thresholds are passed, and were: since when, until when, and by how much. */
+/**
+ * Shows current and past alarms (when a threshold was exceeded, and by how much), and lets the user edit thresholds.
+ */
 @NullMarked
 package io.ticketing.app.ui.alarms;
 

@@ -15,7 +15,11 @@ import java.util.function.Supplier;
 final class BlockerColumns extends Columns<BlockerRow> {
     private final Names names;
 
-    /** @param shown the moment that is shown */
+    /**
+     * Creates the columns.
+     *
+     * @param shown supplies the displayed time
+     */
     BlockerColumns(Names names, Supplier<Instants> shown) {
         this.names = names;
         field("kind", row -> new Cell.Text(row.kind().name()));

@@ -9,22 +9,22 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * A line of the tree of a blocker. Instants are local monotonic. Immutable.
+ * An immutable row in the tree of a blocker. Times come from the local monotonic clock.
  *
- * @param depth 0 for the blocker itself
- * @param party the victim; in other lines who holds or has reserved the key
- * @param key that is waited for; of the blocker its worst
- * @param waiting requests
+ * @param depth the depth in the tree; 0 for the blocker itself
+ * @param party the victim in a victim's row; otherwise the party that holds or has reserved the key
+ * @param key the key being waited for; in the blocker's own row, its worst key
+ * @param waiting the number of waiting requests
  */
 record BlockerRow(
         Kind kind, int depth, Blocker blocker, Party party, Key key, int waiting, long causedNanos, long sinceNanos) {
     enum Kind {
         HOLDER,
-        /** A key whose holders take turns. It stands in the place of a holder. */
+        /** A key whose holders take turns. Such a key is the root of a tree, instead of a holder. */
         CONVOY,
         KEY,
         VICTIM,
-        /** The waiters of a key that have no line of their own. */
+        /** The waiters of a key that have no row of their own. */
         UNLISTED
     }
 
@@ -40,14 +40,17 @@ record BlockerRow(
                 blocker.sinceNanos());
     }
 
-    /** The blocker's line and all below it. */
+    /** Returns the blocker's row followed by all rows below it. */
     static List<BlockerRow> treeOf(Blocker blocker) {
         List<BlockerRow> rows = new ArrayList<>();
         of(blocker).addWith(blocker.keys(), rows);
         return rows;
     }
 
-    /** Victims that block others come first, or a long queue would hide them. */
+    /**
+     * Appends this row and its descendants. Victims that block others come first, so that a long queue does not hide
+     * them.
+     */
     private void addWith(List<Blocker.BlockedKey> keys, List<BlockerRow> rows) {
         rows.add(this);
         for (Blocker.BlockedKey blocked : keys) {
@@ -82,12 +85,14 @@ record BlockerRow(
                 victim.sinceNanos());
     }
 
-    /** Returns whether this is the blocker's own line. */
+    /** Returns whether this is the blocker's own row. */
     boolean isRoot() {
         return depth == 0;
     }
 
-    /** Returns whether the party is only the holder of the moment in a convoy, which must not be named as the cause. */
+    /**
+     * Returns whether the party is merely the current holder in a convoy. Such a holder must not be named as the cause.
+     */
     boolean isOfPassingHolder() {
         return blocker.convoy().isPresent() && party.equals(blocker.party()) && kind != Kind.VICTIM;
     }
@@ -96,7 +101,7 @@ record BlockerRow(
         return kind == Kind.HOLDER;
     }
 
-    /** The same for as long as it stands for the same thing. */
+    /** Returns a value that identifies this row across updates. */
     Object identity() {
         Subject root = blocker.party().subject();
         return isRoot() ? root : List.of(root, kind, key, party.subject());

@@ -41,9 +41,12 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignK;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 
-/** A row for each holder or convoy that others wait for, which opens into the tree of its victims; below, whom to call for the selected one. */
+/**
+ * Shows a row for each holder or convoy that others wait for. A row expands into the tree of its victims. The contact
+ * for the selected row appears below the table.
+ */
 final class BlockersPane extends BorderPane implements View {
-    /** Deeper lines of a chain would be pushed out of their column. */
+    /** Limits the indentation, which would otherwise push the deep rows of a chain out of their column. */
     private static final int MAX_INDENTS = 8;
 
     private final Texts texts = Texts.beside(BlockersPane.class);
@@ -157,7 +160,10 @@ final class BlockersPane extends BorderPane implements View {
         return Optional.ofNullable(table.getSelectionModel().getSelectedItem()).map(LiveRow::value);
     }
 
-    /** When the selected line goes, the selection passes to its blocker, and never to a neighbour. */
+    /**
+     * Runs a change and keeps the selection. If the selected row disappears, its blocker is selected, never a
+     * neighboring row.
+     */
     private void keepingSelection(Runnable change) {
         LiveRow<BlockerRow> before = table.getSelectionModel().getSelectedItem();
         change.run();

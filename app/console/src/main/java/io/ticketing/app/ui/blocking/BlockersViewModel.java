@@ -15,7 +15,10 @@ import java.util.stream.Stream;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 
-/** The blockers, the worst first, with the trees of those that were opened. No row moves while somebody acts on them. On the JavaFX thread. */
+/**
+ * Lists the blockers, worst first, with the trees of the expanded ones. Rows do not move while the user interacts with
+ * them. Use this class only on the JavaFX thread.
+ */
 final class BlockersViewModel {
     private final Insights insights;
     private final ObservableList<LiveRow<BlockerRow>> shown = FXCollections.observableArrayList();
@@ -36,7 +39,7 @@ final class BlockersViewModel {
         return blockers.leftOut();
     }
 
-    /** Every tree, opened or not. */
+    /** Returns the rows of all trees, including collapsed ones. */
     List<BlockerRow> all() {
         return newest.worst().stream()
                 .flatMap(blocker -> BlockerRow.treeOf(blocker).stream())
@@ -60,7 +63,7 @@ final class BlockersViewModel {
         touch.note(paceNanos);
     }
 
-    @SuppressWarnings("ReferenceEquality") // An unchanged value is the same object, and a large one.
+    @SuppressWarnings("ReferenceEquality") // The value is large, and is the same object while unchanged.
     void tick(long paceNanos) {
         Blockers next = insights.newest().blockers();
         if (next != blockers && (shown.isEmpty() || !touch.lasts(paceNanos))) {
@@ -70,7 +73,7 @@ final class BlockersViewModel {
                     .toList());
             ShownLists.update(shown, updatedRows(next));
         } else if (next != newest) {
-            // The figures go on in the rows as they stand.
+            // Update the values in the existing rows without reordering them.
             var _ = updatedRows(next);
         }
         newest = next;

@@ -8,13 +8,15 @@ import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 
 /**
- * Where the view leads.
+ * The navigation callbacks of the Blocking view.
  *
- * @param open to a key, or to the time line of a client
- * @param openAt to a key at an instant of the clock that is shown
- * @param forceRelease to the dialog for a key, if this token still holds it; empty where the past is shown
- * @param forceReleaseClient to the dialog for all keys of the client that holds a key; empty where the past is shown
- * @param connect to the choice of a server
+ * @param open opens a key, or the timeline of a client
+ * @param openAt opens a key at the given time of the displayed clock
+ * @param forceRelease opens the force-release dialog for a key, if the given token still holds it; empty while history
+ *     or a recording is shown
+ * @param forceReleaseClient opens that dialog for all keys of the client that holds the given key; empty while history
+ *     or a recording is shown
+ * @param connect opens the view for choosing a server
  */
 public record BlockingRoutes(
         Consumer<Subject> open,

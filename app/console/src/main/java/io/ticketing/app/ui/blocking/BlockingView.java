@@ -28,7 +28,10 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
-/** Who blocks whom? Cycles stand on top; below them the blockers with the heat map, the figures, or the wait graph. */
+/**
+ * Shows who blocks whom. Wait cycles appear at the top. Below them the user chooses between the blockers with the heat
+ * map, the contention statistics and the wait graph.
+ */
 public final class BlockingView extends BorderPane implements View {
     private final Texts texts = Texts.beside(BlockingView.class);
     private final ObjectProperty<Part> part = new SimpleObjectProperty<>(Part.BLOCKERS);
@@ -42,7 +45,11 @@ public final class BlockingView extends BorderPane implements View {
         GRAPH
     }
 
-    /** @param now the moment that is shown */
+    /**
+     * Creates the view.
+     *
+     * @param now supplies the displayed time
+     */
     public BlockingView(
             Insights insights, Names names, WindowClocks clocks, Supplier<Instants> now, BlockingRoutes routes) {
         ContentionViewModel contention = new ContentionViewModel(insights, names);
@@ -97,7 +104,10 @@ public final class BlockingView extends BorderPane implements View {
         return views.getOrDefault(part.get(), List.of()).stream();
     }
 
-    /** A hidden part takes what is new just before it is exported. */
+    /**
+     * Returns the exports of all parts. Hidden parts are not kept up to date, so each part is refreshed just before it
+     * is exported.
+     */
     @Override
     public List<Exportable> exports(Supplier<Instants> now) {
         return Stream.concat(shown(), views.values().stream().flatMap(List::stream))

@@ -14,7 +14,10 @@ import io.ticketing.protocol.KeyText;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Draws a heat map: names at the left, the scale and clock times above. Knows what is where. Sizes are pixels. */
+/**
+ * Draws a heat map with names on the left and the scale and clock times above, and maps coordinates to cells. Sizes are
+ * in pixels.
+ */
 record HeatMapArtist(HeatMap map, Names names, Instants now) {
     private static final Texts TEXTS = Texts.beside(HeatMapArtist.class);
     private static final double NAME_EMS = 18;
@@ -24,10 +27,10 @@ record HeatMapArtist(HeatMap map, Names names, Instants now) {
     private static final double TICK_EMS = 9;
     private static final int SCALE_STEPS = 5;
 
-    /** Both from 0. */
+    /** A cell of the heat map. Both indexes start at 0. */
     record Place(int row, int slot) {}
 
-    /** The least at which every name can be read. */
+    /** Returns the minimum height at which every name is readable. */
     double height(double em) {
         return (AXIS_EMS + MIN_ROW_EMS * map.rows().size()) * em;
     }
@@ -66,7 +69,7 @@ record HeatMapArtist(HeatMap map, Names names, Instants now) {
                 (2.1 + 1.3 * SCALE_STEPS) * em, em, TEXTS.text("heat.scale", Formats.count((long) highest)), Ink.MUTED);
     }
 
-    /** By the root, so that one waiter still shows beside a key with hundreds. */
+    /** Scales by the square root, so that a single waiter is still visible next to a key with hundreds. */
     private static double opacity(double share) {
         return 0.12 + 0.88 * Math.sqrt(share);
     }
@@ -133,7 +136,7 @@ record HeatMapArtist(HeatMap map, Names names, Instants now) {
                 false);
     }
 
-    /** A name stands for the newest slot of its row. */
+    /** Returns the cell at a point. A point on a row's name maps to the newest slot of that row. */
     Optional<Place> at(Sketch sketch, double x, double y) {
         if (map.rows().isEmpty()
                 || y < y(sketch, 0)
@@ -151,7 +154,9 @@ record HeatMapArtist(HeatMap map, Names names, Instants now) {
                 : Optional.of(new Place(Math.clamp(row, 0, map.rows().size() - 1), Math.clamp(slot, 0, slots() - 1)));
     }
 
-    /** Of a prefix the key that was waited for most in that slot, if any was. */
+    /**
+     * Returns the key of a cell. For a prefix row, this is the key with the most waiting in that slot, if there is one.
+     */
     Optional<Key> keyAt(Place place) {
         HeatMap.Row row = map.rows().get(place.row());
         return row.isPrefix()
@@ -159,7 +164,9 @@ record HeatMapArtist(HeatMap map, Names names, Instants now) {
                 : row.hottest().stream().flatMap(Optional::stream).findFirst();
     }
 
-    /** The middle of its slot; empty for the newest, which is the present. */
+    /**
+     * Returns the time in the middle of the cell's slot, or empty for the newest slot, which represents the present.
+     */
     OptionalLong momentOf(Place place) {
         return place.slot() == slots() - 1
                 ? OptionalLong.empty()
@@ -188,7 +195,7 @@ record HeatMapArtist(HeatMap map, Names names, Instants now) {
                         .orElse(name);
     }
 
-    /** All rows have the same slots. */
+    /** Returns a series that defines the time axis. Any row will do, because all rows have the same slots. */
     private Series time() {
         return map.rows().getFirst().waiters();
     }

@@ -32,7 +32,10 @@ import javafx.scene.control.ScrollPane;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.BorderPane;
 
-/** The heat map. The pointer or the arrow keys choose a cell and read it; a click or Enter leads to its key at that moment. */
+/**
+ * Shows the heat map. The pointer or the arrow keys select a cell and show its description. A click or Enter opens the
+ * cell's key at the cell's time.
+ */
 final class HeatMapPane extends BorderPane implements View {
     private final Texts texts = Texts.beside(HeatMapPane.class);
     private final Insights insights;

@@ -1,4 +1,7 @@
-/** Who blocks whom: holders with their victims, and the heat map of keys. Its room also holds the figures and the wait graph. */
+/**
+ * The Blocking view, which shows holders with their victims and a heat map of keys. It also contains the contention
+ * statistics and the wait graph.
+ */
 @NullMarked
 package io.ticketing.app.ui.blocking;
 

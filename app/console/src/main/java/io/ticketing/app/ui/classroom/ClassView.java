@@ -32,7 +32,10 @@ import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.VBox;
 import javafx.stage.WindowEvent;
 
-/** The learners' own clients on the stage, and the line by which they join. Its server ends with the window. On the JavaFX thread. */
+/**
+ * Shows the learners' own clients on the stage, and the command line that they use to join. The class server stops when
+ * the window closes. Use this view only on the JavaFX thread.
+ */
 public final class ClassView extends BorderPane implements View {
     private static final String LOOPBACK = HostPort.DEFAULT.host();
 
@@ -46,23 +49,25 @@ public final class ClassView extends BorderPane implements View {
     private final Button copy = Buttons.of("class-copy", texts.text("copy"), () -> Clipboards.copy(line.getText()));
 
     /**
-     * Without a server yet.
+     * Creates the view without starting a server.
      *
-     * @param fx brings results to the JavaFX thread
-     * @param networkHosts the addresses that the teacher may open the server on; asked off the JavaFX thread
+     * @param fx runs tasks on the JavaFX thread
+     * @param networkHosts supplies the addresses that the teacher may open the server on; it is called off the JavaFX
+     *     thread
      */
     public ClassView(Executor fx, LongSupplier nanoTime, Supplier<List<String>> networkHosts) {
         model = new ClassViewModel(fx, nanoTime, networkHosts);
         start = Buttons.of("class-start", texts.text("start"), () -> model.start(LOOPBACK));
         stop = Buttons.of("class-stop", texts.text("stop"), model::stop);
         Button open = Buttons.of("class-open", texts.text("open"), () -> model.findHosts(this::askToOpen));
-        // Like the stage they do not follow the size of the text: the whole line must fit below it.
+        // Like the stage, these labels ignore the text size setting, because the whole command must fit below the
+        // stage.
         Label how = Labels.paragraph(texts.text("how"), "hint");
         status.setStyle("-fx-font-size: 20px;");
         line.setStyle("-fx-font-size: 16px; -fx-padding: 4 8;");
         how.setStyle("-fx-font-size: 16px;");
 
-        // Once all have joined, their names need the room.
+        // The instructions can be hidden once everyone has joined, to make space for the learners' names.
         CheckBox shows = new CheckBox(texts.text("show"));
         shows.setId("class-show");
         shows.setSelected(true);
@@ -94,7 +99,7 @@ public final class ClassView extends BorderPane implements View {
         if (!hosts.isEmpty()) {
             ComboBox<String> host = Inputs.list("class-host", hosts, hosts.getFirst(), address -> address);
             content.getChildren().add(Panes.row(8, Labels.naming(texts.text("open.host"), host), host));
-            // Not the default button: Enter alone opens nothing.
+            // This is not the default button, so that pressing Enter does not expose the server to the network.
             ButtonType confirm = new ButtonType(texts.text("open.confirm"), ButtonBar.ButtonData.OTHER);
             pane.getButtonTypes().add(confirm);
             pane.lookupButton(confirm).setId("class-confirm");

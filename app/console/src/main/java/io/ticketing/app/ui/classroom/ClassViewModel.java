@@ -14,13 +14,16 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** Starts and stops the server of a class, one at a time and off the JavaFX thread, on which it is used. */
+/**
+ * Starts and stops the class server on a worker thread. At most one server runs at a time. Use this class only on the
+ * JavaFX thread.
+ */
 final class ClassViewModel {
     private final Executor worker = new SerialExecutor("class-server");
     private final Executor fx;
     private final LongSupplier nanoTime;
     private final Supplier<List<String>> networkHosts;
-    /** Written by the worker alone. */
+    /** Only the worker thread writes this field. */
     private volatile Optional<ClassServer> server = Optional.empty();
 
     private volatile Optional<Problem> problem = Optional.empty();
@@ -31,7 +34,10 @@ final class ClassViewModel {
         this.networkHosts = networkHosts;
     }
 
-    /** Tells the addresses by which other machines may reach this one. */
+    /**
+     * Looks up the addresses at which other machines may reach this one, and passes them to {@code found} on the JavaFX
+     * thread.
+     */
     void findHosts(Consumer<List<String>> found) {
         worker.execute(() -> {
             List<String> hosts = networkHosts.get();
@@ -39,7 +45,7 @@ final class ClassViewModel {
         });
     }
 
-    /** In the place of one that runs. */
+    /** Starts a server, replacing any that is running. */
     void start(String host) {
         stop();
         worker.execute(() -> {
@@ -59,12 +65,12 @@ final class ClassViewModel {
         });
     }
 
-    /** Empty while no server runs. */
+    /** Returns the server's address, or empty if no server is running. */
     Optional<HostPort> address() {
         return server.map(ClassServer::address);
     }
 
-    /** Why the latest start failed. */
+    /** Returns why the latest start failed, if it did. */
     Optional<Problem> problem() {
         return problem;
     }

@@ -1,4 +1,4 @@
-/** A demo server that learners join with clients of their own. */
+/** A demo server that learners join with their own clients. */
 @NullMarked
 package io.ticketing.app.ui.classroom;
 

@@ -23,22 +23,31 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** The last ten minutes of a cluster: a lane for each node, its grants, and its outages. Instants are of the local monotonic clock. */
+/**
+ * Records the last ten minutes of a cluster: a lane for each node, the grants and the outages. Times come from the
+ * local monotonic clock.
+ */
 final class ClusterTimeline {
     static final long TENTH_NANOS = 100_000_000L;
 
     private static final long KEPT_NANOS = TimeUnit.MINUTES.toNanos(10);
     private static final long PAUSE_NANOS = 4 * TENTH_NANOS;
-    /** Events come in batches, so that the newest grant is always a little old. */
+    /**
+     * How long grants may be absent under our own load before an outage is shown. Events arrive in batches, so the
+     * newest grant is always slightly old.
+     */
     private static final long OVERDUE_NANOS = 8 * TENTH_NANOS;
-    /** With fewer grants in the second before a pause, it may be that nobody asked. */
+    /**
+     * The number of grants per second from which a cluster counts as busy. After fewer, a pause may just mean that no
+     * client asked.
+     */
     private static final int BUSY_GRANTS = 10;
 
     private final Map<HostPort, NodeLane> lanes = new HashMap<>();
     private final NavigableMap<Long, Integer> grantsByTenth = new TreeMap<>();
-    /** Between two grants of a busy cluster: outages only if the leader changed meanwhile. */
+    /** Gaps between two grants of a busy cluster. A gap counts as an outage only if the leader changed during it. */
     private final List<Downtime> pauses = new ArrayList<>();
-    /** Between two grants under a load of our own, which never pauses. */
+    /** Gaps between two grants under our own load. That load never pauses, so each gap is an outage. */
     private final List<Downtime> certain = new ArrayList<>();
 
     private final Set<Injection> faults = new HashSet<>();
@@ -46,7 +55,7 @@ final class ClusterTimeline {
     private OptionalLong lastGrant = OptionalLong.empty();
     private OptionalLong loadedSince = OptionalLong.empty();
 
-    /** Whether the lab or a drill keeps asking for keys from now on. */
+    /** Sets whether the lab or a drill is continuously acquiring keys from now on. */
     void setLoaded(boolean isLoaded, long nowNanos) {
         loadedSince = isLoaded ? OptionalLong.of(loadedSince.orElse(nowNanos)) : OptionalLong.empty();
     }
@@ -54,7 +63,7 @@ final class ClusterTimeline {
     void accept(Frame frame, long nowNanos) {
         nodes = frame.state().nodes();
         nodes.all().forEach(node -> lane(node).observe(node, nowNanos));
-        // What the console did not see may well have been granted.
+        // There may have been grants that the console did not see, so the gap must not count as an outage.
         boolean missed =
                 frame.missedEvents() > 0 && leaderless().noneMatch(time -> time.toNanos() > lastGrant.orElse(nowNanos));
         if (missed || (loadedSince.isEmpty() && isBlind())) {
@@ -78,7 +87,7 @@ final class ClusterTimeline {
 
     private void granted(long atNanos) {
         long before = lastGrant.orElse(atNanos);
-        // A node that leads again tells its old events once more.
+        // A node that becomes leader again resends its old events.
         if (before - atNanos > PAUSE_NANOS) {
             return;
         }
@@ -101,13 +110,13 @@ final class ClusterTimeline {
         return Math.floorDiv(nanos, TENTH_NANOS);
     }
 
-    /** In so many tenths of a second from this one on. */
+    /** Returns the number of grants in {@code tenths} tenths of a second, starting at {@code fromTenth}. */
     int grants(long fromTenth, int tenths) {
         return grantsByTenth.subMap(fromTenth, fromTenth + tenths).values().stream()
                 .reduce(0, Integer::sum);
     }
 
-    /** What clients measured replaces what was worked out from the leaders' events. */
+    /** Replaces the outage inferred from the leaders' events with the one that the drill's clients measured. */
     void measured(DrillResult result) {
         result.firstGrantMillis().ifPresent(millis -> {
             long endNanos = result.injection().atNanos() + TimeUnit.MILLISECONDS.toNanos(millis);
@@ -118,7 +127,7 @@ final class ClusterTimeline {
         });
     }
 
-    /** Those that are over, oldest first. */
+    /** Returns the outages that have ended, oldest first. */
     List<Downtime> outages(long nowNanos) {
         List<Downtime> all = new ArrayList<>(certain);
         Optional<Downtime> ongoing = ongoing(nowNanos);
@@ -144,7 +153,7 @@ final class ClusterTimeline {
                         new Downtime(Downtime.Kind.LEADER, change.atNanos() - change.withoutNanos(), change.atNanos()));
     }
 
-    /** The one that lasts until now. */
+    /** Returns the outage that is still in progress, if any. */
     Optional<Downtime> ongoing(long nowNanos) {
         ObservedLeadership leadership = nodes.leadership();
         boolean isLeaderless = !leadership.hasLeader() && leadership.slot() != NodeState.NO_SLOT && !isBlind();
@@ -160,7 +169,10 @@ final class ClusterTimeline {
                 : Optional.empty();
     }
 
-    /** Whether the old leader was not there to hand over. If it was, a transfer and an election look alike from outside. */
+    /**
+     * Returns whether the change was an election, which is assumed if the old leader was no longer leading just before
+     * it. Otherwise a transfer and an election look the same from outside.
+     */
     boolean wasElection(LeaderChange change) {
         return nodes.all().stream()
                 .filter(node -> node.slot() == change.from())

@@ -41,9 +41,15 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 
-/** Which node leads, and what do clients see when it goes? The lanes, the faults of local nodes, and below them nodes and drills. */
+/**
+ * Shows which node leads and what clients experience when the leader fails. It contains the lanes, the fault buttons
+ * for local nodes, and the tabs for nodes and drills.
+ */
 public final class ClusterView extends BorderPane implements View {
-    /** A live node speaks four times a second; after a longer jump of the shown time, what lay between is not known. */
+    /**
+     * The timeline is reset if the displayed time jumps by more than this. A live node reports four times per second,
+     * so such a jump means that data was skipped.
+     */
     private static final long JUMP_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private static final int TABS_EMS = 21;
@@ -68,11 +74,11 @@ public final class ClusterView extends BorderPane implements View {
     private Optional<DrillRecord> newest;
 
     /**
-     * The room.
+     * Creates the view.
      *
-     * @param drills empty where the past is shown, to which nothing can be done
-     * @param now the moment that is shown
-     * @param connect leads to where one connects
+     * @param drills empty while history or a recording is shown, where no drill can run
+     * @param now supplies the displayed time
+     * @param connect opens the view for choosing a server
      */
     public ClusterView(
             NodesViewModel nodes,
@@ -91,7 +97,7 @@ public final class ClusterView extends BorderPane implements View {
         drills.ifPresent(model -> addTab("drill", new DrillsPane(model)));
         tabs.setTabClosingPolicy(TabPane.TabClosingPolicy.UNAVAILABLE);
         tabs.setAccessibleText(texts.text("tabs"));
-        // Their hidden buttons would keep the language that the console started in.
+        // The tabs' hidden close buttons would otherwise keep an accessible text in the startup language.
         tabs.skinProperty().addListener((_, _, _) -> tabs.lookupAll(".tab-close-button")
                 .forEach(close -> close.setAccessibleText(null)));
         offerStarts(connect);
@@ -205,7 +211,7 @@ public final class ClusterView extends BorderPane implements View {
         nothing.setVisible(!isCluster);
         tabs.setVisible(isCluster || newest.isPresent());
         tabs.getTabs().getFirst().setDisable(!isCluster && tabs.isVisible());
-        // The table of nodes is as high as its rows, and has to leave room for the replica.
+        // The node table is as tall as its rows, and must leave space for the replica pane.
         int rows = tabs.getSelectionModel().isSelected(0) ? nodes.lines().size() : 0;
         tabs.setStyle("-fx-pref-height: " + (TABS_EMS + NODE_ROW_EMS * rows) + "em;");
         starts.setVisible(drills.isPresent() && !state.isStarting());

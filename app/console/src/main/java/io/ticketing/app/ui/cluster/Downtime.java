@@ -2,13 +2,16 @@ package io.ticketing.app.ui.cluster;
 
 import io.ticketing.app.drill.ReportText;
 
-/** A time in which clients got nothing, by the local monotonic clock. */
+/** A period in which clients were not served. Times come from the local monotonic clock. */
 record Downtime(Kind kind, long fromNanos, long toNanos) {
-    /** What its ends are. */
+    /** The events that mark the start and the end of the period. */
     enum Kind {
-        /** Two grants. */
+        /** The period lies between two grants. */
         GRANT,
-        /** Two leaders, where clients ask too seldom for their grants to tell. */
+        /**
+         * The period lies between two leaders. This kind is used when requests are too rare for grants to reveal the
+         * outage.
+         */
         LEADER
     }
 
@@ -16,7 +19,7 @@ record Downtime(Kind kind, long fromNanos, long toNanos) {
         return fromNanos <= other.toNanos && other.fromNanos <= toNanos;
     }
 
-    /** As a drill's result has it. */
+    /** Formats the duration in the same way as a drill's result. */
     String length() {
         return ReportText.SPOKEN.millis((toNanos - fromNanos) / 1e6);
     }

@@ -20,7 +20,10 @@ import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
 
-/** A row of faults for each node of the lab. One that lasts stays pressed, and a second click undoes it. */
+/**
+ * Shows a row of fault buttons for each node of the lab. The button of a lasting fault stays pressed, and a second
+ * click undoes the fault.
+ */
 final class FaultButtons extends VBox {
     private static final List<Fault> OFFERED = List.of(
             Fault.SIGKILL,

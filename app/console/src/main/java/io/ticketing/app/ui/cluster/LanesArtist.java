@@ -19,9 +19,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Draws a cluster over time, from the top: marks, a lane for each node, grants, the lab's clients, and the axis. Used once. */
+/**
+ * Draws a cluster over time. From top to bottom it shows markers, a lane for each node, the grants, the lab's clients
+ * and the time axis. Each instance draws once.
+ */
 final class LanesArtist {
-    /** Sizes in ems. */
+    /** The following sizes are in ems. */
     private static final double MARKS = 2.7;
 
     private static final double LANE = 2.9;
@@ -56,7 +59,7 @@ final class LanesArtist {
         this.bottom = sketch.height() - AXIS * em;
     }
 
-    /** The height that it needs, in ems. */
+    /** Returns the required height in ems. */
     static double height(int nodes, int clients) {
         return MARKS + nodes * LANE + GRANTS + clients * CLIENT + AXIS;
     }
@@ -153,7 +156,7 @@ final class LanesArtist {
 
     private void grants(double y) {
         int tenths = (int) (spanNanos / ClusterTimeline.TENTH_NANOS / BARS);
-        // Bars keep their bounds in time, or they would flicker as they move.
+        // Bars are aligned to fixed times, because they would otherwise flicker as the chart scrolls.
         long first = (Math.floorDiv(ClusterTimeline.tenthOf(now.nowNanos()), tenths) - BARS + 1) * tenths;
         int[] counts = IntStream.range(0, BARS)
                 .map(bar -> timeline.grants(first + (long) bar * tenths, tenths))
@@ -246,7 +249,10 @@ final class LanesArtist {
         markers(1, Stream.concat(leaders, restarts));
     }
 
-    /** One row of them. Words stand to the right of their line, and give way to newer ones. */
+    /**
+     * Draws one row of markers. A label appears to the right of its line, and is cut or omitted if it would overlap a
+     * newer label.
+     */
     private void markers(int row, Stream<Marker> markers) {
         double y = (0.6 + 1.25 * row) * em;
         double free = sketch.width();

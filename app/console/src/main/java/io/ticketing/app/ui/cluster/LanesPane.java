@@ -27,7 +27,7 @@ import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
 
-/** The cluster over time, under a sentence that says how it stands. */
+/** Shows the chart of the cluster over time, below a headline that summarizes the cluster's status. */
 final class LanesPane extends VBox {
     private static final List<Duration> SPANS =
             List.of(Duration.ofSeconds(30), Duration.ofMinutes(2), Duration.ofMinutes(10));
@@ -43,7 +43,11 @@ final class LanesPane extends VBox {
     private ClusterTimeline timeline = new ClusterTimeline();
     private LabStatus lab = LabStatus.NONE;
 
-    /** @param tool stands at the end of its bar */
+    /**
+     * Creates the pane.
+     *
+     * @param tool a control to put at the end of the toolbar
+     */
     LanesPane(NodesViewModel nodes, Supplier<Instants> now, Node tool) {
         this.nodes = nodes;
         this.now = now;
@@ -105,14 +109,16 @@ final class LanesPane extends VBox {
         return LanesArtist.height(nodes.lines().size(), lab.clients().size());
     }
 
-    /** With text as large as the height allows, which is that of the labels around it. */
+    /**
+     * Draws the chart with the largest text that its height allows, which matches the size of the surrounding labels.
+     */
     private void draw(Sketch sketch) {
         Sketch sized = new Sketch(sketch.width(), sketch.height(), Math.max(1, sketch.height() / heightEms()));
         new LanesArtist(sized, timeline, now.get(), span.getValue()).draw(LiveRow.values(nodes.lines()), lab.clients());
         sketch.put(sized.done(), 0, 0);
     }
 
-    /** As it is exported. */
+    /** Returns the chart for export. */
     Drawing drawing() {
         return Charts.at(
                 headline.getText(), now.get().nowWallMillis(), Charts.WIDTH, heightEms() * Charts.EM, this::draw);

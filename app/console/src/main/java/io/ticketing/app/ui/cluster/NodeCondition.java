@@ -3,14 +3,14 @@ package io.ticketing.app.ui.cluster;
 import io.ticketing.app.state.Link;
 import io.ticketing.app.state.NodeState;
 
-/** What a node is at a moment, as far as the console can tell. */
+/** The condition of a node at one moment, as far as the console knows. */
 enum NodeCondition {
     LEADS,
     FOLLOWS,
     CANDIDATE,
-    /** Its connection has ended, or it says that it has stopped. */
+    /** The node's connection has ended, or the node reports that it has stopped. */
     AWAY,
-    /** It is silent, refuses the console, or was never heard: it may or may not run. */
+    /** The node is silent, refuses the console or has never reported. It may or may not be running. */
     UNSEEN;
 
     static NodeCondition of(NodeState node) {

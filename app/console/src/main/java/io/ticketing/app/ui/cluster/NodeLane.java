@@ -8,7 +8,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What one node was over time, and when it was started again. Bounded. Instants are of the local monotonic clock. */
+/** Records a bounded history of one node's conditions and restarts. Times come from the local monotonic clock. */
 final class NodeLane {
     private static final int KEPT = 500;
 
@@ -26,7 +26,7 @@ final class NodeLane {
         if (changes.isEmpty()) {
             changes.put(nowNanos, now);
         }
-        // That the console gives up a silent link tells nothing new of the node.
+        // When the console gives up on a silent link, it learns nothing new about the node.
         else if (now != standing() && (node.isLive() || standing() != NodeCondition.UNSEEN)) {
             boolean isNewClaim = node.isLive() && (now == NodeCondition.LEADS || standing() == NodeCondition.LEADS);
             changes.put(
@@ -53,7 +53,10 @@ final class NodeLane {
                 .orElse(NodeCondition.UNSEEN);
     }
 
-    /** Each lasts until the next. A node is away or unseen from its last word on, not from when that was noticed. */
+    /**
+     * Returns the conditions by their start time; each lasts until the next. A node counts as away or unseen from its
+     * last message, not from when the console noticed.
+     */
     NavigableMap<Long, NodeCondition> changes() {
         return changes;
     }

@@ -1,4 +1,4 @@
-/** The Cluster room: nodes and grants over time, the faults of local nodes, and the tabs of nodes and drills. */
+/** The Cluster view: nodes and grants over time, fault buttons for local nodes, and the tabs for nodes and drills. */
 @NullMarked
 package io.ticketing.app.ui.cluster;
 

@@ -26,7 +26,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 
-/** Which server to look at: a saved one or another address; and how the link stands. */
+/** Lets the user choose a saved server or type an address, and shows the status of the connection. */
 public final class ConnectView extends ScrollPane implements View {
     private final Texts texts = Texts.beside(ConnectView.class);
     private final LinkWords words = new LinkWords();
@@ -41,10 +41,11 @@ public final class ConnectView extends ScrollPane implements View {
     private ConsoleState state = ConsoleState.EMPTY;
 
     /**
-     * A view whose wishes go to {@code intents}.
+     * Creates the view.
      *
+     * @param intents receives the user's requests to connect and disconnect
      * @param worker reads and writes files
-     * @param fx brings the result back to the JavaFX thread
+     * @param fx runs tasks on the JavaFX thread
      */
     public ConnectView(ConnectViewModel model, Consumer<Intent> intents, Executor worker, Executor fx) {
         this.model = model;
@@ -73,13 +74,16 @@ public final class ConnectView extends ScrollPane implements View {
         });
     }
 
-    /** A link or a command may have begun it, so that the fields say another server. */
+    /**
+     * Shows the server and focuses its token fields. The form may be showing another server, because a link or a
+     * command can also start a connection.
+     */
     private void askForTokensOf(Profile server) {
         show(server);
         fields.askForTokens();
     }
 
-    /** Whatever else is wished for, a connection that was on its way is not. */
+    /** Cancels any connection attempt in progress and submits the intent. */
     private void wish(Intent intent) {
         model.cancel();
         intents.accept(intent);
@@ -116,7 +120,7 @@ public final class ConnectView extends ScrollPane implements View {
         return Panes.column("card", 0, Labels.title(texts.text("link.title")), link, client, tryNow);
     }
 
-    /** Shows how the link stands. */
+    /** Shows the status of the connection. */
     @Override
     public void accept(Frame frame) {
         state = frame.state();
@@ -126,7 +130,7 @@ public final class ConnectView extends ScrollPane implements View {
         client.setText(connected ? words.client(state.client()) : "");
     }
 
-    /** Counts down to the next attempt. */
+    /** Updates the countdown to the next connection attempt. */
     @Override
     public void tick(long nowNanos) {
         link.setText(words.link(state, nowNanos));

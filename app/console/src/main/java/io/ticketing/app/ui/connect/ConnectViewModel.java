@@ -24,8 +24,9 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Saved servers, and the way to a connection: the tokens are found first, wherever they are kept. On the JavaFX thread; what
- * may wait for people or a key ring runs elsewhere, and what comes of it counts only while nothing else was begun.
+ * Manages the saved servers and prepares connections by first looking up their tokens. Use it only on the JavaFX
+ * thread. Work that may block on user input or on the keyring runs on another thread, and its result is ignored if
+ * another attempt has started in the meantime.
  */
 public final class ConnectViewModel {
     private final SettingsKeeper settings;
@@ -40,44 +41,44 @@ public final class ConnectViewModel {
     private final ShownServer shown = new ShownServer();
     private @Nullable Attempt attempt;
 
-    /** What there is to say before there is a connection. */
+    /** A message or question for the user about a connection attempt or its tokens. */
     public sealed interface Prompt {
-        /** Whether there is no connection before somebody has looked at it. */
+        /** Returns whether the user must see this prompt before a connection can be made. */
         default boolean isInTheWay() {
             return !(this instanceof None || isAfterwards());
         }
 
-        /** Whether it came up after the connection, or without one, and can be told in passing. */
+        /** Returns whether this prompt blocks no connection, so that a passing notice is enough. */
         default boolean isAfterwards() {
             return this instanceof NotKept || this instanceof NotForgotten;
         }
 
-        /** Nothing. */
+        /** There is nothing to show. */
         record None() implements Prompt {}
 
-        /** The key ring is asked, and may be asking somebody. */
+        /** The tokens are being looked up. The keyring may be showing its own prompt. */
         record Asking(String server) implements Prompt {}
 
-        /** The server asks for tokens that are kept nowhere. */
+        /** The server requires tokens, and none are stored. */
         record TokensWanted(Profile server) implements Prompt {}
 
-        /** Somebody wants this server forgotten, which nothing brings back. */
+        /** The user must confirm that this server is to be forgotten, which cannot be undone. */
         record ForgettingAsked(Profile server) implements Prompt {}
 
-        /** The file of tokens needs its passphrase; a new one, if there is no file yet. */
+        /** The token file needs its passphrase, or a new passphrase if the file does not exist yet. */
         record PassphraseWanted(boolean isNew, Optional<Problem> problem) implements Prompt {}
 
-        /** Tokens could not be read, so that there is no connection. */
+        /** The tokens could not be read, so no connection was made. */
         record NotFound(Profile server, Problem problem) implements Prompt {}
 
-        /** The tokens are used, and not kept. */
+        /** The typed tokens are in use, but could not be stored. */
         record NotKept(Problem problem) implements Prompt {}
 
-        /** A forgotten server's tokens may still be where they were. */
+        /** The tokens of a forgotten server could not be deleted, and may still be stored. */
         record NotForgotten(Problem problem) implements Prompt {}
     }
 
-    /** A connection on its way. */
+    /** A connection attempt in progress. */
     private record Attempt(Profile profile, Target target, Tokens typed) {
         TokenPlace place() {
             return profile.tokens();
@@ -85,11 +86,11 @@ public final class ConnectViewModel {
     }
 
     /**
-     * Begins with the servers that the settings have.
+     * Creates the model with the servers that are saved in the settings.
      *
-     * @param environment tokens that count where none are typed and none are kept
-     * @param slowWork runs what may take long; one thing after the other
-     * @param fx brings results back to the JavaFX thread
+     * @param environment the tokens to use when none are typed or stored
+     * @param slowWork runs tasks that may block, one at a time
+     * @param fx runs tasks on the JavaFX thread
      */
     public ConnectViewModel(
             SettingsKeeper settings,
@@ -109,45 +110,43 @@ public final class ConnectViewModel {
         this.profiles = new ReadOnlyObjectWrapper<>(settings.now().profiles());
     }
 
-    /** The saved servers. */
+    /** Returns the saved servers. */
     public ReadOnlyObjectProperty<Profiles> profilesProperty() {
         return profiles.getReadOnlyProperty();
     }
 
-    /** What there is to say. */
     public ReadOnlyObjectProperty<Prompt> promptProperty() {
         return prompt.getReadOnlyProperty();
     }
 
-    /** Which tokens the environment has. */
+    /** Returns the tokens from the environment. */
     Tokens environment() {
         return environment;
     }
 
-    /** What stands in the form's fields for tokens. */
     TypedTokens typedTokens() {
         return shown.tokens();
     }
 
     /**
-     * The form shows this one from now on, and what is saved next is this one, changed; also if its addresses are others then.
-     * Null for a new one. A token that was typed for another server is gone.
+     * Starts to edit a saved server, or a new one if {@code profile} is null. The next save updates that server, even
+     * if its addresses have changed. Tokens typed for another server are cleared.
      */
     void edit(@Nullable Profile profile) {
         shown.select(profile);
     }
 
     /**
-     * What the form has to show, now that its address is typed, so that nobody writes over a saved server unseen. Empty if it may
-     * stay as it is.
+     * Returns what the form should show now that an address has been typed, so that the user does not overwrite a saved
+     * server unknowingly. Returns empty if the form can stay as it is.
      *
-     * @param form what its fields say
+     * @param form the current content of the fields
      */
     Optional<Profile> recognize(Profile form) {
         return shown.recognize(form, profiles.get());
     }
 
-    /** Another saved server that has this name already, so that it could not be told by it. */
+    /** Returns another saved server that already has the target's name, which would make the name ambiguous. */
     Optional<Profile> namesake(Target target) {
         return profiles.get()
                 .named(target.name())
@@ -155,13 +154,16 @@ public final class ConnectViewModel {
                         && !other.client().equals(shown.edited()));
     }
 
-    /** Saves a server, and keeps the tokens that were typed for it where it says. */
+    /** Saves a server, and stores the typed tokens in the place that its profile specifies. */
     public void save(Profile profile, Tokens typed) {
         Profile saved = put(profile);
         keep(saved.tokens(), saved.client(), typed);
     }
 
-    /** With another name and other addresses it is another server, whatever the form was filled from. */
+    /**
+     * Saves the form. If both the name and the addresses have changed, it is saved as a new server instead of replacing
+     * the edited one.
+     */
     private Profile put(Profile form) {
         Profile profile = profiles.get().updated(form, shown.filled());
         String earlier = profiles.get()
@@ -179,14 +181,14 @@ public final class ConnectViewModel {
         refresh();
     }
 
-    /** Shows the servers that the settings have by now. */
+    /** Reloads the saved servers from the settings. */
     public void refresh() {
         profiles.set(settings.now().profiles());
     }
 
     /**
-     * Connects to what the form says. Where that is only what is known of a saved server, or of a node of one, there is nothing to
-     * save.
+     * Connects to the server in the form. The form is saved first, unless it only repeats what is known about a saved
+     * server or one of its nodes.
      */
     void connectToShown(Profile form) {
         Tokens typed = typedTokens().take();
@@ -197,12 +199,12 @@ public final class ConnectViewModel {
                         target -> connect(profiles.get().leadingTo(target), Tokens.NONE), () -> connect(form, typed));
     }
 
-    /** Connects to a saved server, whatever the form shows. */
+    /** Connects to a saved server, regardless of what the form shows. */
     public void open(Profile saved) {
         saved.target().ifPresent(target -> connect(target, Tokens.NONE));
     }
 
-    /** Saves what the form says and connects to it; typed tokens count before all others. */
+    /** Saves the server and connects to it. Typed tokens take precedence over all others. */
     public void connect(Profile profile, Tokens typed) {
         boolean asks = profile.tokens() == TokenPlace.NONE && !typed.isNone();
         Profile form = asks ? profile.with(TokenPlace.ASKED) : profile;
@@ -210,7 +212,7 @@ public final class ConnectViewModel {
         saved.target().ifPresent(target -> begin(new Attempt(saved, target, typed)));
     }
 
-    /** Connects to a server with the tokens that are kept for it, if it is saved; otherwise with these. */
+    /** Connects to a server. A saved server uses its stored tokens, and any other server uses {@code otherwise}. */
     public void connect(Target target, Tokens otherwise) {
         profiles.get()
                 .of(target)
@@ -225,7 +227,7 @@ public final class ConnectViewModel {
                         });
     }
 
-    /** Whatever was begun leads to no connection any more. */
+    /** Cancels the connection attempt in progress and clears the prompt. */
     public void cancel() {
         attempt = null;
         prompt.set(new Prompt.None());
@@ -266,7 +268,10 @@ public final class ConnectViewModel {
         }
     }
 
-    /** With what is at hand, if that is something. */
+    /**
+     * Continues after a failed lookup with the typed tokens or those of the environment. If there are none, it reports
+     * the problem.
+     */
     private void proceedWithout(Attempt now, Problem problem) {
         if (environment.overriddenBy(now.typed()).isNone()) {
             attempt = null;
@@ -298,7 +303,7 @@ public final class ConnectViewModel {
         slowWork.execute(() -> work.get().ifPresent(problem -> fx.execute(() -> prompt.set(words.apply(problem)))));
     }
 
-    /** Opens the file of tokens and goes on; the passphrase is wiped. */
+    /** Unlocks the token file and continues the connection attempt. The passphrase array is wiped. */
     void unseal(char[] passphrase) {
         Attempt now = attempt;
         if (now == null || !(prompt.get() instanceof Prompt.PassphraseWanted wanted)) {
@@ -314,13 +319,13 @@ public final class ConnectViewModel {
         });
     }
 
-    /** Asks whether to forget a server: a key pressed by reflex must not. */
+    /** Asks for confirmation before a server is forgotten, so that an accidental key press cannot delete it. */
     void askToForget(Profile profile) {
         cancel();
         prompt.set(new Prompt.ForgettingAsked(profile));
     }
 
-    /** Forgets the server that was asked about, and its tokens wherever they are kept. */
+    /** Forgets the server that the prompt asked about, and deletes its stored tokens. */
     void forget() {
         if (prompt.get() instanceof Prompt.ForgettingAsked(Profile server)) {
             cancel();
@@ -335,7 +340,7 @@ public final class ConnectViewModel {
         }
     }
 
-    /** Takes in what somebody handed on: all of it, or else nothing, and says why. */
+    /** Imports all the given profiles, or imports none and returns the reason. */
     Optional<Problem> take(List<Profile> more) {
         if (!settings.now().profiles().hasRoomFor(more)) {
             return Optional.of(AppProblem.of("profiles.many", Profiles.MAX));

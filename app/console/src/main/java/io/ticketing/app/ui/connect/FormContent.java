@@ -8,9 +8,11 @@ import io.ticketing.app.settings.TokenPlace;
 import io.ticketing.protocol.WireVersion;
 import java.util.function.Function;
 
-/** Saved servers as the form's fields have them: what follows by itself from an address is not written out. */
+/**
+ * Converts saved servers to the content of the form's fields. Values that can be derived from the address are left
+ * blank.
+ */
 final class FormContent {
-    /** A form that nobody has filled. */
     private static final Profile BLANK = new Profile(
             "", "", new Access("", "", "off", Access.DETECT), ProfileMarks.NONE, TokenPlace.NONE, null, null);
 
@@ -32,7 +34,7 @@ final class FormContent {
                 null);
     }
 
-    /** The form with an empty field for the observer port. */
+    /** Returns the form with an empty observer field. */
     static Profile withoutObserver(Profile form) {
         Access access = form.access();
         return new Profile(
@@ -45,7 +47,10 @@ final class FormContent {
                 null);
     }
 
-    /** The form without what it was filled with; its address, and what somebody has typed since, stay. */
+    /**
+     * Clears the fields that were filled in automatically. The address and everything that the user has typed since are
+     * kept.
+     */
     static Profile without(Profile filled, Profile now) {
         Typed typed = new Typed(filled, now);
         return new Profile(
@@ -64,7 +69,7 @@ final class FormContent {
     }
 
     private record Typed(Profile filled, Profile now) {
-        /** This field, if somebody has changed it, or else blank. */
+        /** Returns the field's value if the user has changed it, and its blank value otherwise. */
         <T> T orBlank(Function<Profile, T> field) {
             T content = field.apply(now);
             return content.equals(field.apply(filled)) ? field.apply(BLANK) : content;

@@ -5,11 +5,11 @@ import io.ticketing.app.settings.ProfileMarks;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The style classes that give a stripe its colour, in each theme its own shade. */
+/** Maps a profile's color to the style class of its stripe. Each theme defines its own shade for the class. */
 public final class ProfileColours {
     private ProfileColours() {}
 
-    /** That of a saved server; that of no colour without one. */
+    /** Returns the style class for a saved server, or the class for no color if there is no profile. */
     public static String styleOf(Optional<Profile> profile) {
         ProfileMarks.Colour colour =
                 profile.map(Profile::marks).map(ProfileMarks::colour).orElse(ProfileMarks.Colour.NONE);

@@ -20,7 +20,7 @@ import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
 import javafx.stage.FileChooser;
 
-/** Profiles as files: to hand on, and to take in. The disk is left to a worker. */
+/** Exports and imports profiles as files. File I/O runs on a worker thread. */
 final class ProfileFilesPane extends VBox {
     private final Texts texts;
     private final ConnectViewModel model;

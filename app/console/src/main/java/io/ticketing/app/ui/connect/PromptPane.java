@@ -10,7 +10,7 @@ import javafx.scene.control.PasswordField;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
 
-/** What there is to say and to ask before there is a connection: which tokens, and the passphrase of their file. */
+/** Shows the current {@link Prompt}, such as a request for tokens or for the passphrase of the token file. */
 final class PromptPane extends VBox {
     private final Texts texts;
     private final ConnectViewModel model;

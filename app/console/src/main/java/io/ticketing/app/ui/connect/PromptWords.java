@@ -4,11 +4,11 @@ import io.ticketing.app.settings.Profile;
 import io.ticketing.app.ui.connect.ConnectViewModel.Prompt;
 import io.ticketing.app.words.Texts;
 
-/** What a prompt is called, with the next move. */
+/** Formats a prompt as a message that includes what to do next. */
 public final class PromptWords {
     private final Texts texts = Texts.beside(PromptWords.class);
 
-    /** One or two sentences; empty when there is nothing to say. */
+    /** Returns one or two sentences, or an empty string if there is nothing to show. */
     public String of(Prompt prompt) {
         return switch (prompt) {
             case Prompt.None _ -> "";

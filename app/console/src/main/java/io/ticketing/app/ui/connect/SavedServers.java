@@ -32,7 +32,10 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 
-/** The saved servers in their folders. A selected one is shown in the form; Enter or a double click connects. */
+/**
+ * Lists the saved servers in their folders. Selecting a server shows it in the form; Enter or a double click connects
+ * to it.
+ */
 final class SavedServers extends VBox {
     private final Texts texts;
     private final ConnectViewModel model;
@@ -44,10 +47,10 @@ final class SavedServers extends VBox {
     private boolean refreshing;
 
     /**
-     * The list.
+     * Creates the list.
      *
-     * @param show told which one was selected
-     * @param connect told which one to connect to
+     * @param show receives the server that the user selects
+     * @param connect receives the server to connect to
      */
     SavedServers(Texts texts, ConnectViewModel model, Consumer<Profile> show, Consumer<Profile> connect) {
         this.texts = texts;
@@ -82,7 +85,7 @@ final class SavedServers extends VBox {
         });
         tree.setOnKeyPressed(event -> {
             if (event.getCode() == KeyCode.ENTER) {
-                // Or the form's own button is pressed by it too.
+                // Otherwise Enter would also trigger the form's default button.
                 event.consume();
                 selected().ifPresent(connect);
             } else if (event.getCode() == KeyCode.DELETE) {
@@ -113,7 +116,7 @@ final class SavedServers extends VBox {
                 : Optional.empty();
     }
 
-    /** The selected server stays selected, and a closed folder closed. */
+    /** Rebuilds the tree. The selected server stays selected, and collapsed folders stay collapsed. */
     private void refresh() {
         Optional<String> before = selected().map(Profile::client);
         refreshing = true;
@@ -163,7 +166,7 @@ final class SavedServers extends VBox {
                 .findFirst();
     }
 
-    /** A server with its stripe, or the heading of a group. */
+    /** A cell that shows either a server with its colored stripe or the heading of a group. */
     private final class ListedCell extends TreeCell<ServerListItem> {
         private final Region stripe = new Region();
         private final Label name = new Label();

@@ -30,7 +30,7 @@ import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 
-/** The fields of a server, checked while one types. */
+/** The form fields that describe a server. They are validated as the user types. */
 final class ServerFields extends GridPane {
     private final Texts texts;
     private final ConnectViewModel model;
@@ -52,7 +52,7 @@ final class ServerFields extends GridPane {
     private final Label nameProblem = problemLabel();
     private final ReadOnlyBooleanWrapper complete = new ReadOnlyBooleanWrapper();
 
-    /** What the choice of a wire offers. */
+    /** The choices for the wire version. */
     private enum Wire {
         DETECT(Optional.empty()),
         V0_3(Optional.of(WireVersion.V0_3)),
@@ -181,12 +181,15 @@ final class ServerFields extends GridPane {
                 .map(other -> texts.text("problem.name.taken", other.name(), other.client()));
     }
 
-    /** Shows what is known of the addresses, once they are typed whole: half of one may be another's. */
+    /**
+     * Fills in what is known about the typed addresses. Call it only when typing is finished, because a partial address
+     * could match another server.
+     */
     private void recognize() {
         model.recognize(fields()).ifPresent(this::show);
     }
 
-    /** What the fields say, right or wrong. */
+    /** Returns the content of the fields, whether or not it is valid. */
     private Profile fields() {
         Access access = new Access(
                 address.getText(),
@@ -206,12 +209,15 @@ final class ServerFields extends GridPane {
         readOnly.setSelected(marks.readOnly());
     }
 
-    /** Whether the fields say a server. */
+    /** Returns whether the fields describe a valid server. */
     ReadOnlyBooleanProperty completeProperty() {
         return complete.getReadOnlyProperty();
     }
 
-    /** The server that the fields say, after Enter as after a click; empty while they are not complete. */
+    /**
+     * Returns the server that the fields describe, or empty if they are incomplete. It first recognizes the address,
+     * because Enter, unlike a click, does not move the focus out of the address field.
+     */
     Optional<Profile> profile() {
         recognize();
         return complete.get() ? typed().target().flatMap(this::profile) : Optional.empty();
@@ -226,12 +232,12 @@ final class ServerFields extends GridPane {
                         place.getValue()));
     }
 
-    /** Puts the cursor where the tokens go. */
+    /** Moves the focus to the client token field. */
     void askForTokens() {
         clientToken.requestFocus();
     }
 
-    /** Shows a saved server, to be changed or connected to. */
+    /** Fills the fields with a saved server. */
     void show(Profile saved) {
         Profile content = FormContent.of(saved);
         address.setText(content.client());

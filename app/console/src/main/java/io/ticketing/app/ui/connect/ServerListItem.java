@@ -10,24 +10,27 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What stands in the list of saved servers. */
+/** An entry in the list of saved servers. */
 sealed interface ServerListItem {
-    /** As many as one has in mind; with no more than that there is nothing to sort. */
+    /**
+     * The number of recent servers to list. A list of at most this many servers without folders is neither grouped nor
+     * sorted.
+     */
     int FEW = 5;
 
-    /** What lies in deeper folders is listed at this level. */
+    /** The maximum folder depth. Servers in deeper folders are listed at this depth. */
     int DEEPEST = 8;
 
     /** A saved server. */
     record Server(Profile profile) implements ServerListItem {}
 
-    /** Those that were connected to last, the latest first. */
+    /** The most recently used servers, latest first. */
     record Recent(List<ServerListItem> content) implements ServerListItem {}
 
     /**
-     * A folder.
+     * A folder of servers.
      *
-     * @param path with those above it, and / between
+     * @param path the names of the parent folders and this folder, separated by slashes
      */
     record Folder(String path, List<ServerListItem> content) implements ServerListItem {
         String name() {
@@ -35,7 +38,10 @@ sealed interface ServerListItem {
         }
     }
 
-    /** All that match a search, or those used last and then all in their folders; a few without folders just as they are. */
+    /**
+     * Returns the servers that match the search. Without a search, it returns the recent servers followed by all
+     * servers in their folders, or a plain list if there are only a few servers and no folders.
+     */
     static List<ServerListItem> of(Profiles profiles, String search) {
         String wanted = search.strip().toLowerCase(Locale.ROOT);
         if (!wanted.isEmpty()) {
@@ -64,7 +70,7 @@ sealed interface ServerListItem {
                 .toList();
     }
 
-    /** The folders in it, by name, then the servers. */
+    /** Returns the content of a folder: its subfolders sorted by name, then its servers. */
     private static List<ServerListItem> inFolder(String path, List<Profile> all) {
         Map<String, List<Profile>> below = all.stream()
                 .filter(profile -> !path(profile).equalsIgnoreCase(path))
@@ -78,7 +84,7 @@ sealed interface ServerListItem {
         return Stream.concat(folders, servers(here).stream()).toList();
     }
 
-    /** However many slashes and blanks somebody typed. */
+    /** Returns the profile's folder path without redundant slashes and spaces. */
     private static String path(Profile profile) {
         return Stream.of(profile.folder().split("/"))
                 .map(String::strip)
@@ -87,7 +93,7 @@ sealed interface ServerListItem {
                 .collect(Collectors.joining("/"));
     }
 
-    /** The first part of {@code path} below {@code folder}, with what is above it. */
+    /** Returns the path of the direct child of {@code folder} that {@code path} lies in. */
     private static String childOf(String folder, String path) {
         int from = folder.isEmpty() ? 0 : folder.length() + 1;
         int end = path.indexOf('/', from);

@@ -10,35 +10,37 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which saved server the form shows: the one that was selected, whose addresses may be changed, or the one whose address was
- * typed. Tokens are typed for it alone. On the JavaFX thread.
+ * Tracks which saved server the form shows. That is either the selected server, whose addresses the user may change, or
+ * the server whose address the user typed. Typed tokens apply only to that server. Use this class only on the JavaFX
+ * thread.
  */
 final class ShownServer {
     private final TypedTokens tokens = new TypedTokens();
     private String edited = "";
     private String lookedUp = "";
-    /** What the form was filled with when an address was known; null while nothing was. */
+    /** The content that the form was filled with when a typed address was recognized, or null if none was. */
     private @Nullable Profile recognized;
 
     private @Nullable Profile filled;
 
-    /** What the form said when it was last filled or saved; null for a new one. */
+    /** Returns the form's content when it was last filled or saved, or null for a new server. */
     @Nullable
     Profile filled() {
         return filled;
     }
 
-    /** What stands in the fields for tokens. */
     TypedTokens tokens() {
         return tokens;
     }
 
-    /** The client addresses, as they are saved, of the server that the next save changes; empty for a new one. */
+    /**
+     * Returns the saved client addresses of the server that the next save updates, or an empty string for a new server.
+     */
     String edited() {
         return edited;
     }
 
-    /** This one was selected; null for a new one. */
+    /** Selects a saved server, or a new one if {@code profile} is null. */
     void select(@Nullable Profile profile) {
         edited = profile == null ? "" : profile.client();
         lookedUp = edited;
@@ -47,17 +49,17 @@ final class ShownServer {
         tokens.clear();
     }
 
-    /** This is what was saved. */
+    /** Records that the form was saved with this content. */
     void saved(Profile profile) {
         edited = profile.client();
         filled = profile;
     }
 
     /**
-     * What the form has to show, now that its address is typed: what is known of it, or no more of a server that was known
-     * before. Empty if it may stay as it is.
+     * Returns what the form should show now that an address has been typed. A known address fills in its server, and an
+     * unknown address clears what was filled in for the previous server. Returns empty if the form can stay as it is.
      *
-     * @param form what its fields say
+     * @param form the current content of the fields
      */
     Optional<Profile> recognize(Profile form, Profiles saved) {
         if (form.client().equals(lookedUp)) {
@@ -70,12 +72,12 @@ final class ShownServer {
                 .orElseGet(() -> clear(form));
     }
 
-    /** Whether the form says what it was filled with when its address was known, and nothing else. */
+    /** Returns whether the form is unchanged since it was filled in for a recognized address. */
     boolean isAsRecognized(Profile form) {
         return FormContent.of(form).equals(recognized);
     }
 
-    /** Whether the selected server only gets fewer or other nodes. */
+    /** Returns whether the user is only changing the selected server's list of nodes. */
     private boolean isBeingMoved(Profile known, List<HostPort> addresses, Profiles saved) {
         if (recognized != null) {
             return false;
@@ -105,7 +107,9 @@ final class ShownServer {
         return Optional.of(FormContent.without(known, typed));
     }
 
-    /** Whether the address is a new one, while the observer field still says what it said for the server that was shown before. */
+    /**
+     * Returns whether the address is new while the observer field still has the value of the previously shown server.
+     */
     private boolean hasObserverOfAnother(Profile form) {
         Profile before = filled;
         String observer = form.access().observer();

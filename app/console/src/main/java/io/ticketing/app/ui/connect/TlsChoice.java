@@ -11,7 +11,10 @@ import javafx.scene.control.TextField;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 
-/** Whether a connection speaks TLS, and whom it trusts: a choice, and the CA file where one is asked for. */
+/**
+ * Lets the user choose whether a connection uses TLS and which certificates it trusts. A field for the CA file appears
+ * when needed.
+ */
 final class TlsChoice extends HBox {
     private final WordBox<Kind> kind;
     private final TextField caFile = new TextField();
@@ -43,13 +46,12 @@ final class TlsChoice extends HBox {
         getChildren().addAll(kind, caFile);
     }
 
-    /** Calls back after each change. */
     void onChange(Runnable changed) {
         kind.valueProperty().addListener(_ -> changed.run());
         caFile.textProperty().addListener(_ -> changed.run());
     }
 
-    /** What was chosen; empty while the CA file is not named, or is no path. */
+    /** Returns the chosen TLS setting, or empty if the CA file is required but is blank or not a valid path. */
     Optional<ClientTls> value() {
         return switch (kind.getValue()) {
             case OFF -> Optional.of(new ClientTls.Off());

@@ -4,7 +4,10 @@ import io.ticketing.app.state.Tokens;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 
-/** The tokens in the form's fields, meant for the server that the form shows and for no other. On the JavaFX thread. */
+/**
+ * The tokens typed into the form. They apply only to the server that the form shows. Use this class only on the JavaFX
+ * thread.
+ */
 final class TypedTokens {
     private final StringProperty client = new SimpleStringProperty("");
     private final StringProperty observer = new SimpleStringProperty("");
@@ -17,7 +20,7 @@ final class TypedTokens {
         return observer;
     }
 
-    /** Takes them out of the fields: none stays on the screen longer than it is needed. */
+    /** Returns the tokens and clears the fields, so that no token stays on the screen longer than necessary. */
     Tokens take() {
         Tokens typed = Tokens.of(client.get(), observer.get());
         clear();

@@ -1,4 +1,4 @@
-/** Which server to look at. */
+/** The view for choosing, saving and connecting to servers. */
 @NullMarked
 package io.ticketing.app.ui.connect;
 

@@ -6,7 +6,7 @@ import io.ticketing.app.insight.contention.Figures;
 import io.ticketing.app.table.Column;
 import java.util.List;
 
-/** The rows of the table as a chart: their trends, and the figures beside them. */
+/** Draws the rows of the contention table as a chart, with each row's trend next to its statistics. */
 final class ContentionChart {
     private static final int MOST = 40;
     private static final double ROW_EMS = 2.4;
@@ -22,7 +22,7 @@ final class ContentionChart {
         this.nowNanos = nowNanos;
     }
 
-    /** In pixels. */
+    /** Returns the required height in pixels. */
     double height(double em) {
         return (1 + rows.size()) * ROW_EMS * em;
     }

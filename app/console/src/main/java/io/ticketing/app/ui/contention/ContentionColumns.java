@@ -14,9 +14,13 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
-/** The columns of the table of contention. */
+/** The columns of the contention table. */
 final class ContentionColumns extends Columns<Figures> {
-    /** @param window over which the figures were counted */
+    /**
+     * Creates the columns.
+     *
+     * @param window supplies the time window that the statistics cover
+     */
     ContentionColumns(Names names, Supplier<TimeWindow> window) {
         ContentionWords words = new ContentionWords(texts());
         shown("SUBJECT", 190, (row, _) -> Subjects.name(row.subject(), names))
@@ -57,7 +61,7 @@ final class ContentionColumns extends Columns<Figures> {
                 .figure();
     }
 
-    /** Exported as a count, shown per second. */
+    /** Adds a column that is exported as a count and displayed as a rate per second. */
     private void rate(String name, String id, double width, ToLongFunction<Figures> count) {
         field(name, row -> new Cell.Whole(count.applyAsLong(row)))
                 .shown(id, width, (row, _) -> ContentionWords.rate(row, count.applyAsLong(row)))
@@ -80,7 +84,7 @@ final class ContentionColumns extends Columns<Figures> {
         return new Cell.Texts(row.trend().stream().map(String::valueOf).toList());
     }
 
-    /** All owners of a client are one here, and no event has a number for them. */
+    /** Returns the owner as text. A row combines all owners of a client, so there is no single owner number. */
     private static Cell owner(Subject subject) {
         return subject instanceof Subject.OfOwner ? new Cell.Text(Subjects.name(subject)) : Cell.NOTHING;
     }

@@ -29,7 +29,7 @@ import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.FlowPane;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
-/** Which keys hurt, and whom? */
+/** Shows the table of contention statistics, which reveals the contended keys and the affected clients. */
 public final class ContentionView extends BorderPane implements View {
 
     private final Texts texts = Texts.beside(ContentionView.class);
@@ -43,10 +43,10 @@ public final class ContentionView extends BorderPane implements View {
     private final Runnable connect;
 
     /**
-     * The view.
+     * Creates the view.
      *
-     * @param open leads to what was clicked
-     * @param connect what the button of the empty view does
+     * @param open navigates to the subject of a row
+     * @param connect the action of the button in the empty view
      */
     public ContentionView(ContentionViewModel model, WindowClocks clocks, Consumer<Subject> open, Runnable connect) {
         this.model = model;
@@ -98,7 +98,6 @@ public final class ContentionView extends BorderPane implements View {
                 "contention", window -> texts.text("window", window.seconds() / 60), model.windowProperty());
     }
 
-    /** What can be exported: the rows in their order. */
     @Override
     public List<Exportable> exports(Supplier<Instants> now) {
         return List.of(

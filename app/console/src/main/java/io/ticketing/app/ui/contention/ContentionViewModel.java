@@ -22,8 +22,8 @@ import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 
 /**
- * The rows, by what they are grouped, over which time and in which order. Rows are updated in place and sorted once a
- * second, but never while somebody acts on the table. On the JavaFX thread.
+ * Holds the contention rows with their grouping, time window and sort order. Rows are updated in place and sorted once
+ * per second, but never while the user interacts with the table. Use this class only on the JavaFX thread.
  */
 public final class ContentionViewModel {
 
@@ -38,7 +38,6 @@ public final class ContentionViewModel {
     private String column = "WAITING";
     private boolean ascending;
 
-    /** An empty table. */
     public ContentionViewModel(Insights insights, Names names) {
         this.insights = insights;
         this.columns = new ContentionColumns(names, () -> newest().query().window());
@@ -46,7 +45,7 @@ public final class ContentionViewModel {
         window.addListener((_, _, next) -> insights.query(query -> query.over(next)));
     }
 
-    /** The rows in their order. */
+    /** Returns the rows in display order. */
     public ObservableList<LiveRow<Figures>> shown() {
         return shown;
     }
@@ -55,34 +54,33 @@ public final class ContentionViewModel {
         return columns;
     }
 
-    /** Of what the rows are. */
     public ObjectProperty<Grouping> groupingProperty() {
         return grouping;
     }
 
-    /** Over which time figures are counted. */
+    /** Returns the time window that the statistics cover. */
     public ObjectProperty<TimeWindow> windowProperty() {
         return window;
     }
 
-    /** What the rows were taken from. */
+    /** Returns the snapshot that the rows were built from. */
     public InsightSnapshot newest() {
         return newest;
     }
 
-    /** Sorts by another column, at once. */
+    /** Sorts by another column at once. */
     void sortBy(String next, boolean isAscending) {
         column = next;
         ascending = isAscending;
         order();
     }
 
-    /** Somebody acts on the table: it is not sorted again for a second. */
+    /** Records a user interaction with the table, which suspends sorting for a second. */
     public void touch(long nowNanos) {
         touch.note(nowNanos);
     }
 
-    /** Takes the newest figures, if they answer what is wanted. */
+    /** Takes the newest statistics if they match the selected grouping and time window. */
     public void tick(long nowNanos) {
         InsightSnapshot next = insights.newest();
         boolean answers =
@@ -104,7 +102,7 @@ public final class ContentionViewModel {
         }
     }
 
-    /** Rows of one value by their names, so that they keep their places. */
+    /** Sorts the rows. Ties are broken by name, so that equal rows keep their positions. */
     private void order() {
         List<LiveRow<Figures>> next = new ArrayList<>(rows);
         Map<Subject, String> names = new HashMap<>();

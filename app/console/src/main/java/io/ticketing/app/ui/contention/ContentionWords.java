@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Figures in words; what is nothing is left empty, so that what hurts stands out. */
+/** Formats contention statistics. Zeros are left blank, so that the problems stand out. */
 final class ContentionWords {
 
     private final Texts texts;
@@ -19,7 +19,7 @@ final class ContentionWords {
         this.texts = texts;
     }
 
-    /** The numbers that a trend is drawn from. */
+    /** Formats the numbers behind a trend chart. */
     String trend(List<Integer> most, TimeWindow window) {
         String numbers = most.stream().map(Formats::count).collect(Collectors.joining(" · "));
         return texts.text("trend", String.valueOf(window.seconds() / TimeWindow.SLOTS), numbers);
@@ -39,7 +39,7 @@ final class ContentionWords {
                 : Formats.count(Math.round(rate));
     }
 
-    /** What the figures do not say, or nothing. */
+    /** Returns a note on what is missing from the statistics, or an empty string if they are complete. */
     String leftOut(InsightSnapshot snapshot) {
         InsightSnapshot.LeftOut left = snapshot.leftOut();
         return Stream.of(

@@ -8,7 +8,7 @@ import javafx.scene.layout.StackPane;
 import javafx.scene.paint.Paint;
 import org.jspecify.annotations.Nullable;
 
-/** The trend of a row. */
+/** A small chart of a row's trend. */
 final class Sparkline extends StackPane {
     private static final double HEIGHT = 16;
 
@@ -17,7 +17,7 @@ final class Sparkline extends StackPane {
     private List<Integer> values = List.of();
     private @Nullable Paint drawnWith;
 
-    /** @param colours of the table */
+    /** Creates the chart with the theme colors of its table. */
     Sparkline(ThemeColours colours) {
         this.colours = colours;
         this.drawing = new DrawingPane(colours, sketch -> Trend.draw(values, sketch));

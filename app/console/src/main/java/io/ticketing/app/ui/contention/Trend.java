@@ -5,7 +5,10 @@ import io.ticketing.app.drawing.Sketch;
 import io.ticketing.app.insight.series.TimeWindow;
 import java.util.List;
 
-/** How many waited at a time, slot by slot, as small columns; the highest fills the height. What was not seen is paler. */
+/**
+ * Draws the number of concurrent waiters in each slot as small bars. The tallest bar fills the height, and time that
+ * was not observed is paler.
+ */
 final class Trend {
     private Trend() {}
 

@@ -1,4 +1,6 @@
-/** Which keys hurt, and whom: waiters, waits, holds, refusals and expiries over a time. */
+/**
+ * Shows which keys are contended and who is affected: waiters, waits, holds, refusals and expiries over a time window.
+ */
 @NullMarked
 package io.ticketing.app.ui.contention;
 

@@ -26,7 +26,10 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
-/** The pane of the selected key: holder, token, lease, its queue over time and by client, last events, actions. */
+/**
+ * Shows the selected key: its holder, token and lease, its queue over time and by client, its latest events, and the
+ * available actions.
+ */
 public final class DetailsView extends StackPane {
     private final Texts texts = Texts.beside(DetailsView.class);
     private final DetailsViewModel model;
@@ -44,8 +47,10 @@ public final class DetailsView extends StackPane {
     private @Nullable KeyDetails shown;
 
     /**
-     * @param moment the one that is shown
-     * @param openTimeLine leads to that of the selected key
+     * Creates the pane.
+     *
+     * @param moment supplies the displayed time
+     * @param openTimeLine opens the timeline of the selected key
      */
     public DetailsView(DetailsViewModel model, Names names, Supplier<Instants> moment, Runnable openTimeLine) {
         this.events = new LastEvents(texts, names);
@@ -86,12 +91,12 @@ public final class DetailsView extends StackPane {
         return Labels.of(texts.text(name), "details-heading");
     }
 
-    /** Offers these actions for the selected key, at the bottom. */
+    /** Shows the given action buttons at the bottom of the pane. */
     public void offer(List<Node> buttons) {
         actions.getChildren().setAll(buttons);
     }
 
-    /** Shows the selected key as it is at this instant. */
+    /** Shows the state of the selected key at the given time. */
     public void tick(long nowNanos) {
         Optional<KeyDetails> details = model.at(nowNanos);
         nothing.setVisible(details.isEmpty());

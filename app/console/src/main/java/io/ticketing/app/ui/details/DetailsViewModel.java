@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Follows the selected key: whether it still has a row or not, it stays selected, and its wait queue is asked for. On the
- * JavaFX thread.
+ * Follows the selected key and requests its wait queue. The key stays selected even if it no longer has a row. Use this
+ * class only on the JavaFX thread.
  */
 public final class DetailsViewModel {
     private final KeysViewModel keys;
@@ -23,9 +23,9 @@ public final class DetailsViewModel {
     private final Insights insights;
 
     /**
-     * Details of whatever key is selected.
+     * Creates the model.
      *
-     * @param watchQueues told whose wait queues are wanted from now on
+     * @param watchQueues receives the keys whose wait queues are needed, whenever the selection changes
      */
     public DetailsViewModel(
             KeysViewModel keys, EventsViewModel events, Consumer<Set<Key>> watchQueues, Insights insights) {
@@ -38,7 +38,7 @@ public final class DetailsViewModel {
         });
     }
 
-    /** The selected key at this instant, or empty when none is. */
+    /** Returns the details of the selected key at the given time, or empty if no key is selected. */
     public Optional<KeyDetails> at(long nowNanos) {
         Key selected = keys.selectedKeyProperty().get();
         if (selected == null) {
@@ -49,17 +49,17 @@ public final class DetailsViewModel {
                 .orElseGet(() -> new KeyDetails(selected, null, KeyStatus.RELEASED, events.lastOf(selected))));
     }
 
-    /** Whether the keys are those of now. Otherwise nobody knows who waits. */
+    /** Returns whether the keys are up to date. If they are not, the current waiters are unknown. */
     boolean isLive() {
         return keys.state().link().isLive();
     }
 
-    /** The address at which the holder was last known, if the server no longer knows it. */
+    /** Returns the holder's last known address, if the server no longer knows it. */
     Optional<String> lastAddress(Key key, ObservedHolder holder) {
         return keys.state().inherited().lastAddress(key, holder);
     }
 
-    /** The length of this key's queue over time; nothing while it is still being counted. */
+    /** Returns the length of the key's queue over time. The series is empty until it has been computed for this key. */
     Series queueOf(Key key) {
         InsightSnapshot newest = insights.newest();
         return newest.query().selected().equals(Optional.of(key)) ? newest.queue() : Series.NONE;

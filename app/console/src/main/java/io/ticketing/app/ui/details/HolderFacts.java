@@ -21,7 +21,10 @@ import javafx.scene.layout.GridPane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 
-/** Who holds the key: owner, address, connection, token, lease, and the set that it is part of. */
+/**
+ * Shows the holder of a key: its owner, address, connection, token and lease, and the set of keys that the grant
+ * belongs to.
+ */
 final class HolderFacts extends GridPane {
     private final Texts texts;
     private final Names names;
@@ -87,7 +90,11 @@ final class HolderFacts extends GridPane {
         };
     }
 
-    /** @param lastAddress where the holder was last known, if the server no longer knows that */
+    /**
+     * Updates the address and the times.
+     *
+     * @param lastAddress the holder's last known address, if the server no longer knows it
+     */
     void tick(ObservedHolder holder, Optional<String> lastAddress, KeyStatus status, Instants now) {
         address.setText(lastAddress
                 .map(last -> KeyColumns.ALL.lastKnown(last, names))

@@ -8,9 +8,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is known of the selected key.
+ * What is known about the selected key.
  *
- * @param state as last observed; null when the server has dropped it
- * @param lastEvents newest first
+ * @param state the last observed state, or null if the server has dropped the key
+ * @param lastEvents the key's latest events, newest first
  */
 public record KeyDetails(Key key, @Nullable ObservedKey state, KeyStatus status, List<EventLine> lastEvents) {}

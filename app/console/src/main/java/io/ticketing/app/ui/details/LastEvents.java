@@ -16,7 +16,10 @@ import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
-/** The last events of the key, newest first, each with its row, its token and what happened. */
+/**
+ * Lists the key's latest events, newest first. Each line shows the row of the specification, what happened and the
+ * token.
+ */
 final class LastEvents extends VBox {
     private final Texts texts;
     private final Names names;
@@ -51,7 +54,7 @@ final class LastEvents extends VBox {
         what.setTooltip(new Tooltip(words.line(event, names)));
         HBox happened = new HBox(6, time, Labels.of(words.row(event), "row-badge"), what);
         happened.maxWidthProperty().bind(widthProperty());
-        // A token that does not fit goes to the next line in one piece.
+        // A token that does not fit wraps to the next line as a whole.
         FlowPane line = new FlowPane(6, 0, happened);
         line.setMinWidth(0);
         Stream.of(words.token(event).split("(?=→)", -1))

@@ -17,7 +17,9 @@ import java.util.stream.IntStream;
 import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
 
-/** Is it getting worse? The length of the queue in a sentence and, if anybody waited lately, as a chart. */
+/**
+ * Shows whether the queue is growing. A sentence gives its length, and a chart appears if there were waiters recently.
+ */
 final class QueueChart extends VBox {
     private static final double HEIGHT = 92;
 

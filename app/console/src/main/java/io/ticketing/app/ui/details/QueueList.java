@@ -13,7 +13,10 @@ import java.util.List;
 import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
 
-/** The wait queue client by client, the head first; of a long one the beginning, and how many more wait. */
+/**
+ * Lists the wait queue by client, head first. For a long queue it shows the first clients and the number of remaining
+ * waiters.
+ */
 final class QueueList extends VBox {
     private static final int MAX_CLIENTS = 50;
 

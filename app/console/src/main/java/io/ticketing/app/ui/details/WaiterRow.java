@@ -13,7 +13,10 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
-/** One client in the queue, with the place and times of its first request; its hint lists its requests. */
+/**
+ * Shows one client in the queue, with the position and times of its first request. The tooltip lists the client's
+ * requests.
+ */
 final class WaiterRow extends HBox {
     private static final long LONGER_THAN_ANY_WAIT_NANOS = 70_000 * 1_000_000_000L;
     private static final int MAX_HINTED = 20;

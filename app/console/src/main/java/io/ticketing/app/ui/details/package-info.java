@@ -1,4 +1,4 @@
-/** The selected key: its holder, its wait queue, its last events, and what can be done. */
+/** The details pane of the selected key: its holder, wait queue, latest events and actions. */
 @NullMarked
 package io.ticketing.app.ui.details;
 

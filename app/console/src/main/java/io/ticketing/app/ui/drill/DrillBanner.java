@@ -9,7 +9,9 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 
-/** What a drill does, and the step that it asks of the operator; out of the way while there is nothing to say. */
+/**
+ * Shows the progress of a drill and the step that the operator must take. The banner is hidden while it has no message.
+ */
 public final class DrillBanner extends HBox {
     private final Texts texts = Texts.beside(DrillBanner.class);
     private final DrillViewModel model;
@@ -17,7 +19,6 @@ public final class DrillBanner extends HBox {
     private final Button sign;
     private final Button stop;
 
-    /** Of this model. */
     public DrillBanner(DrillViewModel model) {
         super(10);
         this.model = model;
@@ -29,7 +30,6 @@ public final class DrillBanner extends HBox {
         managedProperty().bind(visibleProperty());
     }
 
-    /** Shows how it stands now. */
     public void refresh() {
         course.setText(model.course());
         setVisible(!course.getText().isEmpty());

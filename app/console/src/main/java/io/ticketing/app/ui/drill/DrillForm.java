@@ -8,12 +8,9 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * What was chosen and typed for a drill, and what it means. Immutable.
+ * The immutable content of the drill form. The strings are the text as typed, and the methods parse them.
  *
- * @param workers as typed
- * @param keys as typed
- * @param seconds as typed
- * @param name of the cluster, as typed
+ * @param name the cluster's name, typed to confirm a drill on a production cluster
  */
 record DrillForm(Fault fault, String workers, String keys, String seconds, String name) {
     static final DrillForm FIRST = new DrillForm(Fault.SIGKILL, "16", "8", "8", "");
@@ -22,17 +19,17 @@ record DrillForm(Fault fault, String workers, String keys, String seconds, Strin
     private static final int MAX_KEYS = 1_024;
     private static final int MAX_SECONDS = 300;
 
-    /** The number of workers, or empty when it is none. */
+    /** Returns the number of workers, or empty if the text is invalid. */
     OptionalInt workerCount() {
         return inRange(workers, MAX_WORKERS);
     }
 
-    /** The number of keys, or empty when it is none. */
+    /** Returns the number of keys, or empty if the text is invalid. */
     OptionalInt keyCount() {
         return inRange(keys, MAX_KEYS);
     }
 
-    /** The seconds between the fault and its end, or empty when they are none. */
+    /** Returns the seconds between the fault and its end, or empty if the text is invalid. */
     OptionalInt afterSeconds() {
         return DurationText.wholeInRange(seconds, ChronoUnit.SECONDS, 1, MAX_SECONDS);
     }
@@ -46,7 +43,7 @@ record DrillForm(Fault fault, String workers, String keys, String seconds, Strin
         }
     }
 
-    /** The name of the string that says what is wrong, or empty. */
+    /** Returns the resource key of the message for the first invalid field, or empty if all fields are valid. */
     Optional<String> problem() {
         if (workerCount().isEmpty()) {
             return Optional.of("problem.workers");
@@ -57,7 +54,7 @@ record DrillForm(Fault fault, String workers, String keys, String seconds, Strin
         return afterSeconds().isEmpty() ? Optional.of("problem.seconds") : Optional.empty();
     }
 
-    /** What is wanted, or empty while a number is wrong. */
+    /** Returns the order for the drill, or empty if a number is invalid. */
     Optional<DrillOrder> order(DrillOrder.Cluster cluster) {
         return problem().isPresent()
                 ? Optional.empty()

@@ -27,7 +27,10 @@ import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/** What, how much and how long, the button, and what the fault means or why it cannot start. */
+/**
+ * The form for starting a drill: its fault, load and duration. A sentence below explains the fault, or why the drill
+ * cannot start.
+ */
 final class DrillFormPane extends VBox {
     private static final double NUMBER_WIDTH = 56;
 
@@ -88,7 +91,7 @@ final class DrillFormPane extends VBox {
         return field;
     }
 
-    /** Each drill on production wants the name anew. */
+    /** Starts the drill and clears the name, which must be typed again for every drill on a production cluster. */
     private void start() {
         model.start();
         name.clear();
@@ -110,7 +113,10 @@ final class DrillFormPane extends VBox {
         model.type(form());
     }
 
-    /** The list has no value for a moment while its items are replaced. */
+    /**
+     * Returns the selected fault, or a default during the moment in which the list's items are replaced and it has no
+     * value.
+     */
     private Fault chosen() {
         return Objects.requireNonNullElse(fault.getValue(), Fault.BY_HAND);
     }

@@ -30,7 +30,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The drill that is typed and the one that runs, both on the connected cluster, and the kept results. On the JavaFX thread. */
+/**
+ * Holds the drill form, the drill that is running on the connected cluster, and the stored results. Use this class only
+ * on the JavaFX thread.
+ */
 public final class DrillViewModel {
     private static final long REFRESH_NANOS = TimeUnit.SECONDS.toNanos(2);
 
@@ -48,11 +51,11 @@ public final class DrillViewModel {
     private Supplier<String> note = () -> "";
 
     /**
-     * Before any drill.
+     * Creates the model.
      *
-     * @param identity of the cluster that clients belong to, if they were told one
+     * @param identity the cluster fingerprint for the drill's clients, if one was given
      * @param worker reads results and writes reports
-     * @param fx brings what others say to the JavaFX thread
+     * @param fx runs tasks on the JavaFX thread
      */
     public DrillViewModel(Drills drills, Optional<IdentityFingerprint> identity, Executor worker, Executor fx) {
         this.drills = drills;
@@ -61,7 +64,10 @@ public final class DrillViewModel {
         this.fx = fx;
     }
 
-    /** Takes the state of now. A drill does not go on unseen on a cluster that was left. */
+    /**
+     * Takes the current state. If the console has switched to another server, the running drill is stopped so that it
+     * does not continue unseen.
+     */
     public void accept(ConsoleState next) {
         if (!next.target().equals(state.target())) {
             stop();
@@ -69,19 +75,22 @@ public final class DrillViewModel {
         state = next;
     }
 
-    /** The lab, if its cluster is the connected one. */
+    /** Returns the lab if the console is connected to the lab's cluster. */
     public Optional<Lab> lab() {
         return Optional.of(drills.lab())
                 .filter(lab ->
                         state.nodes().isCluster() && lab.status().observers().equals(observers()));
     }
 
-    /** Newest first. */
+    /** Returns the stored results, newest first. */
     public List<DrillRecord> results() {
         return drills.results().all();
     }
 
-    /** Looks every two seconds for results of the command line and of other consoles; once at a time, however slow the disk is. */
+    /**
+     * Polls every two seconds for results written by the command line or by other consoles. Polls never overlap,
+     * however slow the disk is.
+     */
     void refreshResults(long nowNanos) {
         if (nowNanos >= refreshDueNanos) {
             refreshDueNanos = Long.MAX_VALUE;
@@ -92,18 +101,21 @@ public final class DrillViewModel {
         }
     }
 
-    /** How far the drill is that runs. */
+    /** Returns the progress of the running drill, if there is one. */
     public Optional<DrillMoment> running() {
         return running;
     }
 
-    /** Returns what this console does to the connected cluster now. */
+    /** Returns the faults that this console is currently causing in the connected cluster. */
     public OwnFaults ownFaults() {
         return new OwnFaults(
                 running.isPresent(), lab().map(lab -> lab.status().faults()).orElse(List.of()));
     }
 
-    /** Whether the operator may do something to a node of the lab now: a drill that runs must have asked for it. */
+    /**
+     * Returns whether the operator may inject a fault into a lab node now. During a drill, this is allowed only when
+     * the drill asks for it.
+     */
     public boolean allowsClicks() {
         return (running.isEmpty() || asked.isPresent())
                 && state.target()
@@ -137,7 +149,7 @@ public final class DrillViewModel {
                 .flatMap(form::order);
     }
 
-    /** What can be done to the connected cluster, the usual one first. */
+    /** Returns the faults that are possible on the connected cluster, with the default first. */
     List<Fault> faults() {
         return lab().isPresent()
                 ? Stream.concat(Stream.of(Fault.SIGKILL), Stream.of(Fault.values()))
@@ -150,7 +162,7 @@ public final class DrillViewModel {
         form = next;
     }
 
-    /** Why what is typed cannot start. */
+    /** Returns why the drill in the form cannot start, or empty if it can. */
     Optional<String> problem() {
         Optional<DrillOrder> order = order();
         if (order.isEmpty()) {
@@ -166,7 +178,10 @@ public final class DrillViewModel {
                 : order.get().refusal(lab().isPresent()).map(Texts::said);
     }
 
-    /** What the drill does or asks for, or else how the last thing ended; may be empty. */
+    /**
+     * Returns what the running drill is doing or asking for. Without a running drill, it returns the outcome of the
+     * last action, which may be empty.
+     */
     String course() {
         if (running.isEmpty()) {
             return note.get().isEmpty()
@@ -189,7 +204,7 @@ public final class DrillViewModel {
                 .orElse("");
     }
 
-    /** Starts what is typed, if it can be and none runs. */
+    /** Starts the drill in the form, unless it has a problem or a drill is already running. */
     void start() {
         if (running.isEmpty() && problem().isEmpty()) {
             running = Optional.of(new DrillMoment(DrillPhase.STARTING, 0, Optional.empty()));
@@ -197,7 +212,7 @@ public final class DrillViewModel {
         }
     }
 
-    /** What the drill waits for is done, or may be done. */
+    /** Confirms the step that the drill is waiting for, so that the drill continues. */
     void sign() {
         if (asked.isPresent()) {
             asked = Optional.empty();
@@ -205,7 +220,7 @@ public final class DrillViewModel {
         }
     }
 
-    /** Ends the drill that runs. */
+    /** Stops the running drill. */
     void stop() {
         if (running.isPresent() && !isStopping) {
             isStopping = true;
@@ -214,7 +229,7 @@ public final class DrillViewModel {
         }
     }
 
-    /** Writes a result to this file. */
+    /** Writes a report of the result to the file, on the worker thread. */
     void save(DrillRecord kept, ReportFormat format, Path file) {
         worker.execute(() -> {
             Supplier<String> outcome = write(format.text(kept), file);
@@ -231,7 +246,7 @@ public final class DrillViewModel {
         }
     }
 
-    /** Brings what a drill says to the JavaFX thread. */
+    /** Forwards a drill's progress to the JavaFX thread. */
     private final class ProgressListener implements DrillListener {
         @Override
         public void at(DrillMoment moment) {

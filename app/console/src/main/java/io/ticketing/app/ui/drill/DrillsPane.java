@@ -21,7 +21,7 @@ import javafx.scene.layout.StackPane;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 
-/** The form for a drill, the list of those that ran, and the selected one's result. */
+/** Shows the drill form, the list of finished drills and the result of the selected drill. */
 public final class DrillsPane extends BorderPane implements View {
     private final Texts texts = Texts.beside(DrillsPane.class);
     private final ResultColumns columns = new ResultColumns();
@@ -31,7 +31,6 @@ public final class DrillsPane extends BorderPane implements View {
     private final DrillFormPane form;
     private final ResultPage result;
 
-    /** Of this model. */
     public DrillsPane(DrillViewModel model) {
         this.model = model;
         this.form = new DrillFormPane(model, texts);

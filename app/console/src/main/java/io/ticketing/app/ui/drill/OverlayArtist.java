@@ -8,10 +8,10 @@ import io.ticketing.app.words.Formats;
 import java.util.List;
 
 /**
- * Draws the grants of a drill as an area and those of a second one as a line, with their faults at the same place. Each has its own
- * scale of height, since it is the gaps that are compared.
+ * Draws the grants of one drill as an area and those of a second drill as a line, aligned at the time of their faults.
+ * Each drill has its own vertical scale, because only the gaps are compared.
  *
- * @param drills none, one or two
+ * @param drills zero, one or two drills
  */
 record OverlayArtist(ResultColumns columns, List<DrillRecord> drills) {
     private static final int TENTHS_BEFORE = 20;

@@ -8,22 +8,21 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * What this console does on purpose to the cluster that it shows. The observer port cannot see all of it: a leader that is cut from its
- * clients looks idle. Immutable.
+ * The faults that this console deliberately causes in the displayed cluster. The observer port does not reveal all of
+ * them: a leader that is cut off from its clients just looks idle. This record is immutable.
  *
- * @param isDrillRunning whether a drill runs, in whatever phase
- * @param bySlot the faults in force at each node of the local cluster; empty for any other server
+ * @param isDrillRunning whether a drill is running, in any phase
+ * @param bySlot the active faults of each node of the local cluster; empty for any other server
  */
 public record OwnFaults(boolean isDrillRunning, List<Set<Fault>> bySlot) {
-    /** Nothing is done to the server. */
     public static final OwnFaults NONE = new OwnFaults(false, List.of());
 
-    /** Returns whether a drill runs or a fault is in force. */
+    /** Returns whether a drill is running or a fault is active. */
     public boolean any() {
         return isDrillRunning || bySlot.stream().anyMatch(faults -> !faults.isEmpty());
     }
 
-    /** Returns each fault as its button names it, with its node: "Cut from clients (n0)". */
+    /** Returns the button label and the node of each fault, such as "Cut from clients (n0)". */
     public List<String> named() {
         return IntStream.range(0, bySlot.size())
                 .boxed()

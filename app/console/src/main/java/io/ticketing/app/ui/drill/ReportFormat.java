@@ -9,13 +9,13 @@ import io.ticketing.app.drill.ReportText;
 import java.time.Instant;
 import java.util.List;
 
-/** How a result is saved; named as its files end. */
+/** The file formats of a drill report. Each name is also the file extension. */
 enum ReportFormat {
     HTML,
     JSON,
     XML;
 
-    /** The page is in the console's language; what programs read is English. */
+    /** Returns the report. HTML uses the console's language, and the machine-readable formats use English. */
     String text(DrillRecord kept) {
         List<DrillResult> runs = List.of(kept.result());
         return switch (this) {

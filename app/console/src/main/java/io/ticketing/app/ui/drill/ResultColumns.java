@@ -43,7 +43,7 @@ final class ResultColumns extends Columns<DrillRecord> {
         return injection.onLeader() ? action : texts().text("fault.follower", action);
     }
 
-    /** A row in one line. */
+    /** Summarizes a drill in one line. */
     String summary(DrillRecord kept) {
         return texts().text(
                         "summary",

@@ -33,7 +33,10 @@ import javafx.stage.FileChooser;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
-/** What a drill came to: its picture under another's, whether all was right, the figures, and how it was measured. */
+/**
+ * Shows the result of a drill: its chart, optionally compared with another drill, the correctness verdict, the
+ * statistics and the method of measurement.
+ */
 final class ResultPage extends ScrollPane {
     private final Texts texts = Texts.beside(ResultPage.class);
     private final ResultColumns columns = new ResultColumns();

@@ -1,4 +1,4 @@
-/** What do clients see when the leader goes? A drill: its order, how it goes, and what it came to. */
+/** The form, progress and results of drills, which measure what clients experience when a node fails. */
 @NullMarked
 package io.ticketing.app.ui.drill;
 

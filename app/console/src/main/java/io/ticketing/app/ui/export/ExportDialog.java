@@ -45,11 +45,11 @@ import javafx.stage.Modality;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 
-/** Asks what is to be written into which file, writes it, and says what came of it. On the JavaFX thread. */
+/** Asks what to export to which file, writes the file and shows the outcome. Use it only on the JavaFX thread. */
 public final class ExportDialog {
     private static final double TEXT_WIDTH = 460;
     private static final String NO_WORDS = "\u00a0";
-    /** Of files that could not be read; the rest is counted. */
+    /** The maximum number of unreadable files that the outcome lists by name. The others are only counted. */
     private static final int MOST_NAMED = 3;
 
     private final Texts texts = Texts.beside(ExportDialog.class);
@@ -72,12 +72,12 @@ public final class ExportDialog {
     }
 
     /**
-     * Opens one.
+     * Opens the dialog.
      *
-     * @param offers what can be exported, the first chosen; at least one
-     * @param folder where files go that are named without one
-     * @param worker writes them, as long as the disk takes
-     * @param fx brings the outcome back to the JavaFX thread
+     * @param offers what can be exported; there must be at least one, and the first is preselected
+     * @param folder the directory for files that are named without one
+     * @param worker writes the files, which may take long
+     * @param fx runs tasks on the JavaFX thread
      */
     public static void show(
             @Nullable Window owner, List<Exportable> offers, Path folder, Executor worker, Executor fx) {
@@ -93,7 +93,7 @@ public final class ExportDialog {
 
     private void open(@Nullable Window owner) {
         Dialogs.adopt(dialog, owner);
-        // Many rows take minutes, and the console is needed meanwhile.
+        // A large export takes minutes, and the console must stay usable meanwhile.
         dialog.initModality(Modality.NONE);
         dialog.setTitle(texts.text("title"));
         GridPane grid = new GridPane();
@@ -171,7 +171,7 @@ public final class ExportDialog {
         return new HBox(6, typed, choose);
     }
 
-    /** The system's own dialog has asked already whether to write over a file. */
+    /** Opens the system's file chooser, which itself asks before a file is overwritten. */
     private void choose() {
         FileChooser chooser = new FileChooser();
         chooser.setTitle(texts.text("title"));
@@ -206,7 +206,7 @@ public final class ExportDialog {
         };
     }
 
-    /** The window stays as it is while all that is said has room. */
+    /** Enlarges the window, but only if its content no longer fits. */
     private void makeRoom() {
         DialogPane pane = dialog.getDialogPane();
         pane.applyCss();
@@ -215,7 +215,10 @@ public final class ExportDialog {
         }
     }
 
-    /** The line has its place before it says anything, so that the button stays under the mouse. */
+    /**
+     * Formats the note. An empty note still takes up a line, so that the button does not move from under the mouse when
+     * text appears.
+     */
     private String words(ExportNote said) {
         return switch (said) {
             case ExportNote.Nothing _ -> NO_WORDS;

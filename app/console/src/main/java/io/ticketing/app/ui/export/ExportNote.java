@@ -3,20 +3,20 @@ package io.ticketing.app.ui.export;
 import io.ticketing.app.export.ExportOutcome;
 import java.nio.file.Path;
 
-/** What there is to say of an export. */
+/** The status of an export, which the dialog shows below its fields. */
 sealed interface ExportNote {
-    /** Nothing. */
+    /** There is nothing to report. */
     record Nothing() implements ExportNote {}
 
-    /** It is being written; so many rows are by now. */
+    /** The export is running and has written this many rows. */
     record Running(long rows) implements ExportNote {}
 
-    /** The name is none that a file can have. */
+    /** The typed text is not a valid file name. */
     record NoName(String typed) implements ExportNote {}
 
-    /** There is a file of that name; asked for once more, it is written over. */
+    /** The file already exists. If the user exports again, it is overwritten. */
     record IsThere(Path file) implements ExportNote {}
 
-    /** It is written, or what was there before is as it was. */
+    /** The export has ended. Either the file was written, or its previous content is untouched. */
     record Ended(ExportOutcome outcome) implements ExportNote {}
 }

@@ -29,8 +29,8 @@ import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 
 /**
- * What is to be exported, as what and where to. What is written is as it was when it was asked for. On the JavaFX thread; disks
- * are for the worker alone.
+ * Holds what to export, in which format and to which file. An export contains the data as it was when the export
+ * started. Use this class only on the JavaFX thread; only the worker accesses the disk.
  */
 final class ExportViewModel {
     private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss", Locale.ROOT);
@@ -48,7 +48,7 @@ final class ExportViewModel {
     private String suggested = "";
     private Writing newest = new Writing();
 
-    /** One export, as its worker sees it. */
+    /** Reports the progress of one export from the worker, and lets the worker check whether it was stopped. */
     private final class Writing implements Progress {
         private volatile boolean isStopped;
 
@@ -64,18 +64,18 @@ final class ExportViewModel {
     }
 
     /**
-     * Where and when it is.
+     * The directory, time zone and current time of an export.
      *
-     * @param folder of files that are typed without one
-     * @param zone of all times
+     * @param folder the directory for files that are typed without one
+     * @param zone the time zone of all exported times
      */
     record Place(Path folder, ZoneId zone, Instant now) {}
 
     /**
-     * Offers these, the first chosen.
+     * Creates the model.
      *
-     * @param offers at least one
-     * @param painter makes a picture of a drawing
+     * @param offers what can be exported; there must be at least one, and the first is preselected
+     * @param painter converts a drawing to a picture
      */
     ExportViewModel(
             List<Exportable> offers,
@@ -112,7 +112,6 @@ final class ExportViewModel {
         return pictureFormat;
     }
 
-    /** The file's path as it is typed. */
     StringProperty fileProperty() {
         return file;
     }
@@ -125,7 +124,7 @@ final class ExportViewModel {
         return chosen.get() instanceof Exportable.Table;
     }
 
-    /** Whoever types an ending means it. */
+    /** Selects the format that matches the typed file extension. */
     private void follow(String typed) {
         if (!isRunning()) {
             note.set(new ExportNote.Nothing());
@@ -134,7 +133,7 @@ final class ExportViewModel {
         PictureFormat.of(typed).ifPresent(pictureFormat::set);
     }
 
-    /** A name of one's own stays, but for its ending. */
+    /** Suggests a file name. A name that the user has typed is kept, and only its extension changes. */
     private void suggest() {
         String extension =
                 isTable() ? tableFormat.get().extension() : pictureFormat.get().extension();
@@ -147,7 +146,10 @@ final class ExportViewModel {
         file.set(isOwn ? file.get().replaceFirst("\\.(csv|jsonl|svg|png)$", "." + extension) : suggested);
     }
 
-    /** Writes it, unless something is being written; a file that is there already only when it is asked for once more. */
+    /**
+     * Starts the export unless one is running. An existing file is overwritten only if this method is called a second
+     * time.
+     */
     void export() {
         if (isRunning()) {
             return;
@@ -171,7 +173,7 @@ final class ExportViewModel {
         });
     }
 
-    /** Ends what is being written, soon. */
+    /** Asks the running export to stop. It does not wait for that. */
     void stop() {
         newest.isStopped = true;
     }

@@ -1,4 +1,4 @@
-/** Tables and charts of all views into files. */
+/** Exports the tables and charts of all views to files. */
 @NullMarked
 package io.ticketing.app.ui.export;
 

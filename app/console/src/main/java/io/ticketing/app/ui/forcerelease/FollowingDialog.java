@@ -3,15 +3,17 @@ package io.ticketing.app.ui.forcerelease;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.ui.keys.LiveKeys;
 
-/** A dialog that follows its locks while it is open. */
+/** A force-release dialog that keeps the state of its locks up to date while it is open. */
 interface FollowingDialog {
     ReleaseQuestion question();
 
     void show();
 
-    /** Takes the console's newest state. It is called at every frame and must be cheap. */
+    /** Takes the console's newest state. It is called for every frame and must be cheap. */
     void update(ConsoleState state);
 
-    /** Looks at all keys on the worker. The result shows what it found, and is run on the JavaFX thread. */
+    /**
+     * Examines all keys on the worker thread. Returns a task that shows the result and must run on the JavaFX thread.
+     */
     Runnable survey(LiveKeys keys);
 }

@@ -9,41 +9,40 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the dialog is about: the holder as the operator saw it when it opened, and how the key stands now. The request
- * always carries the token that was seen. Immutable.
+ * The immutable model of the force-release dialog: the holder that the operator saw when the dialog opened, and the
+ * key's current state. The release request always carries the token that the operator saw.
  *
  * @param seen the holder when the dialog opened
- * @param now the key as it stands, or null when it is gone
- * @param isLive whether that is of now, rather than the last that was heard
+ * @param now the key's current state, or null if the key is gone
+ * @param isLive whether {@code now} is up to date, and not just the last state received
  */
 record ForceRelease(SeenLock lock, ObservedHolder seen, @Nullable ObservedKey now, boolean isLive) {
-    /** Opens on a key as it stands now; empty when nobody holds it. */
+    /** Creates the model for a key's current state. Returns empty if the key has no holder. */
     static Optional<ForceRelease> of(ObservedKey state) {
         return Optional.ofNullable(state.holder())
                 .map(holder -> new ForceRelease(SeenLock.of(state).orElseThrow(), holder, state, true));
     }
 
-    /** The same dialog with the key as it stands by now, or stood when the link fell silent. */
+    /** Returns a copy with the key's current state, or its last known state if the link is not live. */
     ForceRelease with(@Nullable ObservedKey state, boolean isStateLive) {
         return new ForceRelease(lock, seen, state, isStateLive);
     }
 
-    /** How the key stands against what was seen. */
+    /** How the key's current holder compares with the one that the operator saw. */
     sealed interface Standing {
-        /** As seen. */
+        /** The holder is unchanged. */
         record Same() implements Standing {}
 
-        /** As seen when the link fell silent; by now it may have changed. */
+        /** The link is not live, so the holder may have changed. */
         record Unseen() implements Standing {}
 
-        /** Somebody else holds it by now. */
+        /** Another holder has the key now. */
         record HeldByOther(ObservedHolder holder) implements Standing {}
 
-        /** Nobody holds it by now. */
+        /** The key has no holder now. */
         record Gone() implements Standing {}
     }
 
-    /** How the key stands now. */
     Standing standing() {
         if (!isLive) {
             return new Standing.Unseen();
@@ -58,18 +57,17 @@ record ForceRelease(SeenLock lock, ObservedHolder seen, @Nullable ObservedKey no
         return new Standing.Same();
     }
 
-    /** Whether the button may be pressed. */
+    /** Returns whether the release button is enabled. */
     boolean isAllowed() {
         return standing() instanceof Standing.Same;
     }
 
-    /** Who would get the key, as far as the queue was shown. */
+    /** Returns the first waiter, if the queue is known. */
     Optional<ObservedWaiter> next() {
         List<ObservedWaiter> queue = now == null ? List.of() : now.queue();
         return queue.stream().findFirst();
     }
 
-    /** How many wait. */
     int waiters() {
         return now == null ? 0 : now.waiters();
     }

@@ -21,7 +21,10 @@ import javafx.scene.control.ButtonBar;
 import javafx.scene.control.ButtonType;
 import javafx.scene.control.Label;
 
-/** Asks before it releases one lock of somebody else. While it is open it follows the key, and says so when the holder changes. */
+/**
+ * Asks for confirmation before it releases one lock of another client. While it is open, it follows the key and warns
+ * if the holder changes.
+ */
 final class ForceReleaseDialog implements FollowingDialog {
     private static final double TEXT_WIDTH = 480;
 
@@ -37,7 +40,11 @@ final class ForceReleaseDialog implements FollowingDialog {
     private ForceRelease model;
     private HolderState holderState;
 
-    /** @param askForClient opens the dialog for all locks of the same client */
+    /**
+     * Creates the dialog.
+     *
+     * @param askForClient opens the dialog for all locks of the same client
+     */
     ForceReleaseDialog(ForceRelease opened, ReleaseContext context, Runnable askForClient) {
         this.opened = opened;
         this.model = opened;

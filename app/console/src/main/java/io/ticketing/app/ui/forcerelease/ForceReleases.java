@@ -32,8 +32,8 @@ import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens the dialogs that release somebody else's locks, one at a time, and keeps the open one up to date. Whatever has to look at
- * many keys is left to the worker. On the JavaFX thread.
+ * Opens the dialogs that release other clients' locks, one at a time, and keeps the open dialog up to date. Work that
+ * scans many keys runs on the worker thread. Use this class only on the JavaFX thread.
  */
 public final class ForceReleases {
     private final Texts texts = Texts.beside(ForceReleases.class);
@@ -45,7 +45,6 @@ public final class ForceReleases {
     private @Nullable FollowingDialog dialog;
     private Optional<Target> dialogTarget = Optional.empty();
 
-    /** With no dialog open. */
     public ForceReleases(
             KeysViewModel keys,
             Supplier<ConsoleState> state,
@@ -59,18 +58,21 @@ public final class ForceReleases {
         this.names = names;
     }
 
-    /** Asks about this key, with the token that it carries. */
+    /** Opens the dialog for one key, with the token in the given state. */
     public void askAbout(ObservedKey seen) {
         context().ifPresent(context -> ForceRelease.of(keys.liveKeys().corrected(seen))
                 .ifPresent(model -> open(new ForceReleaseDialog(model, context, () -> askAboutClientOf(seen)))));
     }
 
-    /** Asks about these keys, each with the token that it carries. The stream is read on the worker. */
+    /**
+     * Opens the dialog for several keys, each with the token in its given state. The stream is consumed on the worker
+     * thread.
+     */
     public void askAboutAll(Stream<ObservedKey> seen) {
         prepare(_ -> SeenLock.allOf(seen), ReleaseListDialog.Origin.SEEN);
     }
 
-    /** Asks about all keys of the client that holds this key. */
+    /** Opens the dialog for all keys of the client that holds the given key. */
     public void askAboutClientOf(ObservedKey seen) {
         ObservedHolder then = seen.holder();
         if (then == null) {
@@ -88,12 +90,12 @@ public final class ForceReleases {
                 ReleaseListDialog.Origin.SEEN);
     }
 
-    /** What a menu calls {@link #askAboutClientOf}. */
+    /** Returns the menu label for {@link #askAboutClientOf}. */
     public String clientActionTitle() {
         return texts.text("client.action");
     }
 
-    /** Asks about a key and a token that the operator typed. */
+    /** Opens the dialog for a key and a token that the operator typed. */
     public void askAboutTyped(Key key, long fencingToken) {
         SeenLock typed = new SeenLock(key, fencingToken);
         Optional<ObservedKey> seen = keys.row(key).map(KeyRow::state);
@@ -109,7 +111,7 @@ public final class ForceReleases {
                 .ifPresent(context -> keys.examine(now -> {
                     Runnable opening = opening(choice.apply(now), now, origin, context);
                     return () -> {
-                        // Another server may be shown by now, or another dialog.
+                        // In the meantime, the user may have switched servers or opened another dialog.
                         if (context().map(ReleaseContext::server).equals(Optional.of(context.server()))) {
                             opening.run();
                         }
@@ -117,7 +119,10 @@ public final class ForceReleases {
                 }));
     }
 
-    /** On the worker. */
+    /**
+     * Builds the list on the worker thread. Returns a task for the JavaFX thread that opens the dialog or explains the
+     * refusal.
+     */
     private Runnable opening(
             List<SeenLock> locks, LiveKeys now, ReleaseListDialog.Origin origin, ReleaseContext context) {
         Optional<Problem> tooMany = ReleaseOrder.whyTooMany(locks.size());
@@ -145,7 +150,7 @@ public final class ForceReleases {
         message.show();
     }
 
-    /** Empty without a server, and while a dialog is open. */
+    /** Returns the context for a new dialog, or empty if no server is selected or a dialog is already open. */
     private Optional<ReleaseContext> context() {
         return openDialog().isPresent()
                 ? Optional.empty()
@@ -164,7 +169,10 @@ public final class ForceReleases {
         keys.examine(next::survey);
     }
 
-    /** Brings an open dialog up to date. It closes when another server is shown, because its locks are not that server's. */
+    /**
+     * Updates the open dialog. The dialog closes if another server is shown, because its locks belong to the previous
+     * server.
+     */
     public void refresh() {
         if (!state.get().target().equals(dialogTarget)) {
             close();
@@ -175,7 +183,7 @@ public final class ForceReleases {
         });
     }
 
-    /** Closes an open dialog without releasing anything more. */
+    /** Closes the open dialog without releasing any more locks. */
     public void close() {
         openDialog().ifPresent(open -> open.question().close());
         dialog = null;

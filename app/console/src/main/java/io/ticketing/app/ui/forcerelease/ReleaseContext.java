@@ -9,7 +9,7 @@ import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a dialog for a force release works with.
+ * The dependencies of a force-release dialog.
  *
  * @param server the server on which the locks were seen
  * @param owner the window that the dialog belongs to

@@ -17,19 +17,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The locks that a dialog lists, and how each of them stood when the keys were last looked at. The locks and their tokens never
- * change. Immutable; it is built on the worker.
+ * The locks that a dialog lists, with the state of each when the keys were last examined. The locks and their tokens
+ * never change. This record is immutable and is built on the worker thread.
  *
- * @param counts how many of the locks are still held by a holder in each state
- * @param clients how many different clients hold them
- * @param keys how many keys the locks cover, which is more than their number if some cover a set
+ * @param counts for each holder state, the number of locks that are still held by a holder in that state
+ * @param clients the number of distinct clients that hold the locks
+ * @param keys the number of keys that the locks cover, which exceeds the number of locks if some cover a set of keys
  */
 record ReleaseList(List<Row> rows, Map<HolderState, Long> counts, long clients, int keys) {
     /**
      * One lock of the list.
      *
-     * @param address of its holder when that was last known; may be empty
-     * @param holder empty if the key is not held with the lock's token
+     * @param address the holder's last known address; may be empty
+     * @param holder the holder's state, or empty if the key is not held with the lock's token
      */
     record Row(SeenLock lock, String address, Optional<HolderState> holder) {}
 
@@ -37,7 +37,7 @@ record ReleaseList(List<Row> rows, Map<HolderState, Long> counts, long clients, 
         return of(locks.stream().map(lock -> new Row(lock, "", Optional.empty())), now);
     }
 
-    /** The same locks as they stand by now. */
+    /** Returns the same locks with their current state. */
     ReleaseList at(LiveKeys now) {
         return of(rows.stream(), now);
     }
@@ -69,7 +69,7 @@ record ReleaseList(List<Row> rows, Map<HolderState, Long> counts, long clients, 
         return rows.stream().map(Row::lock).toList();
     }
 
-    /** How many of the locks are still held with their tokens. */
+    /** Returns how many of the locks are still held with their tokens. */
     long held() {
         return counts.values().stream().mapToLong(Long::longValue).sum();
     }

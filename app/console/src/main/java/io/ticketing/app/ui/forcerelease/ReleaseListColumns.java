@@ -12,10 +12,10 @@ import java.util.stream.Collectors;
 /** The columns of the dialog's list of locks. */
 final class ReleaseListColumns extends Columns<ReleaseListColumns.Line> {
     /**
-     * What a line of the table shows.
+     * One row of the table.
      *
-     * @param isLive whether the row's holder is known as of now
-     * @param outcome empty until the release was asked for
+     * @param isLive whether the information on the row's holder is up to date
+     * @param outcome the outcome of the release; empty until it has been requested
      */
     record Line(ReleaseList.Row row, boolean isLive, Optional<RequestStatus> outcome) {}
 

@@ -23,8 +23,8 @@ import javafx.scene.control.Label;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists exact pairs of key and token, says whether their holders are gone, and asks once whether to release them all. It then shows
- * the outcome of each.
+ * Lists exact pairs of key and token, shows whether their holders are gone, and asks once whether to release them all.
+ * It then shows the outcome for each lock.
  */
 final class ReleaseListDialog implements FollowingDialog {
     private static final double WIDTH = 570;
@@ -33,9 +33,9 @@ final class ReleaseListDialog implements FollowingDialog {
 
     /** Where the tokens come from. */
     enum Origin {
-        /** From the console's table, so they can only be trusted while that is live. */
+        /** The tokens come from the console's table, so they can be trusted only while the table is live. */
         SEEN,
-        /** The operator typed them, which also has to work for a server whose keys cannot be seen. */
+        /** The operator typed the tokens. This must also work for a server whose keys cannot be observed. */
         TYPED
     }
 
@@ -51,10 +51,10 @@ final class ReleaseListDialog implements FollowingDialog {
     private volatile ReleaseList list;
     private boolean isLive;
 
-    /** The id of the newest request before the red button was pressed. */
+    /** The id of the newest request before the release button was pressed. */
     private long lastIdBefore;
 
-    /** Null until the red button is pressed. */
+    /** The status of the release, or null until the release button is pressed. */
     private @Nullable RequestStatus outcome;
 
     ReleaseListDialog(ReleaseList list, Origin origin, ReleaseContext context) {
@@ -75,7 +75,9 @@ final class ReleaseListDialog implements FollowingDialog {
         return IntStream.range(0, list.rows().size()).boxed();
     }
 
-    /** The locks of holders that may be alive come first, where the operator cannot miss them. */
+    /**
+     * Returns the sort key of a row. Locks whose holders may be alive come first, where the operator cannot miss them.
+     */
     private HolderState riskAt(int place) {
         return list.rows().get(place).holder().orElse(HolderState.GONE);
     }
@@ -123,7 +125,7 @@ final class ReleaseListDialog implements FollowingDialog {
         question.show(WIDTH, sentence, holders, contact, table, standing);
     }
 
-    @SuppressWarnings("ReferenceEquality") // An unchanged status is the same object, and a large one.
+    @SuppressWarnings("ReferenceEquality") // The status is large, and is the same object while unchanged.
     @Override
     public void update(ConsoleState state) {
         boolean wasLive = isLive;
@@ -147,7 +149,10 @@ final class ReleaseListDialog implements FollowingDialog {
         }
     }
 
-    /** In the end the locks that were not released come first, because they need the operator's attention. */
+    /**
+     * Takes the request's status. When the request has finished, the locks that were not released move to the top,
+     * because they need the operator's attention.
+     */
     private void takeOutcome(RequestEntry entry) {
         outcome = entry.status();
         if (!entry.isRunning()) {
@@ -194,7 +199,7 @@ final class ReleaseListDialog implements FollowingDialog {
         return List.of(sentence.getText(), holders.getText(), standing.getText());
     }
 
-    /** Why the red button is off, or empty. */
+    /** Returns why the release button is disabled, or empty if it is enabled. */
     private Optional<String> obstacle() {
         if (context.server().safeguards().readOnly()) {
             return Optional.of(texts.text("list.readonly"));

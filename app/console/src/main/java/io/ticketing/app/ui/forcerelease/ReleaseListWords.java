@@ -6,7 +6,7 @@ import io.ticketing.app.words.Texts;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the dialog for a list of locks says above its table. */
+/** Formats the messages above the table in the dialog for a list of locks. */
 final class ReleaseListWords {
     private final Texts texts = Texts.beside(ReleaseListWords.class);
 
@@ -16,7 +16,7 @@ final class ReleaseListWords {
         return list.keys() == locks ? asked : String.join(" ", asked, texts.text("list.sets", list.keys()));
     }
 
-    /** Whether the holders are gone; a line for each state that occurs. */
+    /** Describes whether the holders are gone, with a line for each holder state that occurs. */
     String holders(ReleaseList list) {
         long locks = list.rows().size();
         List<String> lines = new ArrayList<>();

@@ -30,8 +30,9 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 
 /**
- * What every dialog for a force release has: the warning, the reason, the confirmation that production requires, and the buttons.
- * Cancel is the default, so Enter never releases unless the red button itself has the focus.
+ * The part that all force-release dialogs share: the warning, the reason field, the confirmation that production
+ * servers require, and the buttons. Cancel is the default button, so Enter releases nothing unless the release button
+ * itself has the focus.
  */
 final class ReleaseQuestion {
     private final Texts texts = Texts.beside(ReleaseQuestion.class);
@@ -46,7 +47,11 @@ final class ReleaseQuestion {
     private final List<SeenLock> locks;
     private final boolean production;
 
-    /** @param confirmed is given the order when the red button is pressed; the dialog stays open */
+    /**
+     * Creates the dialog.
+     *
+     * @param confirmed receives the order when the release button is pressed; the dialog stays open
+     */
     ReleaseQuestion(List<SeenLock> locks, Target server, @Nullable Window owner, Consumer<ReleaseOrder> confirmed) {
         this.locks = locks;
         this.production = server.safeguards().production();
@@ -69,7 +74,7 @@ final class ReleaseQuestion {
         buildForm();
     }
 
-    /** The name of the server, with its address if the name is not the address. */
+    /** Returns the server's name, followed by its address if the two differ. */
     static String nameOf(Target server) {
         String address = server.client().toString();
         return server.name().equals(address) ? address : server.name() + " (" + address + ")";
@@ -80,7 +85,7 @@ final class ReleaseQuestion {
         pane().getButtonTypes().add(type);
         Button button = (Button) pane().lookupButton(type);
         button.setId(id);
-        // As wide as its words, in any size: the bar would measure it before styles have made it larger.
+        // Size the button by its own text. The button bar would measure it before the styles have enlarged it.
         ButtonBar.setButtonUniformSize(button, false);
         button.setMinWidth(Region.USE_PREF_SIZE);
         button.managedProperty().bind(button.visibleProperty());
@@ -115,13 +120,16 @@ final class ReleaseQuestion {
         return dialog.getDialogPane();
     }
 
-    /** Opens the dialog with these parts above the form, without holding up the console. The width is in pixels at the usual size. */
+    /**
+     * Opens the dialog with the given parts above the form, without blocking. The width is in pixels at the default
+     * text size.
+     */
     void show(double width, Node... parts) {
         VBox content = new VBox(10, parts);
         content.getChildren().add(form);
         Ems.prefWidth(content, width);
         pane().setContent(content);
-        // Only now, because the pane chooses its default button anew whenever a button is added.
+        // Set this last, because the pane chooses its default button again whenever a button is added.
         cancel.setDefaultButton(true);
         dialog.show();
     }
@@ -130,7 +138,7 @@ final class ReleaseQuestion {
         isPossible.set(possible);
     }
 
-    /** Leaves only a button that closes the dialog. */
+    /** Hides the form and the release button, and turns Cancel into Close. */
     void stopAsking() {
         form.setVisible(false);
         form.setManaged(false);
@@ -139,7 +147,7 @@ final class ReleaseQuestion {
         cancel.requestFocus();
     }
 
-    /** Adapts the dialog's size to texts that have changed. */
+    /** Resizes the dialog after its texts have changed. */
     void fit() {
         Dialogs.fit(pane());
     }

@@ -1,4 +1,4 @@
-/** The dialogs that release somebody else's locks, and only the locks that they show. */
+/** The dialogs that release other clients' locks. They release only the locks that they show. */
 @NullMarked
 package io.ticketing.app.ui.forcerelease;
 

@@ -10,7 +10,10 @@ import javafx.scene.layout.VBox;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 
-/** Explains a view by the string {@code view.ID}, and each of its words by {@code word.NAME}, which is "Word: meaning". */
+/**
+ * Explains a view with the resource string {@code view.ID}, and each of the view's terms with the string
+ * {@code word.NAME}, which has the form "Term: meaning".
+ */
 public final class HelpDialog {
     private static final double WIDTH = 560;
 
@@ -36,7 +39,7 @@ public final class HelpDialog {
         };
     }
 
-    /** Opens it for the view of this id. On the JavaFX thread. */
+    /** Opens the help for the view with the given id. Call it on the JavaFX thread. */
     public static void show(@Nullable Window owner, String viewId) {
         Texts texts = Texts.beside(HelpDialog.class);
         VBox content = new VBox(10, Labels.paragraph(texts.text("view." + viewId), "view-title"));

@@ -1,4 +1,4 @@
-/** The "?" of every view: what it is for, and what its words mean. */
+/** The "?" dialog, which explains the purpose and the terms of each view. */
 @NullMarked
 package io.ticketing.app.ui.help;
 

@@ -12,13 +12,15 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * What the console knew at the click. Immutable.
+ * An immutable snapshot of what the console knew when the user chose to save an incident.
  *
- * @param events all that were in memory, the oldest first
- * @param colours of the console's theme, as the web writes them
+ * @param events all events that were in memory, oldest first
+ * @param colours the colors of the console's theme in CSS notation
  */
 record Incident(Situation situation, List<EventLine> events, Map<Ink, String> colours) {
-    /** Returns the keys that it is about: those of the findings, the most important first, and then those of the markers. */
+    /**
+     * Returns the keys involved: those of the findings, most important first, followed by those of the chart markers.
+     */
     List<Key> keys() {
         return Stream.concat(
                         situation.allFindings().stream().flatMap(finding -> finding.keys().stream()),

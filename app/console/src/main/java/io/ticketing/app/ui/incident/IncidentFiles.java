@@ -23,18 +23,18 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 
 /**
- * Writes the page of an incident and its recording into a folder, under names that no file there has.
+ * Writes an incident's page and recording into a directory, under names that are not yet taken.
  *
- * @param saveLastHour writes the recording; where that fails the page says why
+ * @param saveLastHour writes the recording; if it fails, the page gives the reason
  */
 public record IncidentFiles(
         Path folder, Insights insights, AuditFile audit, Function<Path, CompletableFuture<Void>> saveLastHour) {
     private static final DateTimeFormatter STAMP = DateTimeFormatter.ofPattern("yyyy-MM-dd-HHmmss", Locale.ROOT);
 
-    /** The page, and why there is no recording beside it. */
+    /** The saved page and, if no recording could be saved with it, the reason. */
     record Saved(Path page, Optional<Problem> unrecorded) {}
 
-    /** Takes as long as server and disk do. */
+    /** Saves the incident. This method blocks while it waits for the server and the disk. */
     Saved save(Incident incident) throws IOException, InterruptedException {
         List<Key> keys = incident.keys();
         Optional<Drawing> timeLine = keys.isEmpty()

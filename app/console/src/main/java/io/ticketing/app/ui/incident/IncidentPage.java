@@ -46,7 +46,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** An incident as a page, in the language of the console. Bounded, and says what it leaves out. Used once, on any thread. */
+/**
+ * Renders an incident as an HTML page in the console's language. The page has a bounded size and states what it omits.
+ * Each instance is used once, on any thread.
+ */
 final class IncidentPage {
     private static final String STYLE =
             """
@@ -97,10 +100,10 @@ final class IncidentPage {
     }
 
     /**
-     * The whole page.
+     * Returns the complete page.
      *
-     * @param recording the name of the file beside it
-     * @param unrecorded why there is no such file
+     * @param recording the name of the recording file next to the page
+     * @param unrecorded the reason why the recording is missing, if it is
      */
     String write(Optional<Drawing> timeLine, AuditFile audit, String recording, Optional<Problem> unrecorded) {
         html.within("p", () -> html.text("small", title));
@@ -236,7 +239,7 @@ final class IncidentPage {
         });
     }
 
-    /** Of its keys, if it has any. */
+    /** Returns the events of the incident's keys, newest first, or the events of all keys if the incident has none. */
     private List<EventLine> events() {
         Set<Key> keys = Set.copyOf(incident.keys());
         Set<Map.Entry<String, List<Key>>> refused = new HashSet<>();
@@ -247,7 +250,10 @@ final class IncidentPage {
                 .toList();
     }
 
-    /** A request says nothing that its outcome does not, and a client that keeps asking would crowd out all else. */
+    /**
+     * Filters out requests, which add nothing to their outcomes, and repeated refusals of one client, which would crowd
+     * out all other events.
+     */
     private static boolean isWorthARow(ObservedEvent event, Set<Map.Entry<String, List<Key>>> refused) {
         return switch (event.kind()) {
             case ACQUIRE_REQUESTED, RELEASE_REQUESTED -> false;
@@ -270,7 +276,10 @@ final class IncidentPage {
         }
     }
 
-    /** The page is sent to others, who are not to learn what was done at other servers. */
+    /**
+     * Returns whether an audit line is from the last hour and about this server. The page is shared with other people,
+     * who must not learn what was done on other servers.
+     */
     private boolean isOfIncident(AuditLine line) {
         try {
             Instant time = Instant.parse(line.time()).truncatedTo(ChronoUnit.SECONDS);
@@ -282,7 +291,7 @@ final class IncidentPage {
         }
     }
 
-    /** A request that was made between two connections names no node. */
+    /** Matches by node, or by profile name for a request that was made while disconnected and so has no node. */
     private boolean isOfServer(AuditLine line) {
         return line.node().isEmpty()
                 ? line.profile().equals(incident.server().name())
@@ -310,7 +319,7 @@ final class IncidentPage {
         }
     }
 
-    /** With the columns that the screen has. */
+    /** Writes the rows with the same columns as on the screen. */
     private <R> void rows(Columns<R> columns, List<R> rows) {
         List<Column<R>> shown = columns.onScreen();
         long nowNanos = situation.now().nowNanos();

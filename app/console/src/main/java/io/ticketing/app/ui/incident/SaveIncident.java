@@ -25,7 +25,10 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
 
-/** The button that saves an incident in the background, and then a link that opens it. On the JavaFX thread. */
+/**
+ * A button that saves an incident in the background, and a link that opens the saved page. Use it only on the JavaFX
+ * thread.
+ */
 public final class SaveIncident extends HBox {
     private final Texts texts = Texts.beside(SaveIncident.class);
     private final ThemeColours colours = new ThemeColours();
@@ -33,7 +36,7 @@ public final class SaveIncident extends HBox {
     private final Button button =
             Buttons.of("incident-save", texts.text("save"), MaterialDesignF.FILE_DOCUMENT_OUTLINE, this::save);
 
-    /** The server whose page the link opens. */
+    /** The endpoints of the server whose page the link opens. */
     private final ObjectProperty<Optional<List<Endpoint>>> savedServer = new SimpleObjectProperty<>(Optional.empty());
 
     private final OverviewViewModel model;
@@ -42,10 +45,10 @@ public final class SaveIncident extends HBox {
     private final Consumer<String> say;
 
     /**
-     * Of what this model shows.
+     * Creates the button for the situation that the model shows.
      *
-     * @param events a copy of all that are in memory
-     * @param say tells where the page is, or why there is none
+     * @param events supplies a copy of all events in memory
+     * @param say shows the user where the page was saved, or why saving failed
      */
     public SaveIncident(
             OverviewViewModel model, Supplier<List<EventLine>> events, IncidentFiles files, Consumer<String> say) {

@@ -1,4 +1,4 @@
-/** Saves what the overview knows as a page for colleagues, with a recording beside it. */
+/** Saves the content of the overview as an HTML page for colleagues, together with a recording. */
 @NullMarked
 package io.ticketing.app.ui.incident;
 

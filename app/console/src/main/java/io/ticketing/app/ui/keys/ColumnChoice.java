@@ -2,14 +2,14 @@ package io.ticketing.app.ui.keys;
 
 import io.ticketing.app.settings.Layout;
 
-/** Which columns are shown and how wide, by their ids; kept between starts by whoever implements it. */
+/** Stores the visibility and the width of each column by its id. Implementations persist them between starts. */
 public interface ColumnChoice {
-    /** With its width in pixels at 100 %. */
+    /** Returns the saved state of a column. Its width is in pixels at 100% text size. */
     Layout.Column of(String id);
 
-    /** The operator showed or hid it. */
+    /** Records that the operator showed or hid a column. */
     void setVisible(String id, boolean visible);
 
-    /** The operator made it so many pixels wide. */
+    /** Records that the operator resized a column to the given width in pixels. */
     void setWidth(String id, double width);
 }

@@ -34,7 +34,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 
-/** The cells of the table of keys that show more than a text. */
+/** Renders the cells of the key table that show more than text. */
 final class KeyCells {
     private final Texts texts = Texts.beside(KeyCells.class);
 
@@ -62,7 +62,7 @@ final class KeyCells {
         table.draw("REMAINING", this::lease);
     }
 
-    /** A mark when the lock is ours, and another when it is part of a set. */
+    /** Adds an icon if this console holds the lock, or another icon if the key is part of a set. */
     private void markKey(LiveCell<KeyRow> cell, KeyRow row) {
         int together = row.state().setKeys().size();
         if (row.isOurs()) {
@@ -90,7 +90,10 @@ final class KeyCells {
         cell.hint(isGone, () -> isGone ? texts.text("gone.hint") : "");
     }
 
-    /** Worked out once for each grant: two clocks never stand quite alike to each other, and the seconds would flicker. */
+    /**
+     * Renders the time of the grant. It is computed only once per grant, because the offset between the two clocks
+     * varies slightly and the seconds would flicker.
+     */
     private LiveCell.Renderer<KeyRow> since(LiveCell<KeyRow> cell) {
         return (row, _) -> {
             ObservedHolder holder = row.holder();
@@ -113,7 +116,7 @@ final class KeyCells {
         }
     }
 
-    /** A shape, a word and a colour. */
+    /** Shows the status as an icon, a word and a color. */
     private void showStatus(LiveCell<KeyRow> cell, KeyStatus status) {
         cell.setText(texts.text("status." + status));
         switch (status) {
@@ -124,7 +127,10 @@ final class KeyCells {
         }
     }
 
-    /** A bar that shrinks and what is left of it; at 0 the word that it waits for the server. */
+    /**
+     * Renders the lease as a shrinking bar with the remaining time. At zero, a text says that the console is waiting
+     * for the server.
+     */
     private LiveCell.Renderer<KeyRow> lease(LiveCell<KeyRow> cell) {
         LeaseBar bar = new LeaseBar();
         HBox.setHgrow(bar, Priority.ALWAYS);

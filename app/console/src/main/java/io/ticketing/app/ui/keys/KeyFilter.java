@@ -14,20 +14,19 @@ import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 
 /**
- * Which rows are shown. The text is looked for in the key, the holder's address, owner and token, and their services;
- * between slashes it is
- * a regular expression. Immutable.
+ * An immutable filter for the key table. The text is searched for in the key, in the holder's address, owner and token,
+ * and in the names of their services. Text between slashes is a regular expression.
  */
 public record KeyFilter(String text, boolean contendedOnly, boolean expiredOnly, boolean oursOnly, boolean goneOnly) {
-    /** Everything. */
+    /** The filter that lets every row pass. */
     public static final KeyFilter NONE = new KeyFilter("", false, false, false);
 
-    /** Whether the holders are gone or not. */
+    /** Creates a filter that does not care whether holders are gone. */
     public KeyFilter(String text, boolean contendedOnly, boolean expiredOnly, boolean oursOnly) {
         this(text, contendedOnly, expiredOnly, oursOnly, false);
     }
 
-    /** Why the text is no regular expression, or empty when nothing is wrong with it. */
+    /** Returns the syntax error in the regular expression, or an empty string if there is none. */
     public String problem() {
         try {
             if (isRegex()) {
@@ -47,7 +46,10 @@ public record KeyFilter(String text, boolean contendedOnly, boolean expiredOnly,
         return text.substring(1, text.length() - 1);
     }
 
-    /** Whether a row passes at this instant. A wrong expression lets everything pass. Reads all keys if gone holders are wanted. */
+    /**
+     * Returns the row predicate for the given time. An invalid regular expression matches everything. If
+     * {@code goneOnly} is set, this method reads all keys.
+     */
     Predicate<KeyRow> at(long nowNanos, Names names, LiveKeys keys) {
         HolderStates holders = HolderStates.among(goneOnly ? keys::states : Stream::empty);
         Predicate<String> matcher = matcher();

@@ -7,29 +7,32 @@ import io.ticketing.protocol.Key;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** One row of the table; belongs to its key. A plain object: visible cells read it again on the pulse. Read on any thread. */
+/**
+ * The table row of one key. It has no observable properties; instead, visible cells read it again on each tick. Any
+ * thread may read it.
+ */
 public final class KeyRow {
 
     private final LongPredicate isOurToken;
     private volatile ObservedKey state;
     private volatile boolean gone;
 
-    // Marks on the row spare their owners sets of a million rows.
+    // The fields below belong to other classes. Keeping them on the row spares those classes sets of a million rows.
 
-    /** Of {@link RowOrder}: the state by which it has its place, or null while it has none. */
+    /** Used by {@link RowOrder}: the state that the row was sorted by, or null if it has not been sorted. */
     @Nullable
     ObservedKey sortedBy;
 
-    /** Of {@link KeyRows}, while it takes a snapshot. */
+    /** Used by {@link KeyRows} to find the rows that a snapshot does not contain. */
     boolean isMissing;
 
-    /** Of {@link KeyRows}: the round in which it was last noted as changed. */
+    /** Used by {@link KeyRows}: the last round in which the row changed. */
     int changedIn;
 
-    /** Of {@link SteadyRows}, while it arranges. */
+    /** Used by {@link SteadyRows} to mark the rows that keep their positions. */
     boolean isSteady;
 
-    /** Of {@link MarkedRows}. */
+    /** Used by {@link MarkedRows} to mark the rows of a multiple selection. */
     boolean isMarked;
 
     KeyRow(ObservedKey state, LongPredicate isOurToken) {
@@ -38,28 +41,26 @@ public final class KeyRow {
         this.state = state;
     }
 
-    /** The key, exact. */
     public Key key() {
         return state.key();
     }
 
-    /** As last observed. */
+    /** Returns the last observed state of the key. */
     public ObservedKey state() {
         return state;
     }
 
-    /** Who holds it, or null. */
     public @Nullable ObservedHolder holder() {
         return state.holder();
     }
 
-    /** Whether the lock was granted to this console. */
+    /** Returns whether the lock was granted to this console. */
     public boolean isOurs() {
         ObservedHolder holder = holder();
         return holder != null && isOurToken.test(holder.fencingToken());
     }
 
-    /** Whether the server has dropped the key, and the row only keeps its place. */
+    /** Returns whether the server has dropped the key. The row then remains only to keep its position in the table. */
     boolean isGone() {
         return gone;
     }
@@ -73,7 +74,7 @@ public final class KeyRow {
         gone = true;
     }
 
-    /** How the holder stands at this instant. */
+    /** Returns the key's status at the given time. */
     public KeyStatus status(long nowNanos) {
         return gone ? KeyStatus.RELEASED : KeyStatus.of(state, nowNanos);
     }

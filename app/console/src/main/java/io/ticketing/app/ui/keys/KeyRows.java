@@ -11,13 +11,16 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongPredicate;
 
-/** A row for each key of the server, updated in place. Changed by one thread at a time, read by any. */
+/**
+ * Holds a row for each key of the server, and updates the rows in place. Only one thread at a time may write, but any
+ * thread may read.
+ */
 final class KeyRows {
     private volatile Map<Key, KeyRow> leaving = new ConcurrentHashMap<>();
     private final LongPredicate isOurToken;
     private volatile Map<Key, KeyRow> rows = new ConcurrentHashMap<>();
 
-    /** Made or changed since {@link #takeChanged}, each once. */
+    /** The rows created or changed since the last call of {@link #takeChanged}, without duplicates. */
     private List<KeyRow> changed = new ArrayList<>();
 
     private int round = 1;
@@ -27,7 +30,7 @@ final class KeyRows {
         this.isOurToken = isOurToken;
     }
 
-    /** A view. */
+    /** Returns a live view of all rows. */
     Collection<KeyRow> all() {
         return rows.values();
     }
@@ -36,17 +39,17 @@ final class KeyRows {
         return Optional.ofNullable(rows.get(key));
     }
 
-    /** The row that stands for this one's key by now. */
+    /** Returns the row that now represents the given row's key. */
     KeyRow current(KeyRow row) {
         return row.isGone() ? rows.getOrDefault(row.key(), leaving.getOrDefault(row.key(), row)) : row;
     }
 
-    /** How many rows it takes to apply this frame. */
+    /** Returns the number of rows that applying the frame would touch. */
     int cost(Frame frame) {
         return frame.snapshot().size() + frame.keys().size() + (frame.replaceAll() ? rows.size() : 0);
     }
 
-    /** Returns whether rows came or went. */
+    /** Applies the frame, and returns whether rows were added or removed. */
     boolean apply(Frame frame) {
         cameOrWent = false;
         List<KeyRow> before = frame.replaceAll() ? List.copyOf(all()) : List.of();
@@ -63,7 +66,7 @@ final class KeyRows {
     private void put(ObservedKey state) {
         KeyRow row = rows.get(state.key());
         if (row == null) {
-            // A key that goes and comes between two orders keeps its row, and with it its place.
+            // A key that disappears and reappears between two sorts keeps its row, and so its position.
             KeyRow left = leaving.remove(state.key());
             row = left == null ? new KeyRow(state, isOurToken) : left;
             rows.put(row.key(), row);
@@ -91,7 +94,10 @@ final class KeyRows {
         }
     }
 
-    /** The rows that came, changed or went since the last call. Those that went do not come back from now on. */
+    /**
+     * Returns the rows that were added, changed or removed since the last call. Removed rows are not reused after this
+     * call.
+     */
     List<KeyRow> takeChanged() {
         List<KeyRow> taken = changed;
         changed = new ArrayList<>();

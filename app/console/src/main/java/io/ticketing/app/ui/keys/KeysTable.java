@@ -18,7 +18,7 @@ import javafx.scene.input.MouseEvent;
 import javafx.scene.input.ScrollEvent;
 import org.jspecify.annotations.Nullable;
 
-/** The table of keys: selection belongs to the key, sorting to the model. */
+/** The table of keys. The selection follows the key instead of the row index, and the model does the sorting. */
 final class KeysTable extends LiveTable<KeyRow> {
 
     private final KeysViewModel model;
@@ -64,9 +64,9 @@ final class KeysTable extends LiveTable<KeyRow> {
     }
 
     /**
-     * Shows the columns as they are chosen by now.
+     * Applies the saved visibility and width of the columns.
      *
-     * @param ratio how many times as large as usual everything is
+     * @param ratio the scale factor of the text size; 1 is the default size
      */
     void arrange(ColumnChoice choice, double ratio) {
         getColumns().forEach(column -> {
@@ -99,7 +99,10 @@ final class KeysTable extends LiveTable<KeyRow> {
         });
     }
 
-    /** The skin must have seen the new order before a row of it can be selected. */
+    /**
+     * Restores the selection after the layout, because the skin must have seen the new order before a row can be
+     * selected.
+     */
     @Override
     protected void layoutChildren() {
         super.layoutChildren();
@@ -110,7 +113,10 @@ final class KeysTable extends LiveTable<KeyRow> {
         reveal();
     }
 
-    /** A key may be asked for before the table is shown, and before its row has come. */
+    /**
+     * Performs a pending focus or scroll request. A key may be requested before the table is shown or before its row
+     * exists.
+     */
     private void reveal() {
         if (focusDue) {
             focusDue = false;
@@ -126,7 +132,10 @@ final class KeysTable extends LiveTable<KeyRow> {
         return (int) Math.ceil(getHeight() / getFixedCellSize());
     }
 
-    /** After a new order the selected row stands elsewhere, or is not shown; the selection stays with its key. */
+    /**
+     * Selects the selected key's row again after sorting has moved it, or clears the table's selection if the row is
+     * not shown.
+     */
     private void restoreSelection() {
         restoring = true;
         try {

@@ -38,10 +38,10 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 
-/** The filter, and the live table of keys. */
+/** Shows the filter and the live table of keys. */
 public final class KeysView extends BorderPane {
     private static final PseudoClass WRONG = PseudoClass.getPseudoClass("wrong");
-    // In a narrower view the filter needs their room.
+    // Below these widths, the title and the chips are hidden to make space for the filter field.
     private static final double TITLE_EMS = 64;
     private static final double CHIPS_EMS = 42;
 
@@ -60,9 +60,9 @@ public final class KeysView extends BorderPane {
     private boolean isShowingFilter;
 
     /**
-     * The view.
+     * Creates the view.
      *
-     * @param connect what the button of the empty view does
+     * @param connect the action of the button in the empty view
      */
     public KeysView(KeysViewModel model, Supplier<Instants> now, ColumnChoice columns, Runnable connect) {
         this.model = model;
@@ -76,7 +76,8 @@ public final class KeysView extends BorderPane {
         table.setMinHeight(0);
         setCenter(table);
         table.setPlaceholder(empty);
-        // The count follows the frame, and a refused link sends no further one.
+        // The total is updated after the frame, and a refused link sends no further frame that would update the
+        // message.
         model.totalProperty().addListener(_ -> explainEmptiness(model.state()));
         table.setAccessibleText(texts.text("title"));
 
@@ -159,21 +160,21 @@ public final class KeysView extends BorderPane {
     }
 
     /**
-     * Shows the columns as they are chosen by now.
+     * Applies the saved visibility and width of the columns.
      *
-     * @param ratio how many times as large as usual everything is
+     * @param ratio the scale factor of the text size; 1 is the default size
      */
     public void arrange(ColumnChoice columns, double ratio) {
         table.arrange(columns, ratio);
     }
 
-    /** Narrows the table to this. */
+    /** Leaves any scope and applies the given filter. */
     public void narrow(KeyFilter filter) {
         model.leaveScope();
         model.filterProperty().set(filter);
     }
 
-    /** Offers these actions for the selected row, above copying. */
+    /** Puts the given actions into the context menu, above the items for selecting and copying. */
     public void offer(List<MenuItem> actions) {
         table.setContextMenu(menu(actions));
     }
@@ -200,7 +201,7 @@ public final class KeysView extends BorderPane {
         return item;
     }
 
-    /** Offers this below the table while several rows are selected. */
+    /** Shows the given control below the table while several rows are selected. */
     public void offerForSeveral(Node action) {
         ReadOnlyIntegerProperty marked = model.marked().countProperty();
         Label count = Labels.of("");
@@ -230,7 +231,7 @@ public final class KeysView extends BorderPane {
         return holder == null ? "" : Formats.unsigned(value.apply(holder));
     }
 
-    /** What can be exported: the keys that pass the filter, in their order. */
+    /** Returns the export of the keys that pass the filter, in display order. */
     public List<Exportable> exports(Supplier<Instants> now) {
         return List.of(new Exportable.Table(
                 "keys",
@@ -242,7 +243,7 @@ public final class KeysView extends BorderPane {
                         now.get())));
     }
 
-    /** Shows what happened since the last frame. */
+    /** Shows the changes since the last frame. */
     public void accept(Frame frame) {
         model.accept(frame);
         boolean stale = !(frame.state().link() instanceof Link.Live) && !model.isEmpty();
@@ -263,7 +264,10 @@ public final class KeysView extends BorderPane {
         }
     }
 
-    /** Without a live link, an empty table must not suggest that no key is contended or held. */
+    /**
+     * Returns the name of the message for a table whose keys are all filtered out. Without a live link, the message
+     * must not suggest that no key is contended or held.
+     */
     private String nameForHiddenKeys(Link link) {
         if (!link.isLive()) {
             return "empty.stale";
@@ -273,7 +277,10 @@ public final class KeysView extends BorderPane {
         return isOnlyScope ? "empty.scope" : "empty.filtered";
     }
 
-    /** Only a live link can tell that no key is held, and not before those that came stand in order. */
+    /**
+     * Explains a table without keys. It claims that no key is held only if the link is live and no received keys are
+     * still being sorted.
+     */
     private void explainNoKeys(ConsoleState state) {
         switch (state.link()) {
             case Link.Live _ when !model.isEmpty() -> empty.say("empty.wait");
@@ -292,19 +299,17 @@ public final class KeysView extends BorderPane {
         }
     }
 
-    /** Lets countdowns move. */
+    /** Updates the countdowns. */
     public void tick(long nowNanos) {
         model.tick();
         table.render(nowNanos);
     }
 
-    /** Puts the cursor into the filter. */
     public void focusFilter() {
         filterField.requestFocus();
         filterField.selectAll();
     }
 
-    /** Whether the keyboard is in the table. */
     public boolean isTableFocused() {
         return table.isFocused();
     }

@@ -27,21 +27,31 @@ import javafx.beans.property.SimpleObjectProperty;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The table's rows, filter, order and selection. Rows are updated in place; filtering and sorting run on a worker and come
- * back as a new order: soon after rows came or went or the filter changed, and once a second while values change, around
- * the {@link SteadyRows}. On the JavaFX thread, but for the worker.
+ * Holds the key table's rows, filter, order and selection. Rows are updated in place.
+ *
+ * <p>A worker filters and sorts the rows and returns a new order. That happens soon after rows are added or removed or
+ * the filter changes, and once per second while values change. The {@link SteadyRows} keep their positions in the new
+ * order. Use this class only on the JavaFX thread.
  */
 public final class KeysViewModel {
-    /** In place of a column: keys with waiters, then the others, each by name. */
+    /**
+     * The pseudo column id of the default order: keys with waiters first, then the others, each group sorted by name.
+     */
     static final String CONTENDED_FIRST = "";
 
     private static final long STRUCTURE_EVERY_NANOS = 200_000_000L;
     private static final long RESORT_EVERY_NANOS = 1_000_000_000L;
 
-    /** Each order goes over all rows once: with a million there is one in two seconds. */
+    /**
+     * The minimum pause between two sorts, per row. Each sort visits all rows, so a million rows are sorted every two
+     * seconds.
+     */
     private static final long REST_NANOS_A_ROW = 2_000;
 
-    /** Some milliseconds of work. A larger frame is left to the worker. */
+    /**
+     * The largest frame that is applied on the JavaFX thread, which takes a few milliseconds. The worker applies larger
+     * frames.
+     */
     static final int MOST_ROWS_AT_ONCE = 10_000;
 
     private final KeyRows rows = new KeyRows(this::isOurToken);
@@ -67,12 +77,14 @@ public final class KeysViewModel {
     private boolean isNewColumn;
     private int framesAtWorker;
     private ConsoleState state = ConsoleState.EMPTY;
-    /** The operator asked for another order, or another server is shown: no row stays. */
+    /**
+     * Whether no row keeps its position in the next order, because the operator chose another order or another server.
+     */
     private boolean startsAfresh;
 
     private long orderedNanos;
 
-    /** The operator's own filter, which is put aside while a scope is shown. */
+    /** The operator's own filter, which is suspended while a scope is shown. */
     private KeyFilter filterBeforeScope = KeyFilter.NONE;
 
     private boolean selectsFirstOfScope;
@@ -83,10 +95,10 @@ public final class KeysViewModel {
     private volatile Set<Long> ourTokens = Set.of();
 
     /**
-     * An empty table.
+     * Creates an empty model.
      *
-     * @param worker where rows are filtered and sorted, one task after the other
-     * @param fx brings the result back to the JavaFX thread
+     * @param worker filters and sorts the rows, one task at a time
+     * @param fx runs tasks on the JavaFX thread
      */
     public KeysViewModel(WindowClocks clocks, Names names, Executor worker, Executor fx) {
         this.clocks = clocks;
@@ -108,27 +120,29 @@ public final class KeysViewModel {
         });
     }
 
-    /** The rows in the order in which they are shown. */
+    /** Returns the rows in display order. */
     public RowList shown() {
         return shown;
     }
 
-    /** How many keys there were before the filter, when the rows that are shown were chosen. */
+    /** Returns the number of keys before filtering, at the time when the displayed rows were computed. */
     public ReadOnlyIntegerProperty totalProperty() {
         return total.getReadOnlyProperty();
     }
 
-    /** How many of them passed the filter. */
+    /** Returns the number of keys that passed the filter. */
     ReadOnlyIntegerProperty passingProperty() {
         return passing.getReadOnlyProperty();
     }
 
-    /** Whether there is no key by now, whatever the filter. */
+    /** Returns whether there are currently no keys at all, regardless of the filter. */
     boolean isEmpty() {
         return framesAtWorker == 0 && rows.all().isEmpty();
     }
 
-    /** The selected key, or null. It stays selected when its row is filtered out or goes. */
+    /**
+     * Returns the selected key, whose value may be null. A key stays selected when its row is filtered out or removed.
+     */
     public ObjectProperty<@Nullable Key> selectedKeyProperty() {
         return selectedKey;
     }
@@ -144,7 +158,10 @@ public final class KeysViewModel {
         revealed.run();
     }
 
-    /** Whether a holder is gone takes a look at all keys to tell, so that filter counts as hiding any key that it does not show yet. */
+    /**
+     * Returns whether the filter hides a key. The filter for gone holders needs a scan of all keys, so it is assumed to
+     * hide every key that it does not already show.
+     */
     private boolean isHidden(Key key) {
         if (filter.get().goneOnly()) {
             return shown.placeOf(key) < 0;
@@ -153,10 +170,11 @@ public final class KeysViewModel {
     }
 
     /**
-     * Shows only these keys and selects the first of them. The filter is cleared until {@link #leaveScope} is called.
+     * Shows only the given keys and selects the first of them. The filter is cleared until {@link #leaveScope} is
+     * called.
      *
-     * @param title what the chip above the table calls the keys
-     * @param keys is called on a worker thread
+     * @param title the label of the chip above the table
+     * @param keys selects the keys; it is called on a worker thread
      */
     public void showOnly(String title, Predicate<Key> keys) {
         filterBeforeScope = ownFilter();
@@ -167,7 +185,7 @@ public final class KeysViewModel {
         orderAfresh();
     }
 
-    /** Shows all keys again, through the filter that was set before {@link #showOnly}. */
+    /** Shows all keys again, with the filter that was set before {@link #showOnly}. */
     public void leaveScope() {
         if (scope.get() != null) {
             selectsFirstOfScope = false;
@@ -181,7 +199,7 @@ public final class KeysViewModel {
         return scope.getReadOnlyProperty();
     }
 
-    /** The filter that the operator has set for all keys, even while {@link #showOnly} has put it aside. */
+    /** Returns the filter that the operator has set, even while {@link #showOnly} has suspended it. */
     public KeyFilter ownFilter() {
         return scope.get() == null ? filter.get() : filterBeforeScope;
     }
@@ -190,7 +208,7 @@ public final class KeysViewModel {
         return scope.get() != null || !filter.get().equals(KeyFilter.NONE);
     }
 
-    /** The test for the filter and the scope of this moment; it may be built and used on the worker. */
+    /** Captures the current filter and scope. The worker may call the returned supplier and use its predicate. */
     private Supplier<Predicate<KeyRow>> passes() {
         KeyFilter wanted = filter.get();
         KeyScope within = scope.get();
@@ -206,7 +224,10 @@ public final class KeysViewModel {
         revealed = action;
     }
 
-    /** Has the worker look for the first keys that contain a text, whatever the filter. Only the newest search is answered. */
+    /**
+     * Searches on the worker for the first keys that contain a text, ignoring the filter. Only the newest search is
+     * answered.
+     */
     public void search(String part, int most, Consumer<List<Key>> answer) {
         int mine = searches.incrementAndGet();
         worker.execute(() -> {
@@ -222,15 +243,15 @@ public final class KeysViewModel {
         });
     }
 
-    /** For looking up single keys. Whatever reads all of them belongs into {@link #examine}. */
+    /** Returns a view of the keys for single lookups. Use {@link #examine} for work that reads all keys. */
     public LiveKeys liveKeys() {
         return new LiveKeys(rows, state.inherited());
     }
 
     /**
-     * Has the worker look at all keys, whatever the filter.
+     * Examines all keys on the worker, ignoring the filter.
      *
-     * @param work returns what to do with its result on the JavaFX thread
+     * @param work runs on the worker, and returns a task that handles its result on the JavaFX thread
      */
     public void examine(Function<LiveKeys, Runnable> work) {
         examinations++;
@@ -245,7 +266,10 @@ public final class KeysViewModel {
         });
     }
 
-    /** The same for work that is offered at every frame. It is skipped until the worker has had a pause that suits the table's size. */
+    /**
+     * A throttled {@link #examine} for work that is submitted in every frame. The work is skipped until the worker has
+     * paused for a time that grows with the table's size.
+     */
     public void examineWhenRested(Function<LiveKeys, Runnable> work) {
         long rest = Math.max(STRUCTURE_EVERY_NANOS, total.get() * REST_NANOS_A_ROW);
         if (examinations == 0 && clocks.paceNanos() - examinedNanos >= rest) {
@@ -253,7 +277,10 @@ public final class KeysViewModel {
         }
     }
 
-    /** The selection of several rows. It ends when the filter changes, so that it never includes rows that the operator has hidden. */
+    /**
+     * Returns the multiple selection. It is cleared when the filter changes, so that it never includes rows that the
+     * operator has hidden.
+     */
     public MarkedRows marked() {
         return marked;
     }
@@ -266,29 +293,28 @@ public final class KeysViewModel {
         marked.set(shown);
     }
 
-    /** The key with the most waiters, whatever the filter. */
+    /** Returns the key with the most waiters, ignoring the filter. */
     public Optional<Key> busiest() {
         return rows.all().stream()
                 .max(Comparator.comparingLong(row -> row.state().waiters()))
                 .map(KeyRow::key);
     }
 
-    /** What is shown. */
     public ObjectProperty<KeyFilter> filterProperty() {
         return filter;
     }
 
-    /** The row of a key, or empty when the server has none. */
+    /** Returns the row of a key, or empty if the server has no such key. */
     public Optional<KeyRow> row(Key key) {
         return rows.find(key);
     }
 
-    /** The state that came with the newest frame. */
+    /** Returns the state of the newest frame. */
     public ConsoleState state() {
         return state;
     }
 
-    /** Takes what happened since the last frame. */
+    /** Applies the changes since the last frame. */
     public void accept(Frame frame) {
         state = frame.state();
         ourTokens = frame.state().ourTokens();
@@ -315,7 +341,7 @@ public final class KeysViewModel {
         orderWhenDue(false);
     }
 
-    /** Another server is shown: nothing is selected, and no row stays. */
+    /** Resets the selection, the scope and the row positions, because another server is about to be shown. */
     public void leaveServer() {
         selectedKey.set(null);
         leaveScope();
@@ -327,9 +353,9 @@ public final class KeysViewModel {
         return ourTokens.contains(token);
     }
 
-    /** Sorts by the column of this id, at once. */
+    /** Sorts by the column with the given id at once. */
     public void sortBy(String column, boolean isAscending) {
-        // A table also asks whenever its items change.
+        // The table also calls this method whenever its items change.
         if (column.equals(sortColumn) && isAscending == ascending) {
             return;
         }
@@ -348,7 +374,7 @@ public final class KeysViewModel {
         return steady;
     }
 
-    /** Time passes. */
+    /** Sorts the rows again if that is due. */
     public void tick() {
         orderWhenDue(true);
     }
@@ -401,7 +427,7 @@ public final class KeysViewModel {
                 steady.arrange(shown, order, selectedKey.get(), rows::current, next);
             }
         });
-        // Rows that are out of their places go there once they are let go, also on a quiet server.
+        // Rows that were held in place must move once they are no longer held, even on an idle server.
         valuesChanged |= !shown.hasOrder(order);
         ordering = false;
         if (startsAfresh) {

@@ -9,10 +9,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * All keys of the server as they were last observed, whatever the filter. It may be read on the worker while the keys keep changing.
+ * All keys of the server as last observed, regardless of the filter. The worker may read them while they keep changing.
  *
- * <p>A new leader can take a forked worker on another host for the holder of a lock. Where the console knows that the lock was
- * granted to a different host, the holder counts here as not seen.
+ * <p>A new leader can mistake a forked worker on another host for the holder of a lock. If the console knows that the
+ * lock was granted to a different host, this class reports the holder as not seen.
  */
 public final class LiveKeys {
     private final KeyRows rows;
@@ -23,17 +23,17 @@ public final class LiveKeys {
         this.inherited = inherited;
     }
 
-    /** The key, or empty if the server has none of this name. */
+    /** Returns the key's state, or empty if the server has no such key. */
     public Optional<ObservedKey> state(Key key) {
         return rows.find(key).map(row -> corrected(row.state()));
     }
 
-    /** All keys, in no particular order. */
+    /** Returns all keys in no particular order. */
     public Stream<ObservedKey> states() {
         return rows.all().stream().map(row -> corrected(row.state()));
     }
 
-    /** The key without the connection and the address that the server has wrongly attributed to its holder. */
+    /** Returns the key without any connection and address that the server has wrongly attributed to its holder. */
     public ObservedKey corrected(ObservedKey key) {
         ObservedHolder holder = key.holder();
         if (holder == null
@@ -62,17 +62,17 @@ public final class LiveKeys {
                 key.setKeys());
     }
 
-    /** The holder's present or last known address; empty if neither is known. */
+    /** Returns the holder's current or last known address, or an empty string if neither is known. */
     public String addressOf(Key key, ObservedHolder holder) {
         return inherited.lastAddress(key, holder).orElse(holder.address());
     }
 
-    /** The holder's client, by its present or last known address. */
+    /** Returns the holder's client, identified by its current or last known address. */
     public HolderClient clientOf(Key key, ObservedHolder holder) {
         return HolderClient.at(addressOf(key, holder), holder);
     }
 
-    /** The keys that this client holds, in no particular order. */
+    /** Returns the keys that the client holds, in no particular order. */
     public Stream<ObservedKey> heldBy(HolderClient client) {
         return states().filter(key -> {
             ObservedHolder holder = key.holder();

@@ -9,19 +9,19 @@ import javafx.beans.property.ReadOnlyIntegerProperty;
 import javafx.beans.property.ReadOnlyIntegerWrapper;
 
 /**
- * The rows of a selection of several. The table's own selection is not used for them, because it goes by position and would have to be
- * rebuilt for each new order. On the JavaFX thread.
+ * The rows of a multiple selection. The table's own selection model is not used, because it stores indexes and would
+ * have to be rebuilt after every sort. Use this class only on the JavaFX thread.
  */
 public final class MarkedRows {
     private final ReadOnlyIntegerWrapper count = new ReadOnlyIntegerWrapper();
     private List<KeyRow> rows = new ArrayList<>();
 
-    /** How many rows are marked; 0 while the operator has selected a single row or none. */
+    /** Returns the number of marked rows, which is 0 while the operator has selected a single row or none. */
     public ReadOnlyIntegerProperty countProperty() {
         return count.getReadOnlyProperty();
     }
 
-    /** The states of the marked keys that still exist. The stream may be read on another thread. */
+    /** Returns the states of the marked keys that still exist. The stream may be consumed on another thread. */
     public Stream<ObservedKey> states() {
         return new ArrayList<>(rows).stream().filter(row -> !row.isGone()).map(KeyRow::state);
     }
@@ -44,12 +44,12 @@ public final class MarkedRows {
         count.set(rows.size());
     }
 
-    /** The row that was marked last, or empty. */
+    /** Returns the most recently marked row, if any. */
     Optional<KeyRow> last() {
         return rows.isEmpty() ? Optional.empty() : Optional.of(rows.getLast());
     }
 
-    /** Unmarks the rows whose keys have gone. With fewer than two left, there is no selection of several any more. */
+    /** Unmarks the rows whose keys are gone. If fewer than two rows remain, the multiple selection is cleared. */
     void dropGone() {
         if (rows.stream().anyMatch(KeyRow::isGone)) {
             List<KeyRow> left = rows.stream().filter(row -> !row.isGone()).toList();

@@ -13,14 +13,17 @@ import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 import org.jspecify.annotations.Nullable;
 
-/** Selects several rows in the usual ways: with Shift for a range, with Ctrl and a click for one more, and with Ctrl+A for all. */
+/**
+ * Implements the usual gestures for selecting several rows: Shift for a range, Ctrl+click to toggle a row, and Ctrl+A
+ * for all rows.
+ */
 final class MarkingGestures {
     private static final KeyCombination ALL = new KeyCodeCombination(KeyCode.A, KeyCombination.SHORTCUT_DOWN);
 
     private final KeysViewModel model;
     private final MarkedRows marked;
 
-    /** Where a range begins. It is kept for as long as the operator moves with Shift held down. */
+    /** The key at which a range starts. It is kept for as long as the operator moves with Shift held down. */
     private @Nullable Key anchor;
 
     MarkingGestures(KeysViewModel model) {
@@ -80,7 +83,7 @@ final class MarkingGestures {
         model.selectedKeyProperty().set(marked.last().map(KeyRow::key).orElse(null));
     }
 
-    /** The operator has moved the table's own selection to this row. */
+    /** Extends the range, if there is one, after the operator has moved the table's own selection to the given row. */
     void movedTo(KeyRow row) {
         int from = model.shown().placeOf(anchor);
         int to = model.shown().placeOf(row.key());

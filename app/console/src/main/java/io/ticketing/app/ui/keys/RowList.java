@@ -9,11 +9,11 @@ import javafx.collections.ListChangeListener;
 import javafx.collections.ObservableListBase;
 import org.jspecify.annotations.Nullable;
 
-/** The rows in the order in which they are shown; a new order replaces the old one in one change. */
+/** The rows in display order. A new order replaces the old one in a single list change. */
 public final class RowList extends ObservableListBase<KeyRow> {
     private List<KeyRow> rows = new ArrayList<>();
 
-    /** Empty between two orders, and kept for its room. */
+    /** The buffer for the next order. It is empty between sorts, and is kept to reuse its capacity. */
     private List<KeyRow> spare = new ArrayList<>();
 
     private boolean swapping;
@@ -29,7 +29,10 @@ public final class RowList extends ObservableListBase<KeyRow> {
         return rows.size();
     }
 
-    /** Where this key is shown, or -1. Mostly it is the selected one, which keeps its place, or a neighbour of it. */
+    /**
+     * Returns the index of a key, or -1. The search spreads out from the last match, because callers mostly look for
+     * the selected key, which keeps its position, or for one of its neighbors.
+     */
     int placeOf(@Nullable Key key) {
         if (key == null) {
             return -1;
@@ -44,7 +47,10 @@ public final class RowList extends ObservableListBase<KeyRow> {
         return -1;
     }
 
-    /** Takes the order that is written into an empty list; listeners are told if it is another one. */
+    /**
+     * Replaces the order with the one that {@code writer} puts into an empty list. Listeners are notified only if the
+     * order differs.
+     */
     void swap(Consumer<List<KeyRow>> writer) {
         List<KeyRow> next = spare;
         writer.accept(next);
@@ -62,12 +68,15 @@ public final class RowList extends ObservableListBase<KeyRow> {
         return rows.equals(order);
     }
 
-    /** Whether listeners are being told of a new order: what a table selects by itself meanwhile is nobody's choice. */
+    /**
+     * Returns whether listeners are being notified of a new order. Selection changes during that time come from the
+     * table, not from the user.
+     */
     boolean isSwapping() {
         return swapping;
     }
 
-    /** The change that JavaFX builds would copy all former rows, one by one. */
+    /** A change that replaces all rows. The change that JavaFX builds would copy all previous rows one by one. */
     private final class Replaced extends ListChangeListener.Change<KeyRow> {
         private int calls;
 

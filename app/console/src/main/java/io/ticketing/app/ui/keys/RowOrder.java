@@ -11,17 +11,19 @@ import java.util.Objects;
 import java.util.function.Predicate;
 
 /**
- * All rows, sorted. While the column stays the same, only rows that changed are compared. Its lists are used again, since arrays of a
- * million rows stay on the heap for long. One thread at a time.
+ * Keeps all rows sorted. While the sort column stays the same, only changed rows are sorted again. The lists are
+ * reused, because discarded arrays of a million rows stay on the heap for a long time. Only one thread at a time may
+ * use this class.
  */
 final class RowOrder {
     private final List<KeyRow> sorted = new ArrayList<>();
     private final List<KeyRow> passing = new ArrayList<>();
 
     /**
-     * The order after these rows came, changed or went; equal rows stand by name. Valid until the next call.
+     * Returns the order after the given rows were added, changed or removed. Ties are broken by key. The result is
+     * valid until the next call.
      *
-     * @param isNewColumn whether {@code byColumn} orders differently than at the last call
+     * @param isNewColumn whether {@code byColumn} orders differently than in the last call
      */
     List<KeyRow> update(List<KeyRow> changed, Comparator<ObservedKey> byColumn, boolean isNewColumn) {
         Comparator<KeyRow> order = (one, other) -> {
@@ -45,7 +47,7 @@ final class RowOrder {
         return sorted;
     }
 
-    /** From the last to the first, so that each of the other rows is shifted once. */
+    /** Inserts the sorted rows from last to first, so that each existing row is shifted only once. */
     private void insert(KeyRow[] moved, Comparator<KeyRow> order) {
         int end = sorted.size();
         sorted.addAll(Arrays.asList(moved));
@@ -59,12 +61,12 @@ final class RowOrder {
         }
     }
 
-    /** The keys of the first rows that pass. */
+    /** Returns the keys of the first rows that pass the filter. */
     List<Key> first(int most, Predicate<KeyRow> filter) {
         return sorted.stream().filter(filter).limit(most).map(KeyRow::key).toList();
     }
 
-    /** In their order. Valid until the next call. */
+    /** Returns the rows that pass the filter, in order. The result is valid until the next call. */
     List<KeyRow> passing(Predicate<KeyRow> filter) {
         passing.clear();
         sorted.stream().filter(filter).forEachOrdered(passing::add);

@@ -10,7 +10,7 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
-/** Says which keys another view has narrowed the table to. Pressing its chip shows all keys again. */
+/** Shows which keys another view has narrowed the table to. Pressing the chip shows all keys again. */
 final class ScopeBar extends HBox {
     ScopeBar(KeysViewModel model) {
         super(8);
@@ -18,7 +18,7 @@ final class ScopeBar extends HBox {
         ToggleButton chip = new ToggleButton("", Icons.of(MaterialDesignC.CLOSE));
         chip.setId("key-scope");
         chip.setContentDisplay(ContentDisplay.RIGHT);
-        // The title may be a key, in which an underscore is just a character.
+        // The title may be a key, in which an underscore must not act as a mnemonic.
         chip.setMnemonicParsing(false);
         chip.setTooltip(new Tooltip(texts.text("scope.hint")));
         chip.setOnAction(_ -> model.leaveScope());

@@ -9,8 +9,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which rows keep their places in a new order: the selected one, the one under the pointer and, for a while after somebody moved
- * in the table, all down to the end of the screen. They stay even when their keys go. On the JavaFX thread.
+ * Keeps some rows at their positions when the table is sorted again: the selected row, the row under the pointer and,
+ * for a while after the user has moved in the table, all rows down to the bottom of the viewport. These rows stay even
+ * if their keys are gone. Use this class only on the JavaFX thread.
  */
 final class SteadyRows {
     static final int NO_ROW = -1;
@@ -25,7 +26,9 @@ final class SteadyRows {
         this.nanoTime = nanoTime;
     }
 
-    /** Somebody moved in the table, and can see no further than so many rows from its top. */
+    /**
+     * Holds the given number of rows from the top in place for a few seconds, because the user has moved in the table.
+     */
     void hold(int rows) {
         heldRows = rows;
         heldUntilNanos = nanoTime.getAsLong() + HOLD_NANOS;
@@ -36,9 +39,10 @@ final class SteadyRows {
     }
 
     /**
-     * Adds to the empty {@code next} the sorted rows around those that stay; these move up only when there are too few to stand above them.
+     * Fills the empty list {@code next} with the sorted rows, arranged around the rows that keep their positions. A
+     * kept row moves up only if too few rows remain to fill the positions above it.
      *
-     * @param current the row that the key of a shown one has by now
+     * @param current maps a displayed row to the row that now represents its key
      */
     void arrange(
             RowList shown,

@@ -5,11 +5,10 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.layout.Region;
 import org.kordamp.ikonli.Ikon;
 
-/** Buttons that are never cut and always have a name. On the JavaFX thread. */
+/** Creates buttons that are never truncated and always have an accessible name. Use it only on the JavaFX thread. */
 public final class Buttons {
     private Buttons() {}
 
-    /** With words. */
     public static Button of(String id, String text, Runnable action) {
         Button button = new Button(text);
         button.setId(id);
@@ -18,14 +17,13 @@ public final class Buttons {
         return button;
     }
 
-    /** With an icon before the words. */
     public static Button of(String id, String text, Ikon ikon, Runnable action) {
         Button button = of(id, text, action);
         button.setGraphic(Icons.of(ikon));
         return button;
     }
 
-    /** An icon alone; its name is its hint, and what a screen reader says. */
+    /** Creates a button with only an icon. The name is its tooltip and its text for screen readers. */
     public static Button icon(String id, String name, Ikon ikon, Runnable action) {
         Button button = of(id, "", ikon, action);
         button.setAccessibleText(name);
@@ -33,7 +31,7 @@ public final class Buttons {
         return button;
     }
 
-    /** Calls for attention above every view; out of the way while it has no text. */
+    /** Creates an alert badge for the top of the window. The badge is hidden while it has no text. */
     public static Button badge(String id, String hint, Ikon ikon, Runnable action) {
         Button badge = of(id, "", ikon, action);
         badge.getStyleClass().add("alarm-badge");

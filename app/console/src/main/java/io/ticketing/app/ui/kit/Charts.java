@@ -7,11 +7,11 @@ import io.ticketing.app.export.IsoTimes;
 import java.time.ZoneId;
 import java.util.function.Consumer;
 
-/** Charts as they are exported: with their title above, and below when it was, with the zone of all times. */
+/** Lays out charts for export, with the title above and the time and the time zone below. */
 public final class Charts {
-    /** The size of their texts, in pixels. */
+    /** The text size of exported charts, in pixels. */
     public static final double EM = 12;
-    /** As wide as a chart is that has no width of its own, in pixels. */
+    /** The default width of an exported chart, in pixels. */
     public static final double WIDTH = 1_200;
 
     private static final double MARGIN = 16;
@@ -19,12 +19,12 @@ public final class Charts {
 
     private Charts() {}
 
-    /** Of an instant. */
+    /** Returns a chart that shows one point in time. */
     public static Drawing at(String title, long wallMillis, double width, double height, Consumer<Sketch> artist) {
         return of(title, time(wallMillis), width, height, artist);
     }
 
-    /** From one instant until another. */
+    /** Returns a chart that shows a time range. */
     public static Drawing over(
             String title, long fromMillis, long untilMillis, double width, double height, Consumer<Sketch> artist) {
         return of(title, time(fromMillis) + " – " + time(untilMillis), width, height, artist);
@@ -37,7 +37,7 @@ public final class Charts {
     private static Drawing of(String title, String when, double width, double height, Consumer<Sketch> artist) {
         Sketch chart = new Sketch(width, height, EM);
         artist.accept(chart);
-        // Half a pixel at the edge would be half transparent.
+        // Round up, because half a pixel at the edge would be semi-transparent.
         Sketch page = new Sketch(Math.ceil(width + 2 * MARGIN), Math.ceil(height + 2 * MARGIN + 2 * LINE), EM);
         page.text(MARGIN, MARGIN + LINE / 2, title, Ink.TEXT);
         page.put(chart.done(), MARGIN, MARGIN + LINE);

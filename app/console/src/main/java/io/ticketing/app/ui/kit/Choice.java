@@ -8,15 +8,15 @@ import javafx.scene.control.ToggleGroup;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 
-/** One of a few, as buttons side by side of which one is always down. */
+/** A row of toggle buttons for the values of an enum. Exactly one button is always selected. */
 public final class Choice<E extends Enum<E>> extends HBox {
     private final ToggleGroup group = new ToggleGroup();
 
     /**
-     * A button for each value of the enum.
+     * Creates a button for each value of the enum.
      *
-     * @param id the buttons are called {@code id-name}
-     * @param chosen follows the buttons, and they follow it
+     * @param id the prefix of the buttons' ids, which have the form {@code id-name}
+     * @param chosen the selected value, which is kept in sync with the buttons in both directions
      */
     public Choice(String id, Function<E, String> words, ObjectProperty<E> chosen) {
         getStyleClass().add("chips");

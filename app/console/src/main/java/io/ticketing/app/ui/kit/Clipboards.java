@@ -3,11 +3,10 @@ package io.ticketing.app.ui.kit;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.ClipboardContent;
 
-/** Copies text exactly as it is. */
+/** Copies text to the system clipboard without changing it. */
 public final class Clipboards {
     private Clipboards() {}
 
-    /** Puts this text on the system's clipboard. */
     public static void copy(String text) {
         ClipboardContent content = new ClipboardContent();
         content.putString(text);

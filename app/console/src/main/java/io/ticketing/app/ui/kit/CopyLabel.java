@@ -9,11 +9,10 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
-/** A value whose click, Enter or Space copies it, complete, whatever is shown of it. */
+/** A label that copies its complete value on a click, Enter or Space, even if it shows only a part of that value. */
 public final class CopyLabel extends Label {
     private Supplier<String> value = this::getText;
 
-    /** Shows and copies nothing yet. */
     public CopyLabel(String tooltip, String... styleClasses) {
         getStyleClass().add("copy-label");
         getStyleClass().addAll(styleClasses);
@@ -33,7 +32,7 @@ public final class CopyLabel extends Label {
         });
     }
 
-    /** Shows this text and copies that one. */
+    /** Sets the displayed text and the text that is copied. */
     public void show(String shown, String copied) {
         setText(shown);
         value = () -> copied;

@@ -11,15 +11,16 @@ import javafx.util.Subscription;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows the whole of a text that is cut, such as a long key, to whoever points at it: in every cell, label and drawing of a
- * window, so that no view has to think of it. On the JavaFX thread.
+ * Shows a tooltip with the full text when the pointer is over truncated text, such as a long key. It covers every cell,
+ * label and drawing of a window, so that no view has to do this itself. Use it only on the JavaFX thread.
  */
 public final class CutTextTooltip {
-    /** Fits into the hint of a cell, with its padding. */
+    /** This width fits into a cell's tooltip, including its padding. */
     private static final double WIDTH = LiveCell.HINT_WIDTH - 30;
 
     private final Label whole = new Label() {
-        // A tooltip asks for the height without naming a width, which would leave room for one line.
+        // Computes the height for the wrapped text. A tooltip asks without giving a width, which would yield the height
+        // of one line.
         @Override
         protected double computePrefHeight(double width) {
             return super.computePrefHeight(WIDTH);
@@ -41,9 +42,9 @@ public final class CutTextTooltip {
         tooltip.setShowDuration(Duration.INDEFINITE);
     }
 
-    /** For everything within this node, from now on. */
+    /** Installs the tooltip for everything inside the given node. */
     public static void install(Node root) {
-        // A filter runs before the handlers of tooltips, which so see the same move.
+        // An event filter runs before the tooltips' handlers, so they still see this same mouse move.
         root.addEventFilter(MouseEvent.MOUSE_MOVED, new CutTextTooltip()::moved);
     }
 
@@ -51,7 +52,7 @@ public final class CutTextTooltip {
         for (Node node = event.getPickResult().getIntersectedNode(); node != null; node = node.getParent()) {
             if (node instanceof Labeled labeled && needsHelp(labeled)) {
                 attach(node, labeled.getTooltip());
-                // The rows of a live table move under the pointer.
+                // Bind the text, because the rows of a live table move under the pointer.
                 whole.textProperty().bind(labeled.textProperty());
                 return;
             }
@@ -77,7 +78,10 @@ public final class CutTextTooltip {
                 && (own == null || !String.valueOf(own.getText()).contains(text));
     }
 
-    /** A tooltip that the node has of its own stays, with the text above its words. */
+    /**
+     * Attaches the full text to a node. If the node has its own tooltip, the full text appears in that tooltip, above
+     * its text.
+     */
     private void attach(Node node, @Nullable Tooltip own) {
         Tooltip shown = own == null ? tooltip : own;
         if (node.equals(pointedAt) && whole.equals(shown.getGraphic())) {

@@ -11,28 +11,31 @@ import javafx.stage.Window;
 import javafx.stage.WindowEvent;
 import org.jspecify.annotations.Nullable;
 
-/** What all dialogs have in common. */
+/** Helper methods that all dialogs share. */
 public final class Dialogs {
-    /** For the title bar and the borders, in pixels. */
+    /** The allowance for the title bar and the borders, in pixels. */
     private static final double WINDOW_FRAME = 48;
 
     private Dialogs() {}
 
-    /** Puts the dialog over its owner and gives it the owner's look. */
+    /** Sets the dialog's owner, copies the owner's stylesheets, and fits the dialog to the screen when it is shown. */
     public static void adopt(Dialog<?> dialog, @Nullable Window owner) {
         dialog.initOwner(owner);
         dialog.getDialogPane()
                 .getScene()
                 .getWindow()
                 .addEventHandler(WindowEvent.WINDOW_SHOWN, _ -> fit(dialog.getDialogPane()));
-        // Some window managers open a dialog no higher than it has to be.
+        // Some window managers open a dialog at its minimum height.
         dialog.getDialogPane().setMinHeight(Region.USE_PREF_SIZE);
         if (owner != null && owner.getScene() != null) {
             dialog.getDialogPane().getStylesheets().setAll(owner.getScene().getStylesheets());
         }
     }
 
-    /** Sizes an open dialog to what it says. What the screen has no room for scrolls, so that the buttons stay in sight. */
+    /**
+     * Sizes an open dialog to its content. Content that does not fit on the screen scrolls, so that the buttons stay
+     * visible.
+     */
     public static void fit(DialogPane pane) {
         Window window = pane.getScene() == null ? null : pane.getScene().getWindow();
         if (window == null || !window.isShowing()) {
@@ -66,7 +69,7 @@ public final class Dialogs {
         }
     }
 
-    /** Lets a label show all of its text, over as many lines as it needs; without text it takes no place. */
+    /** Wraps a label's text over as many lines as it needs. A label without text takes no space. */
     public static void wrap(Label label, double width) {
         label.setWrapText(true);
         Ems.maxWidth(label, width);

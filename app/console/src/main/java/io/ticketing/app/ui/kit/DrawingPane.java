@@ -7,7 +7,7 @@ import javafx.geometry.Point2D;
 import javafx.scene.canvas.Canvas;
 import javafx.scene.layout.Region;
 
-/** A place that is drawn anew whenever its size changes, and when it is told to. On the JavaFX thread. */
+/** A canvas that is redrawn whenever its size changes, and on request. Use it only on the JavaFX thread. */
 public final class DrawingPane extends Region {
     private final ThemeColours colours;
     private final Canvas canvas = new Canvas();
@@ -15,13 +15,17 @@ public final class DrawingPane extends Region {
     private final Consumer<Sketch> artist;
     private Sketch sketch = new Sketch(0, 0, 0);
 
-    /** @param artist fills an empty sketch of the size there is */
+    /**
+     * Creates a pane with its own theme colors.
+     *
+     * @param artist draws into an empty sketch of the pane's size
+     */
     public DrawingPane(Consumer<Sketch> artist) {
         this(new ThemeColours(), artist);
         getChildren().addFirst(colours.node());
     }
 
-    /** One of many, with the colours of them all, which are in the scene already. */
+    /** Creates a pane that shares its theme colors with other panes. The colors' node must already be in the scene. */
     public DrawingPane(ThemeColours colours, Consumer<Sketch> artist) {
         this.colours = colours;
         this.painter = new Painter(canvas.getGraphicsContext2D(), colours);
@@ -37,13 +41,13 @@ public final class DrawingPane extends Region {
         draw();
     }
 
-    /** The whole of the cut text at this place of the scene, if one is there. */
+    /** Returns the full text of the truncated text at the given scene coordinates, if there is one. */
     Optional<String> cutTextAt(double sceneX, double sceneY) {
         Point2D place = sceneToLocal(sceneX, sceneY);
         return sketch.cutTextAt(place.getX(), place.getY());
     }
 
-    /** Draws what there is now. */
+    /** Redraws the pane. */
     public void draw() {
         sketch = new Sketch(canvas.getWidth(), canvas.getHeight(), colours.em());
         artist.accept(sketch);

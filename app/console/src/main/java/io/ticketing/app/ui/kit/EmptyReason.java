@@ -3,16 +3,16 @@ package io.ticketing.app.ui.kit;
 import io.ticketing.app.state.ConsoleState;
 import java.util.Locale;
 
-/** Why a table of what happens on a server is empty. Only a server that is seen may be called calm. */
+/** The reason why a table of server activity is empty. A server may be called calm only while it is being observed. */
 public enum EmptyReason {
     /** No server is chosen. */
     NONE,
-    /** The server, or the leader of the cluster, is not seen now. */
+    /** The server, or the leader of the cluster, is not being observed at the moment. */
     UNSEEN,
-    /** The server is seen, and there is nothing to list. */
+    /** The server is being observed, and there is nothing to list. */
     CALM;
 
-    /** Returns the reason that holds in this state. */
+    /** Returns the reason that applies in the given state. */
     public static EmptyReason of(ConsoleState state) {
         if (state.target().isEmpty()) {
             return NONE;
@@ -20,7 +20,7 @@ public enum EmptyReason {
         return state.link().isLive() ? CALM : UNSEEN;
     }
 
-    /** Returns the word by which a view names its strings for this reason, such as {@code unseen} in {@code empty.unseen.title}. */
+    /** Returns this reason's part of a view's resource keys, such as {@code unseen} in {@code empty.unseen.title}. */
     public String id() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -9,9 +9,11 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.Ikon;
 
-/** What stands where nothing is yet: what would be here, how to get it, and one button. */
+/**
+ * The placeholder of a view without content. It explains what would appear and how to get it, and can offer one button.
+ */
 public final class EmptyView extends VBox {
-    /** Of height, with two lines of words below it. */
+    /** The minimum height for showing the icon together with two lines of text below it. */
     private static final double ICON_EMS = 11;
 
     private final Label title = new Label();
@@ -20,7 +22,10 @@ public final class EmptyView extends VBox {
 
     private final Texts texts;
 
-    /** With an icon and what {@link #say(String)} says for this name; without a button yet. */
+    /**
+     * Creates a placeholder without a button, showing the icon and the texts that {@link #say(String)} finds for the
+     * name.
+     */
     public EmptyView(Ikon ikon, Texts texts, String name) {
         this.texts = texts;
         getStyleClass().add("empty-view");
@@ -35,7 +40,7 @@ public final class EmptyView extends VBox {
         say(name);
     }
 
-    /** Where there is little room the words need it. */
+    /** Creates the icon, which is hidden when the text needs the space. */
     private Node icon(Ikon ikon) {
         Node icon = Icons.of(ikon, "empty-icon");
         icon.visibleProperty()
@@ -47,18 +52,17 @@ public final class EmptyView extends VBox {
         return icon;
     }
 
-    /** From now on the button says and does this; without a text there is none. */
+    /** Sets the button's text and action. An empty text hides the button. */
     public void offer(String buttonText, Runnable action) {
         button.setText(buttonText);
         button.setOnAction(_ -> action.run());
     }
 
-    /** Says the strings {@code NAME.title} and {@code NAME.text}. */
+    /** Shows the resource strings {@code NAME.title} and {@code NAME.text}. */
     public void say(String name) {
         say(texts.text(name + ".title"), texts.text(name + ".text"));
     }
 
-    /** Says this. */
     public void say(String titleText, String explanationText) {
         title.setText(titleText);
         explanation.setText(explanationText);

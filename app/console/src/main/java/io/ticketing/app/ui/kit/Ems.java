@@ -3,23 +3,23 @@ package io.ticketing.app.ui.kit;
 import java.util.Locale;
 import javafx.scene.layout.Region;
 
-/** Widths that grow with the size of the text, where a layout alone would not know them. */
+/**
+ * Sets sizes that scale with the text size, for layouts that cannot compute them. The methods take pixels at the
+ * default text size and convert them to ems.
+ */
 public final class Ems {
     private static final double PIXELS_IN_EM = 13;
 
     private Ems() {}
 
-    /** At least so wide, in pixels at the usual size. */
     public static void minWidth(Region region, double pixels) {
         style(region, "-fx-min-width", pixels);
     }
 
-    /** So wide where there is room, in pixels at the usual size. */
     public static void prefWidth(Region region, double pixels) {
         style(region, "-fx-pref-width", pixels);
     }
 
-    /** At most so wide, in pixels at the usual size. */
     public static void maxWidth(Region region, double pixels) {
         if (pixels == Double.MAX_VALUE) {
             region.setMaxWidth(pixels);
@@ -28,7 +28,6 @@ public final class Ems {
         }
     }
 
-    /** So high where there is room, in pixels at the usual size. */
     public static void prefHeight(Region region, double pixels) {
         style(region, "-fx-pref-height", pixels);
     }

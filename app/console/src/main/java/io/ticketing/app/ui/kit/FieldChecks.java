@@ -12,24 +12,27 @@ import org.controlsfx.validation.ValidationSupport;
 import org.controlsfx.validation.Validator;
 
 /**
- * Checks fields while one types, and marks those that are wrong, with the reason at hand. On the JavaFX thread.
+ * Validates fields as the user types, and marks invalid fields with a tooltip that gives the reason. Use it only on the
+ * JavaFX thread.
  *
- * <p>The library's own marks put another root into the scene when the first field goes wrong, which takes the focus from
- * the field while somebody types into it; so the marks are ours.
+ * <p>ControlsFX's own decorations are turned off. They replace the scene's root when the first field becomes invalid,
+ * which takes the focus away from the field that the user is typing in.
  */
 public final class FieldChecks {
     private static final PseudoClass PROBLEM = PseudoClass.getPseudoClass("problem");
 
     private final ValidationSupport support = new ValidationSupport();
 
-    /** Nothing to check yet. */
     public FieldChecks() {
         support.setValidationDecorator(null);
         support.validationResultProperty()
                 .addListener((_, _, _) -> support.getRegisteredControls().forEach(this::mark));
     }
 
-    /** Checks this field whenever its text changes; {@code problem} is the reason, or empty while it is right. */
+    /**
+     * Validates the field whenever its text changes. {@code problem} returns the reason, or empty if the field is
+     * valid.
+     */
     public void check(TextField field, Supplier<Optional<String>> problem) {
         Validator<String> validator = (control, _) -> resultOf(control, problem.get());
         support.registerValidator(field, false, validator);
@@ -45,7 +48,7 @@ public final class FieldChecks {
         field.setTooltip(reason.map(Tooltip::new).orElse(null));
     }
 
-    /** Checks a field again that depends on another one. */
+    /** Validates a field again, for example after a field that it depends on has changed. */
     public void again(TextField field) {
         support.revalidate(field);
     }

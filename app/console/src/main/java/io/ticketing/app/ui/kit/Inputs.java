@@ -15,11 +15,11 @@ import org.controlsfx.control.textfield.CustomTextField;
 import org.controlsfx.control.textfield.TextFields;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignM;
 
-/** The controls for typing and choosing that views repeat. On the JavaFX thread. */
+/** Creates the input controls that several views use. Use it only on the JavaFX thread. */
 public final class Inputs {
     private Inputs() {}
 
-    /** A list that opens, with this value chosen. */
+    /** Creates a drop-down list in which {@code first} is selected. */
     public static <T> ComboBox<T> list(String id, List<T> values, T first, Function<T, String> words) {
         ComboBox<T> box = new ComboBox<>();
         box.setId(id);
@@ -29,7 +29,7 @@ public final class Inputs {
         return box;
     }
 
-    /** A field to search by, which takes the room that its row leaves. */
+    /** Creates a search field that fills the remaining width of its row. */
     public static TextField filter(String id, String prompt) {
         CustomTextField filter = (CustomTextField) TextFields.createClearableTextField();
         filter.setId(id);
@@ -41,7 +41,7 @@ public final class Inputs {
         return filter;
     }
 
-    /** Lets files be dropped on this node; at least one is told. */
+    /** Lets the user drop files on the node. {@code dropped} always receives at least one file. */
     public static void acceptFiles(Node node, Consumer<List<Path>> dropped) {
         node.setOnDragOver(event -> {
             if (event.getDragboard().hasFiles()) {

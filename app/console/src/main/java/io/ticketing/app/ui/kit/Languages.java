@@ -6,8 +6,8 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.value.ObservableValue;
 
 /**
- * The language that the console speaks, and the locale that numbers and dates are written in. It is the program's default
- * locale, so that the toolkit's own words, such as those of a text field's menu, follow it too.
+ * Holds the console's language and the locale for formatting numbers and dates. It sets the JVM's default locale, so
+ * that JavaFX's own texts, such as a text field's context menu, use the same language.
  */
 public final class Languages {
     private static final Locale SYSTEM = Locale.getDefault();
@@ -15,21 +15,28 @@ public final class Languages {
 
     private Languages() {}
 
-    /** What texts depend on that are bound to values. Changes on the JavaFX thread. */
+    /** Returns the current locale, for use as a dependency of bound texts. It changes on the JavaFX thread. */
     public static ObservableValue<Locale> spoken() {
         return SPOKEN.getReadOnlyProperty();
     }
 
-    /** Speaks this language from now on. What is shown already is for {@link Retranslation}. On the JavaFX thread. */
+    /**
+     * Switches to the given language. Use {@link Retranslation} to update the texts already shown. Call it on the
+     * JavaFX thread.
+     */
     public static void choose(Language language) {
         Locale.setDefault(localeOf(language, SYSTEM));
-        // Reading it first matters: a property that nobody has read since its last change tells no other.
+        // Read the property first. A property that has not been read since its last change fires no further
+        // invalidation.
         if (!SPOKEN.get().equals(Locale.getDefault())) {
             SPOKEN.set(Locale.getDefault());
         }
     }
 
-    /** The system's own locale where it speaks the language, since it also knows the country. */
+    /**
+     * Returns the locale for a language. It prefers the system locale if that has the language, because it also
+     * specifies the country.
+     */
     static Locale localeOf(Language language, Locale system) {
         return switch (language) {
             case SYSTEM -> system;

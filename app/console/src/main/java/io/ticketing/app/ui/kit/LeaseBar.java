@@ -3,7 +3,10 @@ package io.ticketing.app.ui.kit;
 import javafx.css.PseudoClass;
 import javafx.scene.layout.Region;
 
-/** What is left of a lease as a bar that shrinks; hatched when little is left, so that colour is not all that tells. */
+/**
+ * Shows the remaining lease as a shrinking bar. The bar is hatched when little is left, so that color is not the only
+ * cue.
+ */
 public final class LeaseBar extends Region {
     private static final PseudoClass LOW = PseudoClass.getPseudoClass("low");
     private static final double LOW_SHARE = 0.1;
@@ -12,7 +15,6 @@ public final class LeaseBar extends Region {
     private final Region fill = new Region();
     private double share;
 
-    /** An empty bar. */
     public LeaseBar() {
         getStyleClass().add("lease-bar");
         fill.getStyleClass().add("lease-fill");
@@ -23,7 +25,7 @@ public final class LeaseBar extends Region {
         setMaxHeight(HEIGHT);
     }
 
-    /** Shows this share, 0 to 1. */
+    /** Sets the filled fraction of the bar, from 0 to 1. */
     public void setShare(double next) {
         share = Math.clamp(next, 0, 1);
         pseudoClassStateChanged(LOW, share < LOW_SHARE);

@@ -5,17 +5,17 @@ import java.util.function.Supplier;
 import javafx.util.StringConverter;
 import org.jspecify.annotations.Nullable;
 
-/** What a list says of the values that one chooses from; none is typed. */
+/** Converts the values of a non-editable list to their labels. It does not parse text. */
 public final class ListWords<E extends @Nullable Object> extends StringConverter<E> {
     private final Function<E, String> words;
     private final Supplier<String> ofNothing;
 
-    /** With these words, and none while nothing is chosen. */
+    /** Creates a converter that shows an empty label for null. */
     public ListWords(Function<E, String> words) {
         this(words, () -> "");
     }
 
-    /** With these words, and others for null. */
+    /** Creates a converter that shows the text from {@code ofNothing} for null. */
     public ListWords(Function<E, String> words, Supplier<String> ofNothing) {
         this.words = words;
         this.ofNothing = ofNothing;

@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.javafx.FontIcon;
 
-/** A cell of a {@link LiveTable}: reads its row again on the pulse, instead of listening to it. On the JavaFX thread. */
+/**
+ * A cell of a {@link LiveTable}. It reads its row again on each tick instead of listening for changes. Use it only on
+ * the JavaFX thread.
+ */
 public final class LiveCell<R> extends TableCell<R, R> {
     static final double HINT_WIDTH = 420;
 
@@ -21,7 +24,7 @@ public final class LiveCell<R> extends TableCell<R, R> {
     private @Nullable Object hinted;
     private @Nullable FontIcon icon;
 
-    /** Fills one cell with a row as it is at an instant. */
+    /** Fills one cell with a row's state at the given time. */
     @FunctionalInterface
     public interface Renderer<R> {
         void render(R row, long nowNanos);
@@ -55,7 +58,7 @@ public final class LiveCell<R> extends TableCell<R, R> {
         }
     }
 
-    /** Puts this icon beside the text; null for none. */
+    /** Shows an icon next to the text, or removes the icon if {@code ikon} is null. */
     public void icon(@Nullable Ikon ikon, String styleClass) {
         if (ikon != null && (icon == null || !ikon.equals(icon.getIconCode()))) {
             icon = Icons.of(ikon, styleClass);
@@ -64,9 +67,9 @@ public final class LiveCell<R> extends TableCell<R, R> {
     }
 
     /**
-     * Explains something of the row to whoever points at it, unless the words are empty.
+     * Sets the cell's tooltip, or removes it if the text is empty.
      *
-     * @param about what is explained; the words are asked for again only when it is another
+     * @param about the subject of the tooltip; the text is computed again only when the subject changes
      */
     public void hint(Object about, Supplier<String> words) {
         if (!about.equals(hinted)) {
@@ -76,7 +79,9 @@ public final class LiveCell<R> extends TableCell<R, R> {
         }
     }
 
-    /** One for all rows: a new one at each turn would never be there for as long as it takes to show. */
+    /**
+     * Reuses one tooltip for all rows. A new tooltip on each update would be replaced before its show delay had passed.
+     */
     private Tooltip saying(String text) {
         if (hint == null) {
             hint = new Tooltip();
@@ -92,7 +97,7 @@ public final class LiveCell<R> extends TableCell<R, R> {
         return hint != null && hint.isShowing();
     }
 
-    /** What must not be cut stands in this label, over the cell's whole width. */
+    /** Sets the label whose text must not be truncated. The label must span the cell's full width. */
     public void measure(Labeled label) {
         measured = label;
     }

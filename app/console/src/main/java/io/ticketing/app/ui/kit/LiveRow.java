@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** An item of a {@link LiveTable} that stays while its value changes, and so keeps place and selection. On the JavaFX thread. */
+/**
+ * An item of a {@link LiveTable} that stays the same object while its value changes, and so keeps its position and
+ * selection. Use it only on the JavaFX thread.
+ */
 public final class LiveRow<V> {
     private V value;
 
@@ -14,12 +17,11 @@ public final class LiveRow<V> {
         this.value = value;
     }
 
-    /** As last seen. */
     public V value() {
         return value;
     }
 
-    /** The rows of these values in their order; one that is known by its identity is updated and used again. */
+    /** Returns a row for each value, in order. A known row with the same identity is updated and reused. */
     public static <V> List<LiveRow<V>> updated(List<LiveRow<V>> known, List<V> values, Function<V, ?> identity) {
         Map<Object, LiveRow<V>> byIdentity = new HashMap<>();
         known.forEach(row -> byIdentity.put(identity.apply(row.value), row));
@@ -32,7 +34,7 @@ public final class LiveRow<V> {
         return rows;
     }
 
-    /** What these rows stand for now. */
+    /** Returns the current values of the rows. */
     public static <V> List<V> values(List<LiveRow<V>> rows) {
         return rows.stream().map(LiveRow::value).toList();
     }

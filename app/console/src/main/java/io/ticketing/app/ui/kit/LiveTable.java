@@ -30,15 +30,16 @@ import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 
 /**
- * Shows {@link Columns}. Only the cells on the screen are filled, and again at each {@link #render}, so the number of rows costs
- * nothing. It is set up before it is shown. On the JavaFX thread.
+ * A table that shows {@link Columns}. Only the visible cells are filled, and they are refilled on each {@link #render},
+ * so the cost does not depend on the number of rows. Configure the table before it is shown, and use it only on the
+ * JavaFX thread.
  *
- * @param <R> its items
+ * @param <R> the type of the items
  */
 public class LiveTable<R> extends TableView<R> {
     private static final PseudoClass STALE = PseudoClass.getPseudoClass("stale");
 
-    /** Weak, since a table that is refreshed makes new cells and rows and says nothing to the old ones. */
+    /** These sets are weak, because a refreshed table creates new cells and rows without notifying the old ones. */
     private final Set<LiveCell<R>> cells = Collections.newSetFromMap(new WeakHashMap<>());
 
     private final Set<TableRow<R>> rows = Collections.newSetFromMap(new WeakHashMap<>());
@@ -50,17 +51,19 @@ public class LiveTable<R> extends TableView<R> {
     private Consumer<R> open = _ -> {};
     private Runnable touched = () -> {};
 
-    /** Of items that do not change, neither with the time. */
+    /** Creates a table of items whose cells never change, not even with time. */
     public LiveTable(String id, Columns<R> columns, ObservableList<R> items) {
         this(id, columns, items, Function.identity(), () -> 0);
     }
 
     /**
-     * @param id also its style class, which says how high a row is
-     * @param value what an item stands for at the moment
-     * @param nanoTime the clock of what is rendered between two pulses
+     * Creates a table of items that change.
+     *
+     * @param id the table's id and also its style class, which sets the row height
+     * @param value returns the current value of an item
+     * @param nanoTime the clock for cells that are filled between two calls of {@link #render}
      */
-    @SuppressWarnings("this-escape") // Calls nothing that a subclass overrides.
+    @SuppressWarnings("this-escape") // It calls nothing that a subclass overrides.
     public <V> LiveTable(
             String id, Columns<V> columns, ObservableList<R> items, Function<R, V> value, LongSupplier nanoTime) {
         super(items);
@@ -68,7 +71,7 @@ public class LiveTable<R> extends TableView<R> {
         setId(id);
         getStyleClass().addAll(id, "dense");
         setRowFactory(_ -> row());
-        // Names may have changed while it was hidden.
+        // The names may have changed while the table was hidden.
         sceneProperty().addListener((_, _, _) -> render(nanoTime.getAsLong()));
         Map<String, TableColumn<R, R>> groups = new HashMap<>();
         for (Column<V> column : columns.onScreen()) {
@@ -80,12 +83,12 @@ public class LiveTable<R> extends TableView<R> {
         }
     }
 
-    /** Every table under this root of a scene shows these names beside keys and addresses. */
+    /** Makes every table under the given scene root show these names next to keys and addresses. */
     public static void nameWithin(Parent root, Names names) {
         root.getProperties().put(Names.class, names);
     }
 
-    /** Those of the window that it is in. */
+    /** Returns the names of the window that contains this table. */
     protected final Names names() {
         return getScene() != null && getScene().getRoot().getProperties().get(Names.class) instanceof Names names
                 ? names
@@ -153,17 +156,20 @@ public class LiveTable<R> extends TableView<R> {
         decorations.put(columnId, decoration);
     }
 
-    /** Fills a column's cells with something else than its text; asked once for each cell. */
+    /** Fills a column's cells with custom content instead of text. The function is called once for each cell. */
     public final void draw(String columnId, Function<LiveCell<R>, LiveCell.Renderer<R>> renderer) {
         renderers.put(columnId, renderer);
     }
 
-    /** Rows have this pseudo class while that holds. */
+    /** Gives rows the pseudo-class while the predicate is true. */
     public final void rowState(String pseudoClass, Predicate<R> holds) {
         rowStates.put(PseudoClass.getPseudoClass(pseudoClass), holds);
     }
 
-    /** The columns share the table's width, each down to this share of its own, and only then scroll sideways. */
+    /**
+     * Makes the columns share the table's width. Each column can shrink to the given fraction of its preferred width
+     * before the table scrolls horizontally.
+     */
     public final void fillWidth(double leastShare) {
         setColumnResizePolicy(CONSTRAINED_RESIZE_POLICY_FLEX_LAST_COLUMN);
         for (TableColumn<R, R> leaf : leaves) {
@@ -184,12 +190,15 @@ public class LiveTable<R> extends TableView<R> {
                         : CONSTRAINED_RESIZE_POLICY_FLEX_LAST_COLUMN);
     }
 
-    /** A click on a title sorts the items; for a few that do not change. */
+    /** Lets a click on a column header sort the items directly. Use it for short lists that do not change. */
     public final void sortInPlace() {
         leaves.forEach(leaf -> leaf.setSortable(true));
     }
 
-    /** A click on a title tells the model the column's id and whether to ascend; with none chosen, the usual ones. */
+    /**
+     * Delegates sorting to the model. A click on a column header passes it the column's id and whether to sort in
+     * ascending order. If no column is chosen, the model receives the given defaults.
+     */
     public final void sortBy(BiConsumer<String, Boolean> model, String usualId, boolean usuallyAscending) {
         sortInPlace();
         setSortPolicy(_ -> {
@@ -203,7 +212,7 @@ public class LiveTable<R> extends TableView<R> {
         });
     }
 
-    /** What a click on a row does, and Enter. */
+    /** Sets the action for a click on a row and for Enter. */
     public final void onOpen(Consumer<R> action) {
         open = action;
         addEventFilter(KeyEvent.KEY_PRESSED, event -> {
@@ -215,7 +224,10 @@ public class LiveTable<R> extends TableView<R> {
         });
     }
 
-    /** Told while somebody points, types or reads a hint in the table, so that its rows can keep their places. */
+    /**
+     * Sets an action that runs while the user points, types or reads a tooltip in the table, so that the model can keep
+     * the rows in place.
+     */
     public final void onTouch(Runnable action) {
         touched = action;
         addEventFilter(KeyEvent.KEY_PRESSED, _ -> action.run());
@@ -223,12 +235,12 @@ public class LiveTable<R> extends TableView<R> {
         addEventFilter(MouseEvent.MOUSE_MOVED, _ -> action.run());
     }
 
-    /** Greys rows that are not of now. */
+    /** Grays the rows out if they are not up to date. */
     public final void setStale(boolean isStale) {
         pseudoClassStateChanged(STALE, isStale);
     }
 
-    /** Has every cell on the screen read its row again. */
+    /** Makes every visible cell read its row again. */
     public final void render(long nowNanos) {
         for (LiveCell<R> cell : List.copyOf(cells)) {
             cell.render(nowNanos);

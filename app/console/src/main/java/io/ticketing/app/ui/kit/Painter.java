@@ -16,20 +16,19 @@ import javafx.scene.text.FontWeight;
 import javafx.scene.text.TextAlignment;
 import javafx.scene.transform.Transform;
 
-/** Puts drawings on a canvas, mark by mark. On the JavaFX thread. */
+/** Paints drawings on a JavaFX canvas. Use it only on the JavaFX thread. */
 public final class Painter {
     private static final double SHARPNESS = 2;
 
     private final GraphicsContext canvas;
     private final ThemeColours colours;
 
-    /** On this canvas. */
     public Painter(GraphicsContext canvas, ThemeColours colours) {
         this.canvas = canvas;
         this.colours = colours;
     }
 
-    /** The drawing as pixels, twice as many each way as it has, so that it is sharp on every screen. */
+    /** Rasterizes the drawing at twice its size, so that it is sharp on high-resolution screens too. */
     public static Picture.Pixels pixels(Drawing drawing, ThemeColours colours) {
         Canvas canvas = new Canvas(drawing.width(), drawing.height());
         new Painter(canvas.getGraphicsContext2D(), colours).paint(drawing);
@@ -43,7 +42,7 @@ public final class Painter {
         return new Picture.Pixels(width, height, pixels);
     }
 
-    /** Paints it over whatever was there. */
+    /** Paints the drawing over the canvas's previous content. */
     public void paint(Drawing drawing) {
         paint(new Mark.Box(0, 0, drawing.width(), drawing.height(), Ink.SURFACE, 1));
         canvas.setTextBaseline(VPos.CENTER);

@@ -11,32 +11,31 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/** The layouts that views repeat. Gaps are in pixels. On the JavaFX thread. */
+/** Creates the layouts that several views use. Gaps are in pixels. Use this class only on the JavaFX thread. */
 public final class Panes {
     private Panes() {}
 
-    /** Side by side, centred in height. */
+    /** Creates a row whose parts are centered vertically. */
     public static HBox row(double gap, Node... parts) {
         HBox row = new HBox(gap, parts);
         row.setAlignment(Pos.CENTER_LEFT);
         return row;
     }
 
-    /** One below the other. */
     public static VBox column(String styleClass, double gap, Node... parts) {
         VBox column = new VBox(gap, parts);
         column.getStyleClass().add(styleClass);
         return column;
     }
 
-    /** The strip above a table or a chart. */
+    /** Creates the toolbar above a table or a chart. */
     public static HBox bar(Node... parts) {
         HBox bar = row(8, parts);
         bar.getStyleClass().add("filter-bar");
         return bar;
     }
 
-    /** The same, in lines below each other where one has no room for all. */
+    /** Creates a toolbar that wraps onto more lines if its parts do not fit on one. */
     public static FlowPane flowingBar(Node... parts) {
         FlowPane bar = new FlowPane(12, 6, parts);
         bar.getStyleClass().add("filter-bar");
@@ -44,14 +43,14 @@ public final class Panes {
         return bar;
     }
 
-    /** Pushes what follows it in a row to the right. */
+    /** Creates a spacer that pushes the rest of its row to the right. */
     public static Region spacer() {
         Region spacer = new Region();
         HBox.setHgrow(spacer, Priority.ALWAYS);
         return spacer;
     }
 
-    /** Scrolls up and down only. */
+    /** Creates a pane that scrolls only vertically. */
     public static ScrollPane scrolling(Node content) {
         ScrollPane scroll = new ScrollPane(content);
         scroll.setFitToWidth(true);
@@ -59,7 +58,7 @@ public final class Panes {
         return scroll;
     }
 
-    /** One above the other with a divider; the upper one has this share of the height at first. */
+    /** Creates a vertical split pane whose upper part starts with the given fraction of the height. */
     public static SplitPane split(double share, Node upper, Node lower) {
         SplitPane split = new SplitPane(upper, lower);
         split.setOrientation(Orientation.VERTICAL);

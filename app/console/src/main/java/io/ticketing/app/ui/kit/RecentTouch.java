@@ -1,17 +1,20 @@
 package io.ticketing.app.ui.kit;
 
-/** Whether somebody pointed or typed within the last second, in which nothing may move. Instants are of the window's pace. On the JavaFX thread. */
+/**
+ * Tracks whether the user pointed or typed within the last second, during which nothing on the screen may move. Times
+ * come from the window's {@link WindowClocks#pace} clock. Use this class only on the JavaFX thread.
+ */
 public final class RecentTouch {
     private static final long SECOND = 1_000_000_000L;
 
     private long untilNanos = Long.MIN_VALUE;
 
-    /** Somebody does so now. */
+    /** Records a user interaction. */
     public void note(long nowNanos) {
         untilNanos = nowNanos + SECOND;
     }
 
-    /** Whether things still have to keep their places. */
+    /** Returns whether the last interaction was less than a second ago. */
     public boolean lasts(long nowNanos) {
         return nowNanos < untilNanos;
     }

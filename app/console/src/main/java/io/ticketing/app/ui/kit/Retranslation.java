@@ -25,18 +25,20 @@ import javafx.scene.control.TreeView;
 import javafx.util.StringConverter;
 
 /**
- * Puts what stands on the screen into the language just chosen, and leaves all else as it is: selection, filters, what was
- * typed, how far one has scrolled. A text that is a whole string of a bundle is known by that very string, so a view does
- * nothing for it; what it puts together from values it says again in {@link #whenDone}. On the JavaFX thread.
+ * Translates the texts on the screen into a newly chosen language. Everything else, such as selection, filters, typed
+ * text and scroll position, stays as it is. Use this class only on the JavaFX thread.
+ *
+ * <p>A text that is a complete resource string is recognized and replaced automatically. A view must rebuild the texts
+ * that contain values in {@link #whenDone}.
  */
 public final class Retranslation {
     private static final Object AGAIN = new Object();
-    /** Under this name the toolkit keeps a hint that was installed on something that is no control. */
+    /** The property key under which JavaFX stores a tooltip that was installed on a node that is not a control. */
     private static final String INSTALLED_TOOLTIP = "javafx.scene.control.Tooltip";
 
     private Retranslation() {}
 
-    /** Has {@code again} run whenever the language has changed, as long as the node is part of the console. */
+    /** Runs {@code again} after each change of language, for as long as the node is part of the console. */
     public static void whenDone(Node node, Runnable again) {
         Object before = node.getProperties().get(AGAIN);
         Runnable both = before instanceof Runnable first
@@ -48,14 +50,14 @@ public final class Retranslation {
         node.getProperties().put(AGAIN, both);
     }
 
-    /** Keeps a text with values in it up to date: whenever one of them changes, or the language. */
+    /** Binds a text so that it is rebuilt whenever one of the values or the language changes. */
     public static void bind(Property<String> text, Supplier<String> words, Observable... values) {
         Observable[] all =
                 Stream.concat(Stream.of(values), Stream.of(Languages.spoken())).toArray(Observable[]::new);
         text.bind(Bindings.createStringBinding(words::get, all));
     }
 
-    /** Everything from this node down, whether it is shown or not. */
+    /** Translates the node and all its descendants, including hidden ones. */
     public static void of(Node root) {
         SceneWalk.over(root, Retranslation::one);
     }
@@ -115,7 +117,7 @@ public final class Retranslation {
         }
     }
 
-    /** Its list and its button ask for words again when they get another converter. */
+    /** Resets the converter, which makes the list and the button fetch their texts again. */
     private static <T> void ofComboBox(ComboBox<T> box) {
         say(box.promptTextProperty());
         StringConverter<T> converter = box.getConverter();

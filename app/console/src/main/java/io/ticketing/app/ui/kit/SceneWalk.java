@@ -21,7 +21,7 @@ import javafx.scene.control.ToolBar;
 import org.controlsfx.control.textfield.CustomTextField;
 import org.jspecify.annotations.Nullable;
 
-/** Over every node from one down, each once, whether it is shown or not. On the JavaFX thread. */
+/** Visits a node and each of its descendants once, including hidden ones. Use it only on the JavaFX thread. */
 public final class SceneWalk {
     private final Set<Node> seen = Collections.newSetFromMap(new IdentityHashMap<>());
     private final Consumer<Node> visitor;
@@ -30,7 +30,7 @@ public final class SceneWalk {
         this.visitor = visitor;
     }
 
-    /** Hands each node to this visitor, those below it first. */
+    /** Passes each node to the visitor, children before their parent. */
     public static void over(Node root, Consumer<Node> visitor) {
         new SceneWalk(visitor).visit(root);
     }
@@ -46,7 +46,10 @@ public final class SceneWalk {
         visitor.accept(node);
     }
 
-    /** What is no child of the node until its skin has come up, or never while something else is shown in its place. */
+    /**
+     * Returns the parts that are not children of the node until its skin exists, or while other content is shown
+     * instead.
+     */
     private static Stream<? extends @Nullable Node> unshownPartsOf(Node node) {
         return switch (node) {
             case SplitPane split -> split.getItems().stream();

@@ -11,13 +11,16 @@ import javafx.scene.paint.Paint;
 import javafx.scene.shape.Rectangle;
 import javafx.scene.text.Text;
 
-/** The theme's colours for drawings, which styles do not reach: each is the fill of a shape that nobody sees. */
+/**
+ * Provides the theme's colors for drawings, which CSS cannot style. Each color is read from the fill of an invisible
+ * shape.
+ */
 public final class ThemeColours {
     private final Map<Ink, Rectangle> swatches = new EnumMap<>(Ink.class);
     private final Text letter = new Text();
     private final Group node = new Group();
 
-    /** To be put into a scene. */
+    /** Creates the shapes. They get their colors once {@link #node} has been added to a scene. */
     public ThemeColours() {
         for (Ink ink : Ink.values()) {
             Rectangle swatch = new Rectangle(1, 1);
@@ -31,23 +34,23 @@ public final class ThemeColours {
         node.setManaged(false);
     }
 
-    /** To be put into the scene, so that styles reach it. */
+    /** Returns the node that must be added to the scene so that the stylesheet applies to the shapes. */
     public Node node() {
         return node;
     }
 
-    /** The size of a text, in pixels. */
+    /** Returns the text size in pixels. */
     public double em() {
         return letter.getFont().getSize();
     }
 
-    /** The colour of this ink now. */
+    /** Returns the ink's color in the current theme. */
     public Paint of(Ink ink) {
         Rectangle swatch = swatches.get(ink);
         return swatch == null ? Color.GRAY : swatch.getFill();
     }
 
-    /** Every colour, as the web writes it. */
+    /** Returns all colors in CSS hex notation. */
     public Map<Ink, String> asText() {
         Map<Ink, String> texts = new EnumMap<>(Ink.class);
         for (Ink ink : Ink.values()) {

@@ -6,18 +6,24 @@ import io.ticketing.app.fx.Frame;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** What the window asks of a view that its rail leads to. On the JavaFX thread. */
+/** A view that the window's navigation bar can show. All methods are called on the JavaFX thread. */
 public interface View {
-    /** Takes what happened since the last frame, also while the view is hidden. */
+    /** Takes the changes since the last frame. It is also called while the view is hidden. */
     default void accept(Frame frame) {}
 
-    /** Lets times move and takes what is new; only while the view is shown, and before something of it is exported. */
+    /**
+     * Updates times and picks up new data. It is called only while the view is shown, and before an export from the
+     * view.
+     */
     default void tick(long nowNanos) {}
 
-    /** It was opened by the id of a former view that it has taken in, such as "audit": brings that part to the front. */
+    /**
+     * Brings a part of this view to the front. It is called when the view is opened by the id of a former view that was
+     * merged into it, such as "audit".
+     */
     default void showPart(String formerId) {}
 
-    /** What can be exported of it, first what it shows; {@code now} is the moment that is shown. */
+    /** Returns what the view can export, starting with what it shows. {@code now} supplies the displayed time. */
     default List<Exportable> exports(Supplier<Instants> now) {
         return List.of();
     }

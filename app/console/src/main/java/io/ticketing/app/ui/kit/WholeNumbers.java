@@ -14,20 +14,20 @@ import javafx.scene.text.Text;
 import javafx.util.Callback;
 
 /**
- * Makes room for fencing tokens and terms. They have 1 to 20 digits and differ in the last ones, which a fixed width would
- * cut. On the JavaFX thread.
+ * Widens columns and fields to fit fencing tokens and terms. These numbers have 1 to 20 digits and differ in the last
+ * digits, which a fixed width would cut off. Use this class only on the JavaFX thread.
  */
 public final class WholeNumbers {
     private static final int MOST_DIGITS = 20;
     private static final Object LEAST_WIDTH = new Object();
-    /** For rounding, and for the caret of a field. */
+    /** The allowance for rounding and for a field's caret. */
     private static final double SPARE_PIXELS = 3;
 
     private WholeNumbers() {}
 
     /**
-     * Keeps the column as wide as the longest text that it has shown since the table was last empty, as it is between two
-     * servers. The table has its items by now, and the column its cell factory.
+     * Keeps the column as wide as the longest text that it has shown since the table was last empty, which happens on a
+     * change of server. The table's items and the column's cell factory must already be set.
      */
     static <R, V> void fit(TableView<R> table, TableColumn<R, V> column) {
         Callback<TableColumn<R, V>, TableCell<R, V>> cells = column.getCellFactory();
@@ -41,7 +41,7 @@ public final class WholeNumbers {
         });
     }
 
-    /** How narrow the column may get while no number needs more, in pixels. */
+    /** Sets the column's minimum width, in pixels, for when no number needs more. */
     static void setLeastWidth(TableColumn<?, ?> column, double width) {
         column.getProperties().put(LEAST_WIDTH, width);
         column.setMinWidth(width);
@@ -57,14 +57,14 @@ public final class WholeNumbers {
                         field.insetsProperty()));
     }
 
-    /** Whether the column has its width from its numbers, not from the operator. */
+    /** Returns whether the column's width comes from its numbers, and not from the operator. */
     public static boolean isFitted(TableColumn<?, ?> column) {
         return column.getWidth() <= column.getMinWidth();
     }
 
     private static <R, V> TableCell<R, V> watched(TableCell<R, V> cell, TableColumn<R, V> column) {
         Labeled number = cell instanceof LiveCell<?> live ? live.measured() : cell;
-        // Cells are filled while the table is laid out, when it would overlook a new width.
+        // Defer this, because cells are filled during the table's layout pass, which would miss a new width.
         Runnable widen = () -> FxBridge.later(() -> {
             double needed = width(Objects.toString(number.getText(), ""), number.getFont(), cell);
             if (needed > column.getMinWidth()) {
@@ -72,13 +72,16 @@ public final class WholeNumbers {
                 shareWidth(column.getTableView());
             }
         });
-        // Digits are equally wide, so a busy table measures next to nothing.
+        // All digits have the same width, so measure only when the length changes. That keeps a busy table cheap.
         number.textProperty().map(String::length).addListener((_, _, _) -> widen.run());
         number.fontProperty().addListener((_, _, _) -> widen.run());
         return cell;
     }
 
-    /** A table that does not scroll sideways takes the room from its other columns, but only when it is asked to. */
+    /**
+     * Runs the resize policy. A table that does not scroll horizontally takes the space from its other columns only
+     * when asked to.
+     */
     private static void shareWidth(TableView<?> table) {
         table.getColumnResizePolicy().call(new TableView.ResizeFeatures<>(table, null, 0.0));
     }

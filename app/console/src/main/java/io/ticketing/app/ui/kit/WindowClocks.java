@@ -3,23 +3,24 @@ package io.ticketing.app.ui.kit;
 import java.util.function.LongSupplier;
 
 /**
- * The monotonic clocks of a window. Nanoseconds.
+ * The two monotonic clocks of a window, both in nanoseconds.
  *
- * @param shown the time that is shown: now, or a moment of a recording, which may stand or go back
- * @param pace the time of whoever sits before it, by which what moves is kept calm
+ * @param shown the displayed time, which is either the present or a position in a recording, and so may pause or go
+ *     backwards
+ * @param pace the real time, which limits how often things move on the screen
  */
 public record WindowClocks(LongSupplier shown, LongSupplier pace) {
-    /** Of a window that shows the present. */
+    /** Returns the clocks of a window that shows live data. */
     public static WindowClocks ofPresent(LongSupplier nanoTime) {
         return new WindowClocks(nanoTime, nanoTime);
     }
 
-    /** The instant that is shown. */
+    /** Returns the displayed time. */
     public long shownNanos() {
         return shown.getAsLong();
     }
 
-    /** The instant by which things are kept calm. */
+    /** Returns the real time. */
     public long paceNanos() {
         return pace.getAsLong();
     }

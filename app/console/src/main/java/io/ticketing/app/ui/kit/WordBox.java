@@ -3,16 +3,16 @@ package io.ticketing.app.ui.kit;
 import java.util.function.Function;
 import javafx.scene.control.ChoiceBox;
 
-/** One of a few, out of a list that opens, in the words of the language spoken. */
+/** A drop-down list of enum values, labeled in the current language. */
 public final class WordBox<E extends Enum<E>> extends ChoiceBox<E> {
-    /** These, of which the first is chosen. */
+    /** Creates a list of the given values, with the first one selected. */
     @SafeVarargs
     @SuppressWarnings("varargs") // The list copies the values.
     public WordBox(Function<E, String> words, E... values) {
         getItems().setAll(values);
         setValue(values[0]);
         setConverter(new ListWords<>(words));
-        // Its list asks for words again when it gets another converter.
+        // A new converter makes the list fetch its labels again.
         Retranslation.whenDone(this, () -> setConverter(new ListWords<>(words)));
     }
 }

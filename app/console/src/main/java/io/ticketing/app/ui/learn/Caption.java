@@ -7,7 +7,10 @@ import java.util.List;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 
-/** Below the stage, in large letters: what has just happened, and the question before the next step, or the summary. */
+/**
+ * The large text below the stage. It explains what has just happened, followed by the question before the next step or
+ * by the summary.
+ */
 final class Caption extends ScrollPane {
     private final double heightEms;
 
@@ -24,7 +27,9 @@ final class Caption extends ScrollPane {
         setHbarPolicy(ScrollBarPolicy.NEVER);
     }
 
-    /** With letters of so many pixels. It keeps its height from step to step, so that the stage stands still. */
+    /**
+     * Sets the text size in pixels. The caption keeps the same height in every step, so that the stage does not move.
+     */
     void fit(long em) {
         List.of(answer, question).forEach(label -> label.setStyle("-fx-font-size: " + em + "px;"));
         setPrefHeight(heightEms * em);

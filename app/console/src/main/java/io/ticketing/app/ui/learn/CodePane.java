@@ -7,7 +7,7 @@ import io.ticketing.app.words.Texts;
 import java.util.List;
 import javafx.scene.layout.VBox;
 
-/** The latest step in each language that has a client. */
+/** Shows the latest step as code in each programming language that has a client. */
 final class CodePane extends VBox {
     private final Texts texts = Texts.beside(CodePane.class);
 

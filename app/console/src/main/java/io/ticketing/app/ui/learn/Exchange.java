@@ -5,12 +5,12 @@ import io.ticketing.protocol.MatrixRow;
 import java.util.List;
 
 /**
- * One outcome as it is explained: in words, and in bytes on both wires.
+ * The explanation of one outcome, as text and as bytes in both wire versions.
  *
- * @param request may say that it is not known
- * @param reply in words; says so when there is none yet
- * @param frames of both wires, requests before replies
- * @param idsTold whether the request ids of wire 0.4 are those of the connection, rather than unknown
+ * @param request the request as text, or a note that it is unknown
+ * @param reply the reply as text, or a note that there is none yet
+ * @param frames the frames of both wire versions, requests before replies
+ * @param idsTold whether the request ids of wire 0.4 are the connection's real ones; otherwise they are unknown
  */
 record Exchange(
         MatrixRow row,

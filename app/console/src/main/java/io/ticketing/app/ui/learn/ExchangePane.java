@@ -14,7 +14,10 @@ import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.VBox;
 
-/** What made a row fire: the request, the state before and after, the reply in words, and the bytes on both wires. */
+/**
+ * Explains why a row of the specification fired: the request, the state before and after, the reply, and the bytes in
+ * both wire versions.
+ */
 final class ExchangePane extends ScrollPane {
     private final Texts texts = Texts.beside(ExchangePane.class);
     private final MatrixWords words = new MatrixWords();
@@ -30,7 +33,7 @@ final class ExchangePane extends ScrollPane {
         Retranslation.whenDone(this, () -> shown = List.of());
     }
 
-    /** Shows a sentence instead. */
+    /** Shows a sentence instead of exchanges. */
     void say(String sentence) {
         shown = List.of();
         content.getChildren().setAll(Labels.paragraph(sentence, "hint"));

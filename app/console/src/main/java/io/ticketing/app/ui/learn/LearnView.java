@@ -31,13 +31,19 @@ import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.StackPane;
 import org.jspecify.annotations.Nullable;
 
-/** The room for teaching: one of its parts at a time, each made when it is first chosen. On the JavaFX thread. */
+/**
+ * The Learn view. It shows one mode at a time, and creates each mode's pane when it is first chosen. Use it only on the
+ * JavaFX thread.
+ */
 public final class LearnView extends BorderPane implements View {
     private final Texts texts = Texts.beside(LearnView.class);
     private final ObjectProperty<Mode> mode = new SimpleObjectProperty<>(Mode.LESSONS);
     private final Map<Mode, Node> parts = new EnumMap<>(Mode.class);
     private final MatrixView live;
-    /** Always holds the live rows, so that the columns of their table follow the size of the text. */
+    /**
+     * This pane always contains the live view, even when that is hidden, so that its table columns follow the text
+     * size.
+     */
     private final StackPane middle = new StackPane();
 
     private final Executor worker;
@@ -54,13 +60,13 @@ public final class LearnView extends BorderPane implements View {
     }
 
     /**
-     * With the first lesson.
+     * Creates the view, which starts with the first lesson.
      *
-     * @param events filtered by a click on a live row
+     * @param events the event list that a click on a live row filters
      * @param worker reads and writes files
-     * @param fx brings its results to the JavaFX thread
-     * @param nanoTime the present, also while a recording stands still
-     * @param isStill whether nothing may move by itself
+     * @param fx runs tasks on the JavaFX thread
+     * @param nanoTime the real clock, which keeps running while a recording is paused
+     * @param isStill returns whether animations are turned off
      */
     public LearnView(
             EventsViewModel events, Executor worker, Executor fx, LongSupplier nanoTime, BooleanSupplier isStill) {
@@ -77,7 +83,7 @@ public final class LearnView extends BorderPane implements View {
         setCenter(middle);
         setTop(Panes.bar(new Choice<>("learn", one -> texts.text("mode." + one), mode)));
         mode.addListener((_, _, _) -> showMode());
-        // On the scene, since the rail keeps the focus when it opens the room.
+        // Listen on the scene, because the navigation bar keeps the focus when it opens this view.
         EventHandler<KeyEvent> keys = this::press;
         sceneProperty().addListener((_, before, now) -> {
             if (before != null) {
@@ -108,7 +114,7 @@ public final class LearnView extends BorderPane implements View {
         };
     }
 
-    /** The page keys are what a presenter's remote control sends. */
+    /** Steps through the story on Space, Page Down and Page Up. A presenter's remote control sends the page keys. */
     private void press(KeyEvent event) {
         KeyCode code = event.getCode();
         boolean steps = code == KeyCode.SPACE || code == KeyCode.PAGE_DOWN || code == KeyCode.PAGE_UP;
@@ -122,7 +128,10 @@ public final class LearnView extends BorderPane implements View {
         }
     }
 
-    /** A field keeps them, a button outside the room, and what was reached with the Tab key, unless it is chosen already. */
+    /**
+     * Returns whether the focused node needs the keys itself. That is true of a text field, a button outside this view,
+     * and any control reached with Tab, unless it is an already selected toggle of a group.
+     */
     private boolean keepsKeys(@Nullable Node focused) {
         if (focused == null
                 || (focused instanceof Toggle toggle && toggle.isSelected() && toggle.getToggleGroup() != null)) {

@@ -14,11 +14,14 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Explains a server's events, with the request that each belongs to where it was seen. Keeps a bounded number of those. */
+/**
+ * Explains a server's events, together with the request behind each event if that request was observed. It keeps a
+ * bounded number of requests.
+ */
 final class LiveExchanges {
     private static final int MOST_REQUESTS = 2_048;
 
-    /** What an outcome has in common with its request; the number is the owner, of a release the token. */
+    /** Matches an outcome with its request. The number is the owner for an acquire, and the token for a release. */
     private record Identity(long connection, KeySet keys, long number) {}
 
     private final Texts texts = Texts.beside(LiveExchanges.class);
@@ -29,7 +32,7 @@ final class LiveExchanges {
         requests.clear();
     }
 
-    /** Keeps a request until its outcome comes. */
+    /** Keeps a request until its outcome arrives. */
     void remember(ObservedEvent request) {
         boolean release = request.kind() == ObservedEvent.Kind.RELEASE_REQUESTED;
         requests.put(identity(request, release), request);
@@ -43,7 +46,7 @@ final class LiveExchanges {
                 event.connection(), new KeySet(event.keys()), release ? event.fencingToken() : event.owner());
     }
 
-    /** Which kept event an outcome belongs to; null when it is none of a request, or was not seen. */
+    /** Returns the request that an outcome belongs to, or null if it has no request or the request was not observed. */
     @Nullable
     ObservedEvent requestOf(ObservedEvent outcome) {
         boolean release =
@@ -52,7 +55,6 @@ final class LiveExchanges {
         return outcome.kind() == ObservedEvent.Kind.QUEUED ? requests.get(identity) : requests.remove(identity);
     }
 
-    /** The explanation of an outcome. */
     Exchange explain(ObservedEvent event, MatrixRow row, @Nullable ObservedEvent request) {
         KeySet keys = new KeySet(event.keys());
         Optional<SentRequest> asked = Optional.ofNullable(request).map(seen -> asked(seen, keys));

@@ -21,7 +21,10 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
-/** The specification's two tables, and the causes under them; a row is a button. Lit rows have a mark, not a colour alone. */
+/**
+ * Shows the specification's two tables and the causes below them, with each row as a button. A highlighted row also
+ * gets a mark, so that color is not the only cue.
+ */
 final class MatrixGrid extends VBox {
     private static final PseudoClass LIT = PseudoClass.getPseudoClass("lit");
     private static final PseudoClass CHOSEN = PseudoClass.getPseudoClass("chosen");
@@ -70,7 +73,7 @@ final class MatrixGrid extends VBox {
                         texts.text("row." + row + ".id"),
                         texts.text("row." + row + ".state"),
                         texts.text("row." + row + ".does")));
-        // A button does not ask its graphic how high it is once its words have wrapped.
+        // Bind the height, because a button does not measure its graphic again after the text in it has wrapped.
         button.setMinWidth(0);
         button.setPrefWidth(0);
         line.prefWidthProperty().bind(button.widthProperty());
@@ -93,7 +96,7 @@ final class MatrixGrid extends VBox {
         label(row, counts).setText(count == 0 ? "" : Formats.count(count));
     }
 
-    /** Lights these rows and no others. */
+    /** Highlights these rows and no others. */
     void light(Collection<MatrixRow> fired) {
         rows.forEach((row, button) -> {
             boolean lit = fired.contains(row);
@@ -102,7 +105,7 @@ final class MatrixGrid extends VBox {
         });
     }
 
-    /** Marks the row that the events are filtered by; null for none. */
+    /** Marks the row that the events are filtered by, or none if {@code chosen} is null. */
     void choose(@Nullable MatrixRow chosen) {
         rows.forEach((row, button) -> button.pseudoClassStateChanged(CHOSEN, row == chosen));
     }

@@ -20,10 +20,11 @@ import javafx.scene.control.Label;
 import javafx.scene.control.SplitPane;
 import javafx.scene.layout.BorderPane;
 
-/** Which row fired? The tables lit by what the server does. */
+/** Shows the specification's tables and highlights the rows as they fire on the connected server. */
 final class MatrixView extends BorderPane implements View {
     private static final long LIT_NANOS = 700_000_000L;
-    // As often as an explanation can be read at all; under load every frame would bring another one.
+    // The minimum time between two explanations. Under load, every frame would otherwise bring a new one, too fast to
+    // read.
     private static final long SHOW_EVERY_NANOS = 250_000_000L;
 
     private final Texts texts = Texts.beside(MatrixView.class);
@@ -39,7 +40,7 @@ final class MatrixView extends BorderPane implements View {
     private boolean changed;
     private long nextShowNanos = Long.MIN_VALUE;
 
-    /** A click on a row filters {@code events}. */
+    /** Creates the view. A click on a row filters {@code events}. */
     MatrixView(EventsViewModel events) {
         this.events = events;
         SplitPane sides = new SplitPane(Panes.scrolling(grid), Panes.split(0.6, exchange, new EventsView(events)));
@@ -68,7 +69,7 @@ final class MatrixView extends BorderPane implements View {
         }
     }
 
-    /** Of the chosen row, or of the one that fired last. */
+    /** Explains the chosen row or, if none is chosen, the row that fired last. */
     private void showLiveExchange() {
         Optional<MatrixRow> row =
                 Optional.ofNullable(events.rowProperty().get()).or(live::newest);
@@ -80,7 +81,7 @@ final class MatrixView extends BorderPane implements View {
         events.rowProperty().set(row == events.rowProperty().get() ? null : row);
     }
 
-    /** Takes what happened since the last frame; {@link #tick} shows it. */
+    /** Takes the changes since the last frame. {@link #tick} shows them. */
     @Override
     public void accept(Frame frame) {
         live.accept(frame);
@@ -89,7 +90,7 @@ final class MatrixView extends BorderPane implements View {
                 frame.newServer() || frame.missedEvents() > 0 || !frame.events().isEmpty();
     }
 
-    /** Shows what changed, and lets lit rows go dark. Called while the view is shown. */
+    /** Shows the changes and turns off expired highlights. It is called while the view is shown. */
     @Override
     public void tick(long nowNanos) {
         firedSinceTick.forEach(row -> litUntilNanos.put(row, nowNanos + LIT_NANOS));

@@ -11,7 +11,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** How often each row fired since the console connected, and what fired it last. On the JavaFX thread. */
+/**
+ * Counts how often each row of the specification has fired since the console connected, and remembers what fired it
+ * last. Use it only on the JavaFX thread.
+ */
 final class MatrixViewModel {
     private record Seen(ObservedEvent event, @Nullable ObservedEvent request) {}
 
@@ -22,13 +25,13 @@ final class MatrixViewModel {
     private Set<MatrixRow> fired = EnumSet.noneOf(MatrixRow.class);
     private long missed;
 
-    /** Takes what happened since the last frame. */
+    /** Takes the changes since the last frame. */
     void accept(Frame frame) {
         if (frame.newServer()) {
             clear();
         }
         if (frame.outages().stream().anyMatch(placed -> placed.outage().kind() == Outage.Kind.RESTART)) {
-            // The numbers of connections start again, so an old request could be taken for that of a new outcome.
+            // Connection numbers are reused after a restart, so an old request could be matched with a new outcome.
             exchanges.clear();
         }
         missed += frame.missedEvents();
@@ -56,27 +59,27 @@ final class MatrixViewModel {
         newest = Optional.of(row);
     }
 
-    /** How many outcomes followed this row. */
+    /** Returns how often the row has fired. */
     long count(MatrixRow row) {
         return counts.getOrDefault(row, 0L);
     }
 
-    /** How many events were lost on the way and are in no count. */
+    /** Returns the number of events that were lost and so were not counted. */
     long missed() {
         return missed;
     }
 
-    /** The rows that fired in the last frame. */
+    /** Returns the rows that fired in the last frame. */
     Set<MatrixRow> fired() {
         return fired;
     }
 
-    /** The row that fired last of all. */
+    /** Returns the row that fired most recently. */
     Optional<MatrixRow> newest() {
         return newest;
     }
 
-    /** What fired this row last, explained; empty while nothing has. */
+    /** Returns the explanation of what fired the row last, or empty if it has not fired. */
     Optional<Exchange> lastOf(MatrixRow row) {
         return Optional.ofNullable(last.get(row)).map(seen -> exchanges.explain(seen.event(), row, seen.request()));
     }

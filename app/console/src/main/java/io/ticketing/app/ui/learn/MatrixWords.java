@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Requests, states, replies and steps in words. */
+/** Formats the requests, states, replies and steps that the Learn view shows. */
 final class MatrixWords {
     private final Texts texts = Texts.beside(MatrixWords.class);
 
@@ -44,7 +44,7 @@ final class MatrixWords {
         };
     }
 
-    /** Of what nobody asked for: the end of a lease. */
+    /** Returns the text for an effect without a request, such as the end of a lease. */
     String noRequest() {
         return texts.text("request.none");
     }
@@ -54,7 +54,7 @@ final class MatrixWords {
                 "reply." + effect.outcome(), Formats.unsigned(effect.fencingToken()), Formats.unsigned(effect.owner()));
     }
 
-    /** What the keys look like, one line each. */
+    /** Formats the state of each key on its own line. */
     String state(List<ScenarioKey> pictures) {
         return pictures.isEmpty()
                 ? texts.text("state.none")
@@ -75,7 +75,7 @@ final class MatrixWords {
                 : texts.text("state.held", name, key.holder(), token, Formats.seconds(key.leaseLeftNanos()), waiters);
     }
 
-    /** What a step does, without what comes of it. */
+    /** Describes what a step does, without its result. */
     String step(Step step) {
         return switch (step) {
             case Step.Acquire acquire ->
@@ -95,14 +95,17 @@ final class MatrixWords {
         };
     }
 
-    /** What is asked before a step; where its file has no question, what it will do. */
+    /** Returns the question to ask before a step. If the scenario has none, the question describes the step. */
     String question(Step step) {
         return step.note().ask().isEmpty()
                 ? texts.text("question", step(step))
                 : ScenarioTexts.said(step.note().ask());
     }
 
-    /** What is said after a step; where its file says nothing, or it went otherwise, what came of it. */
+    /**
+     * Returns the explanation to show after a step. If the scenario has none, or the step had an unexpected result, it
+     * describes the actual result.
+     */
     String answer(StepReport report) {
         String say = report.step().note().say();
         if (!say.isEmpty() && report.mismatch().isEmpty()) {
@@ -130,7 +133,7 @@ final class MatrixWords {
                 Formats.unsigned(write.highest()));
     }
 
-    /** What came of a step, in one line. */
+    /** Formats one effect of a step in one line. */
     String outcome(StepEffect effect) {
         String row = effect.row() == null ? "" : effect.row().name();
         return texts.text("outcome." + effect.outcome(), row, effect.actor(), token(effect));

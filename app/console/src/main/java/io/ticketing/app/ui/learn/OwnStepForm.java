@@ -12,14 +12,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What was typed to have somebody ask, and what it means. Immutable.
+ * The immutable content of the form in which a learner types a request. Its methods validate and parse the text.
  *
- * @param token of a release or a write; blank for the one that the actor got last
+ * @param token the token for a release or a write; if it is blank, the actor's latest token is used
  */
 record OwnStepForm(String actor, Request request, String key, String waitSeconds, String leaseSeconds, String token) {
     private static final Step.Note NO_NOTE = new Step.Note(1, "", "");
 
-    /** What is asked for. */
     enum Request {
         ACQUIRE,
         RELEASE,
@@ -46,7 +45,7 @@ record OwnStepForm(String actor, Request request, String key, String waitSeconds
         return new AcquireForm(key, waitSeconds, leaseSeconds, "");
     }
 
-    /** The step, or empty while something is wrong. */
+    /** Returns the step, or empty if a field is invalid. */
     Optional<Step> step() {
         return switch (request) {
             case ACQUIRE -> isKeyRight() && isWaitRight() && isLeaseRight() ? Optional.of(acquire()) : Optional.empty();
@@ -79,12 +78,12 @@ record OwnStepForm(String actor, Request request, String key, String waitSeconds
         return new Step.Release(NO_NOTE, actor, KeySet.of(Key.of(KeyText.ofField(key))), tokenChoice(), List.of());
     }
 
-    /** Time goes by. */
+    /** Returns a step that advances the time. */
     static Step pass(long seconds) {
         return new Step.Pass(NO_NOTE, 1_000 * seconds, false, Optional.empty(), List.of());
     }
 
-    /** The actor's connection closes. */
+    /** Returns a step that closes the actor's connection. */
     Step disconnect() {
         return new Step.Disconnect(NO_NOTE, actor, List.of());
     }

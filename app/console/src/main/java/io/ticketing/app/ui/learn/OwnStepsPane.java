@@ -25,7 +25,7 @@ import javafx.scene.control.TextField;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 
-/** Lets somebody ask for whatever they want to know of, on a lock table that nobody else uses. */
+/** Lets a learner try out any request on a private lock table. */
 final class OwnStepsPane extends StoryPane {
     private final FieldChecks checks = new FieldChecks();
     private final ComboBox<String> actor = new ComboBox<>();
@@ -118,7 +118,10 @@ final class OwnStepsPane extends StoryPane {
         act(() -> model.add(step));
     }
 
-    /** While a guess is due, time stands still and nobody else asks. */
+    /**
+     * Enables or disables the controls. While a guess is due, the learner can neither advance the time nor send another
+     * request.
+     */
     private void allow() {
         ask.setDisable(!model.takesSteps() || typed().step().isEmpty());
         times.setDisable(!model.takesSteps());

@@ -7,7 +7,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/** Pieces of text in two columns where there is room for them, otherwise in one. */
+/** Lays out pieces of text in two columns if there is enough space, and otherwise in one. */
 final class PartsGrid extends HBox {
     private static final double ROOM_FOR_TWO = 480;
     private static final double GAP = 12;
@@ -15,11 +15,11 @@ final class PartsGrid extends HBox {
     private final List<? extends Node> parts;
     private int columns;
 
-    /** As it is when it has this width at first. */
+    /** Creates the grid, laid out for the given initial width. */
     PartsGrid(double firstWidth, List<? extends Node> parts) {
         super(GAP);
         this.parts = List.copyOf(parts);
-        // Its own width alone: a listener at its place would keep every grid that ever stood there.
+        // Listen only to this grid's own width. A listener on the parent would keep every discarded grid alive.
         widthProperty().addListener((_, _, now) -> place(now.doubleValue()));
         place(firstWidth);
     }
@@ -36,7 +36,7 @@ final class PartsGrid extends HBox {
         getChildren().forEach(column -> ((Region) column).setPrefWidth(Math.max(1, each)));
     }
 
-    /** As high as its texts are when they have wrapped, which the rows of a grid are not. */
+    /** Builds one column as a VBox, which, unlike the rows of a GridPane, grows to the height of wrapped text. */
     private VBox column(int number) {
         VBox column = new VBox(6);
         IntStream.iterate(number, i -> i < parts.size(), i -> i + columns)

@@ -9,7 +9,7 @@ import javafx.scene.control.ComboBox;
 import javafx.scene.control.ListCell;
 import org.jspecify.annotations.Nullable;
 
-/** The scenarios by their titles; the list says the rows too, which the chosen one keeps to itself. */
+/** A drop-down list of scenario titles. The open list also shows the specification rows that each scenario covers. */
 final class ScenarioBox extends ComboBox<Scenario> {
     private final Texts texts = Texts.beside(ScenarioBox.class);
 

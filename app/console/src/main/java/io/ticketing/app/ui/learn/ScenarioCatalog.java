@@ -20,8 +20,8 @@ import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 
 /**
- * The scenarios to choose from: those that come with the program, and files that somebody opened. A file that cannot be
- * read changes nothing but what is said of it. On the JavaFX thread.
+ * Holds the scenarios to choose from: the bundled ones and the files that the user has opened. A file that cannot be
+ * read only updates the list of problems. Use this class only on the JavaFX thread.
  */
 final class ScenarioCatalog {
     private final ObservableList<Scenario> all;
@@ -31,10 +31,10 @@ final class ScenarioCatalog {
     private final Executor fx;
 
     /**
-     * With these, at least one, of which the first is chosen.
+     * Creates a catalog of at least one scenario, and chooses the first.
      *
      * @param worker reads and writes files
-     * @param fx brings what was read back to the JavaFX thread
+     * @param fx runs tasks on the JavaFX thread
      */
     ScenarioCatalog(List<Scenario> scenarios, Executor worker, Executor fx) {
         this.all = FXCollections.observableArrayList(scenarios);
@@ -51,12 +51,12 @@ final class ScenarioCatalog {
         return chosen;
     }
 
-    /** What is wrong with the file that was opened or saved last. */
+    /** Returns the problems with the file that was last opened or saved. */
     ReadOnlyObjectProperty<List<ScenarioProblem>> problemsProperty() {
         return problems.getReadOnlyProperty();
     }
 
-    /** Reads this file and chooses what it tells; one that was opened before is read anew. */
+    /** Reads a file and chooses its scenario. A file that was opened before is read again. */
     void open(Path file) {
         worker.execute(() -> {
             ReadOutcome outcome = ScenarioReader.read(file);
@@ -75,7 +75,10 @@ final class ScenarioCatalog {
         }
     }
 
-    /** In the place of the one that was read from that file before: a list would take a removed row for another choice. */
+    /**
+     * Adds a scenario, or replaces the one from the same file in place. Removing that one first would make the
+     * drop-down list select another scenario.
+     */
     private void put(Scenario scenario) {
         List<String> sources = all.stream().map(Scenario::source).toList();
         int before = sources.indexOf(scenario.source());
@@ -86,12 +89,12 @@ final class ScenarioCatalog {
         }
     }
 
-    /** The one after the chosen one. */
+    /** Returns the scenario after the chosen one. */
     Optional<Scenario> next() {
         return all.stream().skip(all.indexOf(chosen.get()) + 1L).findFirst();
     }
 
-    /** Writes the teacher's page of all of them; {@code saved} runs on the JavaFX thread if that went well. */
+    /** Writes the teacher's page for all scenarios. On success, {@code saved} runs on the JavaFX thread. */
     void savePage(Path file, Runnable saved) {
         List<Scenario> scenarios = List.copyOf(all);
         problems.set(List.of());
@@ -105,7 +108,7 @@ final class ScenarioCatalog {
         });
     }
 
-    /** Chooses the next one that shows this row. */
+    /** Chooses the next scenario that covers the given row. */
     void chooseFor(MatrixRow row) {
         int now = all.indexOf(chosen.get());
         for (int i = 1; i <= all.size(); i++) {

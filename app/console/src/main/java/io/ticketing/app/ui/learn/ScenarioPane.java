@@ -19,7 +19,7 @@ import javafx.stage.FileChooser;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 
-/** A story from a catalog of lessons or scenarios, or from a file of one's own. */
+/** Plays a story from a catalog of lessons or scenarios, or from the user's own file. */
 final class ScenarioPane extends StoryPane {
     private static final int MOST_PROBLEMS = 4;
 
@@ -53,7 +53,7 @@ final class ScenarioPane extends StoryPane {
         }
     }
 
-    /** From the end of one story to the beginning of the next. */
+    /** Takes the next step or, at the end of a story, moves to the next story. */
     @Override
     void forward() {
         if (model.isOver()) {
@@ -78,7 +78,10 @@ final class ScenarioPane extends StoryPane {
         }
     }
 
-    /** Where nothing has begun, a row of the tables leads to a scenario that shows it. */
+    /**
+     * Handles a click on a row of the specification. Unless a story is in progress or the user is guessing, the click
+     * chooses a scenario that covers the row.
+     */
     @Override
     void clicked(MatrixRow row) {
         if (model.isPredicting() || (!model.reports().isEmpty() && !model.isOver())) {

@@ -4,7 +4,7 @@ import io.ticketing.app.scenario.ScenarioFiles;
 import io.ticketing.app.words.Texts;
 import java.util.Map;
 
-/** What the scenarios tell, in the language of the screen where somebody has put it into that. */
+/** Translates the texts of scenarios into the console's language, where a translation exists. */
 final class ScenarioTexts {
     private static final Map<String, String> GERMAN = ScenarioFiles.german();
 

@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A scenario that is played step by step on a lock table of its own, where time stands still between the steps. While it
- * predicts, each request waits for a guess at its row. On the JavaFX thread.
+ * Plays a scenario step by step on a private lock table, whose clock stands still between steps. In prediction mode,
+ * each request waits until the user has guessed which row it fires. Use this class only on the JavaFX thread.
  */
 final class ScenarioViewModel {
     private static final long STEP_EVERY_NANOS = 4_000_000_000L;
@@ -27,7 +27,7 @@ final class ScenarioViewModel {
     private final List<StepReport> reports = new ArrayList<>();
     private Scenario scenario;
     private ScenarioRun run;
-    /** How many of the reports are shown; fewer than all after going back. */
+    /** The number of reports that are shown. It is less than the total after the user has stepped back. */
     private int position;
 
     private StageState stage;
@@ -40,27 +40,25 @@ final class ScenarioViewModel {
     private int rightGuesses;
     private Optional<Guess> lastGuess = Optional.empty();
 
-    /** What was guessed, and what fired. */
+    /** The row that the user guessed and the row that fired. */
     record Guess(MatrixRow guessed, MatrixRow fired) {
         boolean isRight() {
             return guessed == fired;
         }
     }
 
-    /** At the beginning of this one. */
     ScenarioViewModel(Scenario first) {
         scenario = first;
         run = new ScenarioRun(first);
         stage = StoryStage.after(first, List.of());
     }
 
-    /** Begins this scenario; the score begins anew with it. */
+    /** Starts the given scenario and resets the score. */
     void choose(Scenario chosen) {
         scenario = chosen;
         restart();
     }
 
-    /** Begins again. */
     void restart() {
         run = new ScenarioRun(scenario);
         reports.clear();
@@ -70,7 +68,7 @@ final class ScenarioViewModel {
         rightGuesses = 0;
     }
 
-    /** Whether requests wait for a guess from here on. */
+    /** Turns prediction mode on or off. */
     void predict(boolean wanted) {
         predicting = wanted;
         if (scenario.isOpen() && !wanted && position == reports.size()) {
@@ -78,7 +76,10 @@ final class ScenarioViewModel {
         }
     }
 
-    /** Has this step in the place of all that lay ahead, and does it unless a guess is due first. Nothing while it takes none. */
+    /**
+     * Adds a step, discarding any steps after the current position, and runs it unless a guess is due first. Does
+     * nothing if {@link #takesSteps} is false.
+     */
     void add(Step step) {
         if (!takesSteps()) {
             return;
@@ -103,7 +104,7 @@ final class ScenarioViewModel {
         return position >= Scenario.MOST_STEPS;
     }
 
-    /** Shows the moment before the latest step, and stops playing. */
+    /** Goes back to before the latest step, and stops playing. */
     void back() {
         playing = false;
         moveTo(Math.max(0, position - 1));
@@ -117,14 +118,14 @@ final class ScenarioViewModel {
         sinceStepNanos = 0;
     }
 
-    /** Does the next step, unless the run is over or a guess is due. */
+    /** Runs the next step, unless the run is over or a guess is due. */
     void step() {
         if (!isOver() && !isGuessDue()) {
             advance();
         }
     }
 
-    /** Guesses which row the next request fires, and does the step. Nothing while no guess is due. */
+    /** Records a guess at the row that the next request fires, and runs the step. Does nothing if no guess is due. */
     void guess(MatrixRow row) {
         if (!isGuessDue()) {
             return;
@@ -150,7 +151,7 @@ final class ScenarioViewModel {
         }
     }
 
-    /** The row that the latest step's own request fired. */
+    /** Returns the row that the latest step's own request fired. */
     private Optional<MatrixRow> ownRow() {
         StepReport latest = reports.getLast();
         return latest.effects().stream()
@@ -159,18 +160,18 @@ final class ScenarioViewModel {
                 .findFirst();
     }
 
-    /** Plays on by itself, or stops. */
+    /** Starts or stops automatic playback. */
     void play(boolean wanted) {
         playing = wanted && !isOver();
         sinceStepNanos = STEP_EVERY_NANOS;
     }
 
-    /** Plays so many times as fast as usual. */
+    /** Sets the playback speed as a multiple of the default speed. */
     void speed(double factor) {
         speed = factor;
     }
 
-    /** Lets so much of the viewer's time go by; whether that brought a step. */
+    /** Advances playback by the given real time, and returns whether a step was run. */
     boolean elapse(long nanos) {
         sinceStepNanos += (long) (nanos * speed);
         if (!playing || isGuessDue() || sinceStepNanos < STEP_EVERY_NANOS) {
@@ -192,7 +193,7 @@ final class ScenarioViewModel {
         return position == reports.size() && run.isOver();
     }
 
-    /** Whether the next step is a request whose row is to be guessed first. */
+    /** Returns whether the next step is a request whose row the user must guess first. */
     boolean isGuessDue() {
         return predicting
                 && position == reports.size()
@@ -204,53 +205,54 @@ final class ScenarioViewModel {
         return scenario;
     }
 
-    /** What was done so far. */
+    /** Returns the reports of the steps up to the current position. */
     List<StepReport> reports() {
         return List.copyOf(reports.subList(0, position));
     }
 
-    /** What comes next, or empty at the end. */
+    /** Returns the next step, or empty at the end. */
     Optional<Step> upcoming() {
         return isOver()
                 ? Optional.empty()
                 : Optional.of(position < reports.size() ? reports.get(position).step() : run.upcoming());
     }
 
-    /** After the latest step. */
+    /** Returns the stage after the latest step. */
     StageState stage() {
         return stage;
     }
 
-    /** The same, but where that step took time, the lease is seen to run down first. */
+    /**
+     * Returns the animated stage. If the latest step advanced the clock, the lease visibly runs down before the step's
+     * result appears.
+     */
     StageState movingStage() {
         return passingFrom
                 .filter(_ -> sinceStepNanos < PASSING_NANOS)
                 .map(from -> {
                     long passed = stage.clockNanos() - from.clockNanos();
                     long lease = from.key().leaseLeftNanos();
-                    // Beyond its end the key may be somebody else's.
+                    // Stop at the end of the lease, because after that the key may have another holder.
                     double shown = lease > 0 ? Math.min(passed, lease) : passed;
                     return from.later((long) (shown * sinceStepNanos / PASSING_NANOS));
                 })
                 .orElse(stage);
     }
 
-    /** How many guesses there were. */
     int guesses() {
         return guesses;
     }
 
-    /** How many of them were right. */
     int rightGuesses() {
         return rightGuesses;
     }
 
-    /** The guess at the latest step, if there was one. */
+    /** Returns the guess for the latest step, if there was one. */
     Optional<Guess> lastGuess() {
         return lastGuess;
     }
 
-    /** The rows that the latest step fired. */
+    /** Returns the rows that the latest step fired. */
     List<MatrixRow> fired() {
         return latest().stream()
                 .flatMap(report -> report.effects().stream())
@@ -263,7 +265,7 @@ final class ScenarioViewModel {
         return position == 0 ? Optional.empty() : Optional.of(reports.get(position - 1));
     }
 
-    /** What the latest step brought about, explained. */
+    /** Returns an explanation for each row that the latest step fired. */
     List<Exchange> exchanges() {
         return latest().stream()
                 .flatMap(report -> report.effects().stream().flatMap(effect -> explain(report, effect)))

@@ -11,7 +11,10 @@ import io.ticketing.app.words.Texts;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A step as the programs see it: the call that one of them makes, and in comments what comes back to each. */
+/**
+ * Formats a step as client code: the call that one program makes, followed by comments with the result that each
+ * program sees.
+ */
 final class StepCode {
     private final Texts texts = Texts.beside(StepCode.class);
     private final ClientLanguage language;
@@ -20,7 +23,7 @@ final class StepCode {
         this.language = language;
     }
 
-    /** Of the last of these steps, which are a story's from its beginning. */
+    /** Returns the code for the last of the given steps. The list must start with the story's first step. */
     String of(List<StepReport> done) {
         StepReport report = done.getLast();
         SentRequest asked = report.asked();
@@ -41,7 +44,10 @@ final class StepCode {
         return lines.isEmpty() ? language.comment(texts.text("code.nothing")) : String.join("\n", lines);
     }
 
-    /** These clients ask for one key, choose the owner themselves, and release only what they got, once. */
+    /**
+     * Returns whether the client libraries could send this request. They acquire a single key, choose the owner
+     * themselves, and release only what they were granted, and only once.
+     */
     private static boolean canBeSent(SentRequest asked, List<StepReport> done) {
         if (asked.keys().keys().size() > 1) {
             return false;
@@ -74,7 +80,10 @@ final class StepCode {
         };
     }
 
-    /** The Java library counts the lease itself, and calls the lock lost even where the server still takes the release. */
+    /**
+     * Returns whether the client notices that its lease expired. The Java library times the lease itself, and reports
+     * the lock as lost even if the server still accepts the release.
+     */
     private boolean noticesExpiry(StepEffect release, StepReport report) {
         return language == ClientLanguage.JAVA
                 && report.before().stream()

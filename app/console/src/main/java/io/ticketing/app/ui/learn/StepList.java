@@ -10,7 +10,7 @@ import io.ticketing.app.words.Texts;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.VBox;
 
-/** The steps that were done with what came of each, the keys as they stand now, and the next step. */
+/** Lists the completed steps with their results, the current state of the keys, and the next step. */
 final class StepList extends ScrollPane {
     private final Texts texts = Texts.beside(StepList.class);
     private final MatrixWords words = new MatrixWords();

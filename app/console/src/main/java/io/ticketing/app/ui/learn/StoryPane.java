@@ -27,9 +27,12 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignR;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 
-/** A story on the stage, with its caption and controls below, and code, steps, rows and bytes beside it. */
+/**
+ * Shows a story on the stage. The caption and the controls are below it, and tabs for code, steps, rows and bytes are
+ * next to it.
+ */
 abstract class StoryPane extends BorderPane implements View {
-    /** The time for which the pane was hidden does not count. */
+    /** Caps the time between two ticks, so that the time in which the pane was hidden does not count. */
     private static final long LONGEST_TICK_NANOS = 250_000_000L;
 
     private static final double WIDTH_EMS = 50;
@@ -62,7 +65,9 @@ abstract class StoryPane extends BorderPane implements View {
         Retranslation.whenDone(this, this::refresh);
     }
 
-    /** Called once, with what stands beside the stage; the {@link #details} are to be part of it. */
+    /**
+     * Lays out the pane. Call it once, with the content to show next to the stage, which must include {@link #details}.
+     */
     final void layOut(Region side) {
         side.setMinSize(0, 0);
         BorderPane titled = new BorderPane(stage);
@@ -78,7 +83,10 @@ abstract class StoryPane extends BorderPane implements View {
         refresh();
     }
 
-    /** Title and caption grow with the window as the stage does, and are never smaller than the controls. */
+    /**
+     * Scales the title and the caption with the window, like the stage. Their text is never smaller than that of the
+     * controls.
+     */
     private void fitLetters() {
         long em = Math.round(Math.max(step.getFont().getSize(), getWidth() / WIDTH_EMS));
         title.setStyle("-fx-font-size: " + em + "px;");
@@ -122,9 +130,9 @@ abstract class StoryPane extends BorderPane implements View {
                 Panes.row(6, Labels.naming(texts.text("scenario.speed"), speed), speed));
     }
 
-    /** A step forward or back. */
+    /** Moves one step forward or back. */
     final void move(boolean forward) {
-        // A button that is disabled at the end would hand the focus, and the next Space, to its neighbour.
+        // A button that becomes disabled at the end would pass the focus, and so the next Space, to its neighbor.
         if (!back.isFocusVisible() && !step.isFocusVisible()) {
             stage.requestFocus();
         }
@@ -144,7 +152,7 @@ abstract class StoryPane extends BorderPane implements View {
         refresh();
     }
 
-    /** Somebody clicked this row of the tables: that is the guess, where one is due. */
+    /** Handles a click on a row of the specification, which counts as the guess if one is due. */
     void clicked(MatrixRow row) {
         act(() -> model.guess(row));
     }
@@ -158,7 +166,7 @@ abstract class StoryPane extends BorderPane implements View {
         stage.show(isStill.getAsBoolean() ? model.stage() : model.movingStage());
     }
 
-    /** Shows the model as it stands. */
+    /** Updates the controls from the model. */
     void refresh() {
         List<StepReport> done = model.reports();
         caption.show(model);

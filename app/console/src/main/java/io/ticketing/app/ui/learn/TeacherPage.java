@@ -13,7 +13,10 @@ import io.ticketing.app.words.Texts;
 import java.util.List;
 import java.util.Map;
 
-/** Lessons as one HTML file to print, each from a new sheet: every question with its answer and the stage after it. On any thread. */
+/**
+ * Renders lessons as one printable HTML file. Each lesson starts on a new page and lists every question with its answer
+ * and the resulting stage. Any thread may use this class.
+ */
 final class TeacherPage {
     private static final String STYLE =
             """
@@ -24,7 +27,7 @@ final class TeacherPage {
         td + td { width: 270px }
         """;
 
-    /** For paper, whatever the theme of the screen. */
+    /** The colors for paper, which do not depend on the screen's theme. */
     private static final Map<Ink, String> COLOURS = Map.of(
             Ink.SURFACE,
             "#fff",
@@ -50,7 +53,7 @@ final class TeacherPage {
     private final Texts texts = Texts.beside(TeacherPage.class);
     private final MatrixWords words = new MatrixWords();
 
-    /** In the language of the moment. */
+    /** Returns the HTML in the current language. */
     String of(List<Scenario> lessons) {
         Html html = new Html(texts.text("page.title"), COLOURS, STYLE);
         lessons.forEach(lesson -> html.within("section", () -> lesson(html, lesson)));

@@ -1,4 +1,6 @@
-/** The Learn room: lessons and scenarios on the stage, and the rows of the specification as they fire. */
+/**
+ * The Learn view, which plays lessons and scenarios on the stage and shows the rows of the specification as they fire.
+ */
 @NullMarked
 package io.ticketing.app.ui.learn;
 

@@ -15,13 +15,15 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
 
-/** Whom to call: service, team, contact and runbook. Takes no place while nobody is known. On the JavaFX thread. */
+/**
+ * Shows whom to contact: the service, team, contact details and runbook. It takes no space while no service is known.
+ * Use it only on the JavaFX thread.
+ */
 public final class ContactPane extends VBox {
     private final Texts texts = Texts.beside(ContactPane.class);
     private final Names names;
     private List<Service> shown = List.of();
 
-    /** Of nobody yet. */
     public ContactPane(Names names) {
         this.names = names;
         getStyleClass().add("contact-pane");
@@ -29,7 +31,10 @@ public final class ContactPane extends VBox {
         setVisible(false);
     }
 
-    /** Shows the service of a holder, whose address may be empty, and that of its key if it is another. Cheap at each tick. */
+    /**
+     * Shows the service of a holder, whose address may be empty, and the service of the key if that differs. It is
+     * cheap enough to call on every tick.
+     */
     public void show(String holderAddress, Key key) {
         List<Service> next = Stream.concat(names.ofAddress(holderAddress).stream(), names.ofKey(key.text()).stream())
                 .distinct()

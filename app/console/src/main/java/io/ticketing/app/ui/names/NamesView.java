@@ -36,7 +36,10 @@ import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 
-/** The editor of a server's names: the table, and fields for a new or the selected row. On the JavaFX thread. */
+/**
+ * The editor for a server's table of names, with fields for a new row or the selected row. Use it only on the JavaFX
+ * thread.
+ */
 public final class NamesView extends ScrollPane implements View {
     private final Texts texts = Texts.beside(NamesView.class);
     private final NamesViewModel model;
@@ -50,7 +53,6 @@ public final class NamesView extends ScrollPane implements View {
     private final Label problem = Labels.note("names-problem", "problem");
     private final List<Node> needServer;
 
-    /** The view of this model. */
     public NamesView(NamesViewModel model) {
         this.model = model;
         table.setPlaceholder(empty);

@@ -24,8 +24,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a window's names as the file of its server has them, and changes that file. While the file cannot be read, the names
- * that it last had stay. On the JavaFX thread.
+ * Keeps a window's names in sync with the server's names file, and edits that file. While the file cannot be read, the
+ * names read last stay in use. Use this class only on the JavaFX thread.
  */
 public final class NamesViewModel {
     private static final long READ_EVERY_NANOS = 5_000_000_000L;
@@ -43,10 +43,10 @@ public final class NamesViewModel {
     private long readNanos;
 
     /**
-     * Of no server yet.
+     * Creates the model without a server.
      *
-     * @param disk runs one task after the other
-     * @param notice told once when the file cannot be read, and once when it has new warnings
+     * @param disk runs file I/O, one task at a time
+     * @param notice is called once when the file becomes unreadable, and once when the file has new warnings
      */
     public NamesViewModel(
             SettingsKeeper settings, ServerNames names, Executor disk, Executor fx, Consumer<Problem> notice) {
@@ -57,7 +57,7 @@ public final class NamesViewModel {
         this.notice = notice;
     }
 
-    /** This server is shown now. */
+    /** Switches to the names of the given server. */
     public void moveTo(Optional<Target> next) {
         if (!next.equals(target)) {
             target = next;
@@ -68,7 +68,7 @@ public final class NamesViewModel {
         }
     }
 
-    /** Takes over what colleagues have saved, every few seconds. */
+    /** Reads the file again every few seconds, to pick up changes that colleagues have saved. */
     public void tick(long nowNanos) {
         if (running == 0 && Math.abs(nowNanos - readNanos) >= READ_EVERY_NANOS) {
             readNanos = nowNanos;
@@ -84,7 +84,7 @@ public final class NamesViewModel {
         return content;
     }
 
-    /** Why the last change was refused, or else why the file cannot be read. */
+    /** Returns why the last change was refused or, failing that, why the file cannot be read. */
     Optional<Problem> problem() {
         return refused.or(() -> unreadable);
     }
@@ -115,18 +115,20 @@ public final class NamesViewModel {
         target.ifPresent(server -> settings.change(now -> now.withNames(server, change)));
     }
 
-    /** Takes the names from this file from now on, if it can be read. */
+    /** Switches to the given names file, if it can be read. */
     void open(Path file) {
         use(file, _ -> {}, () -> {});
     }
 
-    /** Writes the names to this file, and takes them from there from now on. */
+    /** Writes the names to the given file and switches to that file. */
     void saveAs(Path file) {
         List<NameRow> rows = content.rows();
         use(file, to -> to.write(rows), () -> {});
     }
 
-    /** Puts what was typed in the place of a row, or at the end for null; {@code saved} is told only if that worked. */
+    /**
+     * Replaces a row with the typed values, or appends them if {@code old} is null. {@code saved} runs only on success.
+     */
     void put(@Nullable NameRow old, Map<NameField, String> typed, Runnable saved) {
         try {
             replace(old, NameRow.read(typed), saved);
@@ -196,7 +198,7 @@ public final class NamesViewModel {
                 .ifPresent(warning -> notice.accept(AppProblem.of("names.warned", path, warning)));
     }
 
-    /** What was read for one server names nothing on the next. */
+    /** Runs the outcome on the JavaFX thread, unless the user has switched servers in the meantime. */
     private void finish(Optional<Target> asked, Runnable outcome) {
         fx.execute(() -> {
             running--;

@@ -1,4 +1,4 @@
-/** Whom to call, and the editor of the table of names. */
+/** Shows whom to contact about a key or a client, and edits the table of names. */
 @NullMarked
 package io.ticketing.app.ui.names;
 

@@ -17,17 +17,20 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 
-/** A red strip across the window: nodes that must be equal are not. It stays until somebody says that they have seen it. */
+/**
+ * A red banner across the window, which warns that nodes have different states at the same log index. It stays until
+ * the user acknowledges it.
+ */
 public final class DivergenceBanner extends HBox {
     private final Texts texts = Texts.beside(DivergenceBanner.class);
     private final Label words = Labels.wrapped("");
     private Optional<Divergence> shown = Optional.empty();
 
     /**
-     * Hidden, until there is something to tell.
+     * Creates the banner, which is hidden until there is a divergence.
      *
-     * @param look shows the nodes
-     * @param acknowledge somebody has seen it
+     * @param look opens the view of the nodes
+     * @param acknowledge runs when the user acknowledges the warning
      */
     public DivergenceBanner(Runnable look, Runnable acknowledge) {
         super(10);
@@ -48,7 +51,7 @@ public final class DivergenceBanner extends HBox {
         Retranslation.whenDone(this, () -> shown.ifPresent(found -> words.setText(sentence(found))));
     }
 
-    /** Shows what nobody has seen yet. */
+    /** Shows the divergence that has not been acknowledged yet, if any. */
     public void accept(ConsoleState state) {
         Optional<Divergence> unseen = state.nodes().divergences().unseen();
         if (!unseen.equals(shown)) {
@@ -58,7 +61,7 @@ public final class DivergenceBanner extends HBox {
         }
     }
 
-    /** What differs, and the next move. */
+    /** Describes what differs and what to do next. */
     public String sentence(Divergence found) {
         return texts.text(
                 "banner",

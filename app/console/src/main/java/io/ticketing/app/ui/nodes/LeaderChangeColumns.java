@@ -4,7 +4,7 @@ import io.ticketing.app.export.Cell;
 import io.ticketing.app.state.LeaderChange;
 import io.ticketing.app.table.Columns;
 
-/** The changes of leader, as they are exported. */
+/** The columns for exporting leader changes. */
 final class LeaderChangeColumns extends Columns<LeaderChange> {
 
     LeaderChangeColumns() {

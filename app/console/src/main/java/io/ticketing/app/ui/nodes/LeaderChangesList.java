@@ -17,7 +17,10 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 
-/** The time line of leaders: who took over from whom, when, in which term, and how long nobody led; newest first. */
+/**
+ * Lists the leader changes, newest first: who took over from whom, when, in which term, and how long there was no
+ * leader.
+ */
 final class LeaderChangesList extends BorderPane {
     private final Texts texts;
     private final NodesViewModel model;
@@ -40,7 +43,7 @@ final class LeaderChangesList extends BorderPane {
         setCenter(list);
     }
 
-    /** Lets the time without a leader grow. */
+    /** Updates the time for which there has been no leader. */
     void tick(long nowNanos) {
         without.setVisible(model.withoutSinceNanos().isPresent());
         model.withoutSinceNanos()
@@ -66,7 +69,7 @@ final class LeaderChangesList extends BorderPane {
 
         ChangeCell() {
             box.setAlignment(Pos.CENTER_LEFT);
-            // As wide as the list, rather than scrolling sideways.
+            // This makes the cell as wide as the list, so that the list does not scroll horizontally.
             setPrefWidth(0);
         }
 

@@ -1,15 +1,15 @@
 package io.ticketing.app.ui.nodes;
 
 /**
- * What a cell of the table says.
+ * The content of a two-line cell in the node table.
  *
- * @param top the figure or word that counts
- * @param bottom what belongs to it
- * @param mark whether it is as it should be
- * @param hint the whole of it, where that does not fit; may be empty
+ * @param top the main number or word
+ * @param bottom the detail below it
+ * @param mark whether the value is healthy
+ * @param hint the tooltip, for text that does not fit; may be empty
  */
 record NodeCellText(String top, String bottom, Mark mark, String hint) {
-    /** Whether something is as it should be; each has a shape beside its colour. */
+    /** The health of a value. Each mark has its own shape as well as its own color. */
     enum Mark {
         NONE,
         GOOD,

@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/** The columns of the table of nodes. On the screen each has two lines, which sum up several fields. */
+/** The columns of the node table. On the screen, each column has two lines that summarize several exported fields. */
 final class NodeColumns extends Columns<NodeRow> {
     private final Map<String, BiFunction<NodeRow, Long, NodeCellText>> lines = new HashMap<>();
 
@@ -55,7 +55,7 @@ final class NodeColumns extends Columns<NodeRow> {
         field("heapUsedBytes", figure(NodeFigures::getHeapUsedBytes));
     }
 
-    /** What the cell of this column says. */
+    /** Returns the content of the cell in the given column. */
     NodeCellText lines(String id, NodeRow row, long nowNanos) {
         return Objects.requireNonNull(lines.get(id)).apply(row, nowNanos);
     }

@@ -10,15 +10,16 @@ import java.util.OptionalLong;
 import java.util.function.ToLongFunction;
 
 /**
- * A node beside the others. Immutable.
+ * An immutable row that compares one node with the others.
  *
- * @param leads whether the console takes it for the leader
- * @param isOfAnotherLeader whether it names another leader than the one that leads, or than others do where none leads
- * @param isOfAnotherTerm whether it is in an earlier term than others
- * @param differs whether its state was found to differ at an equal index
- * @param behind how many entries it is behind the highest commit that is known; empty unless it speaks now,
- *     and where a node that is not seen may be further
- * @param seenByLeader what the leader says of it, at the leader itself nothing
+ * @param leads whether the console regards this node as the leader
+ * @param isOfAnotherLeader whether this node names a leader other than the actual one or, if there is none, other than
+ *     the one that other nodes name
+ * @param isOfAnotherTerm whether this node is in an earlier term than another node
+ * @param differs whether this node's state was found to differ from another's at the same index
+ * @param behind the number of entries by which this node lags the highest known commit; empty if the node is not live,
+ *     or if it looks up to date but an unobserved node may be further ahead
+ * @param seenByLeader the leader's report on this node; empty for the leader itself
  */
 public record NodeRow(
         NodeState node,
@@ -28,12 +29,12 @@ public record NodeRow(
         boolean differs,
         OptionalLong behind,
         Optional<FollowerLag> seenByLeader) {
-    /** The node's observer address. */
+    /** Returns the node's observer address. */
     HostPort id() {
         return node.id();
     }
 
-    /** All nodes, in their order. */
+    /** Returns a row for each node, in order. */
     static List<NodeRow> of(Nodes nodes) {
         return nodes.all().stream().map(node -> row(nodes, node)).toList();
     }
@@ -56,7 +57,7 @@ public record NodeRow(
         return node.isLive() && node.hasFigures();
     }
 
-    /** A node that knows of no leader contradicts nobody. */
+    /** Returns whether the node names a conflicting leader. A node that knows no leader never disagrees. */
     private static boolean disagrees(Nodes nodes, Optional<NodeState> leader, NodeState node) {
         int claimed = node.claimedLeader();
         if (claimed < 0) {
@@ -75,7 +76,7 @@ public record NodeRow(
         }
         long commit = highest(nodes, other -> other.facts().figures().getCommitIndex());
         long entries = Math.max(0, commit - node.facts().figures().getAppliedIndex());
-        // Without the leader, a node that is not seen may be further than all that are.
+        // Without a leader, an unobserved node may be ahead of all the observed ones.
         boolean isInDoubt = entries == 0
                 && nodes.leader().isEmpty()
                 && !nodes.all().stream().allMatch(NodeRow::speaks);

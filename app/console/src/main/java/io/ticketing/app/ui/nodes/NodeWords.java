@@ -8,7 +8,7 @@ import io.ticketing.observer.proto.FollowerLag;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Role;
 
-/** A node in words, at an instant. */
+/** Formats the cells of the node table. */
 final class NodeWords {
     private static final long NANOS_PER_MILLI = 1_000_000L;
     private static final long LARGE_OFFSET_MILLIS = 60_000;

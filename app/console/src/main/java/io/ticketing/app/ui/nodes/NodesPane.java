@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 import javafx.scene.control.SplitPane;
 import javafx.scene.layout.BorderPane;
 
-/** Each node's figures, the changes of leader, and a follower's replica. */
+/** Shows each node's statistics, the leader changes and a follower's replica. */
 public final class NodesPane extends BorderPane implements View {
     private final NodesViewModel model;
     private final NodeColumns columns = new NodeColumns();
@@ -20,7 +20,6 @@ public final class NodesPane extends BorderPane implements View {
     private final LeaderChangesList changes;
     private final ReplicaPane replica;
 
-    /** Of this model, by this clock. */
     public NodesPane(NodesViewModel model, LongSupplier nanoTime) {
         Texts texts = Texts.beside(NodesPane.class);
         this.model = model;

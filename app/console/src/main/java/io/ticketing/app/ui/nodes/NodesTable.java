@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
-/** A line for each node, of which one may be selected to look at. */
+/** A table with a row for each node. The user can select one node to inspect. */
 final class NodesTable extends LiveTable<LiveRow<NodeRow>> {
     private static final double HEADER_SHARE_OF_ROW = 0.67;
 
@@ -57,7 +57,7 @@ final class NodesTable extends LiveTable<LiveRow<NodeRow>> {
         };
     }
 
-    /** As high as its lines, which are few. */
+    /** Sets the table's height to that of its rows, of which there are only a few. */
     private void fitToLines() {
         double height = getFixedCellSize()
                         * (HEADER_SHARE_OF_ROW + Math.max(1, model.lines().size()))

@@ -18,8 +18,8 @@ import javafx.collections.ObservableList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The nodes, the changes of leader, and the node that is looked at. The selection belongs to the node, whatever its link
- * does. On the JavaFX thread.
+ * Holds the nodes, the leader changes and the selected node. A node stays selected whatever happens to its link. Use
+ * this class only on the JavaFX thread.
  */
 public final class NodesViewModel {
     private final ObservableList<LiveRow<NodeRow>> lines = FXCollections.observableArrayList();
@@ -31,10 +31,10 @@ public final class NodesViewModel {
     private ConsoleState state = ConsoleState.EMPTY;
 
     /**
-     * Without nodes.
+     * Creates a model without nodes.
      *
-     * @param showReplica told which node's keys are to be held against the leader's, or none
-     * @param isRecorded whether nothing more can be asked of them than is known
+     * @param showReplica receives the node whose keys should be compared with the leader's, or empty for none
+     * @param isRecorded whether the data is recorded, so that the nodes cannot be asked for more
      */
     public NodesViewModel(Consumer<Optional<HostPort>> showReplica, boolean isRecorded) {
         this.showReplica = showReplica;
@@ -42,27 +42,27 @@ public final class NodesViewModel {
         selected.addListener(_ -> chooseReplica());
     }
 
-    /** Whether nothing more can be asked of them than is known. */
+    /** Returns whether the data is recorded, so that the nodes cannot be asked for more. */
     boolean isRecorded() {
         return isRecorded;
     }
 
-    /** The nodes, by slot. */
+    /** Returns the nodes, ordered by slot. */
     public ObservableList<LiveRow<NodeRow>> lines() {
         return lines;
     }
 
-    /** The changes of leader, newest first. */
+    /** Returns the leader changes, newest first. */
     public ObservableList<LeaderChange> changes() {
         return changes;
     }
 
-    /** The observer address of the node that is looked at, or null. */
+    /** Returns the observer address of the selected node; the value is null if none is selected. */
     public ObjectProperty<@Nullable HostPort> selectedProperty() {
         return selected;
     }
 
-    /** Looks at the node of this client address; false if no cluster has one. */
+    /** Selects the node with the given client address, if there is one. Returns whether a cluster is shown. */
     public boolean select(HostPort client) {
         lines.stream()
                 .filter(line -> line.value().node().endpoint().client().equals(client))
@@ -71,42 +71,40 @@ public final class NodesViewModel {
         return isCluster();
     }
 
-    /** The line of that node, if there is one. */
+    /** Returns the row of the selected node, if there is one. */
     public Optional<LiveRow<NodeRow>> selectedLine() {
         return lines.stream()
                 .filter(line -> line.value().id().equals(selected.get()))
                 .findFirst();
     }
 
-    /** Its keys beside the leader's, once they are asked for. */
+    /** Returns the selected node's keys compared with the leader's, once they have been requested. */
     public Optional<ReplicaState> replica() {
         return state.replica().filter(replica -> replica.node().equals(selected.get()));
     }
 
-    /** Whether there is a cluster to show. */
     public boolean isCluster() {
         return state.nodes().isCluster();
     }
 
-    /** Whether anything is connected. */
+    /** Returns whether a server is selected. */
     public boolean isConnected() {
         return state.target().isPresent();
     }
 
-    /** The node that leads, if one does. */
     public Optional<LiveRow<NodeRow>> leader() {
         return lines.stream().filter(line -> line.value().leads()).findFirst();
     }
 
-    /** Since when no node leads; empty while one does, or before any was seen to. */
+    /** Returns since when there has been no leader. Returns empty if there is a leader or none has been seen yet. */
     public Optional<Long> withoutSinceNanos() {
         ObservedLeadership leadership = state.nodes().leadership();
         boolean without = isCluster() && !leadership.hasLeader() && leadership.withoutSinceNanos() != 0;
         return without ? Optional.of(leadership.withoutSinceNanos()) : Optional.empty();
     }
 
-    /** Takes what happened since the last frame. */
-    @SuppressWarnings("ReferenceEquality") // An unchanged value is the same object, and a large one.
+    /** Takes the changes since the last frame. */
+    @SuppressWarnings("ReferenceEquality") // The value is large, and is the same object while unchanged.
     public void accept(Frame frame) {
         if (frame.state().nodes() != state.nodes()) {
             List<NodeRow> rows = NodeRow.of(frame.state().nodes());
@@ -120,7 +118,10 @@ public final class NodesViewModel {
         chooseReplica();
     }
 
-    /** The leader's own keys are the ones to compare with. */
+    /**
+     * Requests the selected node's replica. The leader is skipped, because its keys are the reference for the
+     * comparison.
+     */
     private void chooseReplica() {
         Optional<HostPort> next = selectedLine()
                 .map(LiveRow::value)

@@ -5,7 +5,7 @@ import io.ticketing.app.state.ReplicaRow;
 import io.ticketing.app.table.Columns;
 import io.ticketing.app.words.Formats;
 
-/** The columns of the table of a follower's keys beside the leader's. */
+/** The columns of the table that compares a follower's keys with the leader's. */
 final class ReplicaColumns extends Columns<ReplicaRow> {
 
     ReplicaColumns() {

@@ -28,7 +28,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 
-/** The selected node: its link in full, and of a follower its keys beside the leader's. */
+/** Shows the selected node: the details of its link and, for a follower, its keys compared with the leader's. */
 final class ReplicaPane extends StackPane {
     private final Texts texts = Texts.beside(ReplicaPane.class);
     private final ReplicaWords words;
@@ -88,7 +88,7 @@ final class ReplicaPane extends StackPane {
         return table;
     }
 
-    /** Shows the selected node as it is at this instant. */
+    /** Shows the state of the selected node at the given time. */
     void tick(long nowNanos) {
         Optional<LiveRow<NodeRow>> line = model.selectedLine();
         nothing.setVisible(line.isEmpty());
@@ -112,7 +112,7 @@ final class ReplicaPane extends StackPane {
         showRows(replica);
     }
 
-    @SuppressWarnings("ReferenceEquality") // An unchanged value is the same object, and a large one.
+    @SuppressWarnings("ReferenceEquality") // The list is large, and is the same object while unchanged.
     private void showRows(Optional<ReplicaState> replica) {
         List<ReplicaRow> next = replica.map(ReplicaState::rows).orElse(List.of());
         int notTold = replica.map(ReplicaState::leftOut).orElse(0);

@@ -5,7 +5,7 @@ import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import java.util.Optional;
 
-/** A follower's replica beside the leader's keys, in words. */
+/** Formats the comparison of a follower's replica with the leader's keys. */
 final class ReplicaWords {
     private final Texts texts;
     private final boolean isRecorded;
@@ -15,7 +15,7 @@ final class ReplicaWords {
         this.isRecorded = isRecorded;
     }
 
-    /** How the two compare, or why they are not compared. */
+    /** Summarizes the comparison, or explains why there is none. */
     String summary(NodeRow row, Optional<ReplicaState> replica) {
         if (row.leads()) {
             return texts.text("replica.leads");
@@ -36,7 +36,7 @@ final class ReplicaWords {
                         "replica.counts", keys, Formats.count(replica.differing()), Formats.count(replica.lagging()));
     }
 
-    /** How old the two pictures are. */
+    /** Describes the age of the follower's data and of the leader's data. */
     String ages(NodeRow row, Optional<NodeRow> leader, long nowNanos) {
         String here = age(row, nowNanos);
         return leader.map(found -> texts.text(

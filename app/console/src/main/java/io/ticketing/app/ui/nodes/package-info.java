@@ -1,4 +1,4 @@
-/** Which node leads, how far the others are, and who led before. */
+/** Shows which node leads, how far the others lag, and which nodes led before. */
 @NullMarked
 package io.ticketing.app.ui.nodes;
 

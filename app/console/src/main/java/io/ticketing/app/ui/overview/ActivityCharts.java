@@ -25,10 +25,13 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The charts of a situation, over the last hour or as much of it as is known, with their markers in words. Immutable. */
+/**
+ * The activity charts of a situation, with descriptions of their markers. They cover the last hour, or as much of it as
+ * is known. This class is immutable.
+ */
 public final class ActivityCharts {
     private static final List<Integer> SPANS_MINUTES = List.of(2, 5, 15, 30, 60);
-    /** A marker this near, as a share of the chart's width, is the one that is pointed at. */
+    /** The maximum distance, as a fraction of the chart's width, at which the pointer selects a marker. */
     private static final double NEAR = 0.025;
 
     private final Texts texts = Texts.beside(ActivityCharts.class);
@@ -50,7 +53,7 @@ public final class ActivityCharts {
             this.ink = ink;
         }
 
-        /** In the language of the moment. */
+        /** Returns the title in the current language. */
         public String title() {
             return Texts.beside(Metric.class).text("metric." + this);
         }
@@ -73,7 +76,7 @@ public final class ActivityCharts {
         }
     }
 
-    /** A marker with what it stands for. */
+    /** A marker with its description and, if it has one, its key. */
     public record Note(LineChart.Marker marker, String words, Optional<Key> key) {}
 
     /** Chooses the span of the charts, and collects their markers. */
@@ -151,7 +154,7 @@ public final class ActivityCharts {
         return situation.now().nowWallMillis() - TimeUnit.MINUTES.toMillis(minutes);
     }
 
-    /** With the markers. */
+    /** Returns the chart of a metric, including the markers. */
     public LineChart chart(Metric metric) {
         Instants now = situation.now();
 
@@ -164,7 +167,10 @@ public final class ActivityCharts {
                 metric == Metric.WAIT ? LineChart.Style.SECONDS : LineChart.Style.COUNTS);
     }
 
-    /** Returns counts as the top bar has them, and the other figures of the newest slot; NaN while the server is not seen. */
+    /**
+     * Returns the metric's current value, or NaN while the server is not observed. Counts match those in the top bar,
+     * and the other metrics come from the newest slot.
+     */
     public double now(Metric metric) {
         if (!situation.state().link().isLive()) {
             return Double.NaN;
@@ -178,7 +184,7 @@ public final class ActivityCharts {
                 : facts.figures().getHeld();
     }
 
-    /** A value as it is written; a dash for one that is not known. */
+    /** Formats a value of the metric. An unknown value becomes a dash. */
     public static String figure(Metric metric, double value) {
         if (Double.isNaN(value)) {
             return "–";
@@ -190,25 +196,25 @@ public final class ActivityCharts {
         return isRate && value > 0 && value < 10 ? Formats.decimal(value) : Formats.count(Math.round(value));
     }
 
-    /** Returns how far back the charts reach, and what the signs in them mean. */
+    /** Returns the legend, which gives the time span of the charts and explains their markers. */
     public String legend() {
         String span =
                 texts.text(situation.diagnosis().scope().isLoadingHistory() ? "legend.loading" : "legend", minutes);
         Stream<String> signs = Stream.of(Sign.values())
                 .filter(sign ->
                         notes.stream().anyMatch(note -> note.marker().sign().equals(sign.shape)))
-                // A line must not break between a sign and its meaning.
+                // A line must not break between a symbol and its meaning.
                 .map(sign ->
                         String.join(" ", sign.shape, texts.text("sign." + sign)).replace(' ', '\u00a0'));
         return Stream.concat(Stream.of(span), signs).collect(Collectors.joining("   "));
     }
 
-    /** How far back they reach. */
+    /** Returns how far back the charts reach. */
     public long spanNanos() {
         return TimeUnit.MINUTES.toNanos(minutes);
     }
 
-    /** The oldest first. */
+    /** Returns the markers, oldest first. */
     public List<Note> notes() {
         return notes;
     }
@@ -225,7 +231,7 @@ public final class ActivityCharts {
                 + TimeUnit.MILLISECONDS.toNanos(wallMillis - situation.now().nowWallMillis());
     }
 
-    /** Returns all charts below each other, to be exported. */
+    /** Returns all charts stacked vertically, for export. */
     Drawing drawing() {
         double title = 2 * Charts.EM;
         double each = 14 * Charts.EM;

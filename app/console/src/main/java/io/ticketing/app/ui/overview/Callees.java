@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Says whom to call about a finding. Any thread. */
+/** Determines whom to contact about a finding. Any thread may use this class. */
 public final class Callees {
     private static final int MAX_NAMED = 3;
 
     private Callees() {}
 
-    /** Returns a line that names the first few clients; it is empty if the finding has none. */
+    /** Returns a line that names the finding's first few clients, or an empty string if it has none. */
     public static String line(Finding finding, Names names) {
         Texts texts = Texts.beside(Callees.class);
         List<String> all = addresses(finding);
@@ -26,7 +26,10 @@ public final class Callees {
         return all.size() > MAX_NAMED ? texts.text("clients.some", some) : texts.text("clients", all.size(), some);
     }
 
-    /** A program has several ports, so a port is given only where the host does not tell a few clients apart. */
+    /**
+     * Returns the clients' hosts. Because a program uses several ports, ports are included only if there are few
+     * clients and some share a host.
+     */
     static List<String> addresses(Finding finding) {
         List<Party> clients = finding.clients();
         List<String> hosts =
@@ -40,7 +43,7 @@ public final class Callees {
                 .toList();
     }
 
-    /** Returns the services of the finding's clients, and then that of its first key. */
+    /** Returns the services of the finding's clients, followed by the service of its first key. */
     public static List<Service> services(Finding finding, Names names) {
         return Stream.concat(
                         finding.clients().stream().flatMap(client -> names.ofAddress(client.address()).stream()),

@@ -18,7 +18,10 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/** Shows the charts of the last hour. Each has the figure of now, or of the time under the pointer; a click goes back to that time. */
+/**
+ * Shows the charts of the last hour. Each chart displays the current value, or the value at the time under the pointer.
+ * A click opens the history at that time.
+ */
 final class ChartsPane extends VBox {
     private final Texts texts = Texts.beside(ChartsPane.class);
     private final Label legend = Labels.paragraph("", "hint");
@@ -30,7 +33,11 @@ final class ChartsPane extends VBox {
 
     private record Pointer(Tile over, double x) {}
 
-    /** @param leastTileEms how wide a chart has to be */
+    /**
+     * Creates the pane.
+     *
+     * @param leastTileEms the minimum width of a chart
+     */
     ChartsPane(Situation first, Destinations destinations, double leastTileEms) {
         super(4);
         charts = new ActivityCharts(first);

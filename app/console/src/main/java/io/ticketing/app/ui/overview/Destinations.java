@@ -9,14 +9,14 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Where the overview leads. On the JavaFX thread.
+ * The navigation callbacks of the overview. Call them on the JavaFX thread.
  *
- * @param keys to the keys that pass a test, under a title, whatever filter is set
- * @param step takes a finding's next step, except that to its keys
- * @param isPossible whether a step can be taken in this window now
- * @param node to the node with this client address
- * @param moment to an instant of the shown clock, with a key if there is one
- * @param thresholds to the editor of thresholds
+ * @param keys shows the keys that match a predicate under a title, regardless of the filter
+ * @param step performs a finding's next step, except for the step that shows its keys
+ * @param isPossible returns whether a step can currently be performed in this window
+ * @param node shows the node with the given client address
+ * @param moment goes to the given time of the displayed clock, and selects the key if there is one
+ * @param thresholds opens the threshold editor
  */
 public record Destinations(
         BiConsumer<String, Predicate<Key>> keys,

@@ -13,17 +13,17 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The small chart of a finding. Immutable.
+ * The small, immutable chart of a finding.
  *
- * @param title what it shows, with its unit
+ * @param title what the chart shows, including the unit
  */
 public record Evidence(String title, LineChart chart) {
     private static final long SHORTEST_MILLIS = TimeUnit.MINUTES.toMillis(1);
 
-    /** A chart begins at least so long before its finding, to show what was normal. */
+    /** A chart starts at least this long before its finding, to show what was normal. */
     private static final long LEAD_MILLIS = TimeUnit.MINUTES.toMillis(2);
 
-    /** Returns the chart of a finding, unless it has none or nothing in it is known. */
+    /** Returns the chart of a finding, or empty if the finding has no chart or the chart has no known values. */
     public static Optional<Evidence> of(Finding finding, Situation situation) {
         return finding.chart().flatMap(chart -> of(chart, finding, situation));
     }
